@@ -5,9 +5,11 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import stat
+import sys
 import zlib
 from collections.abc import Callable, Iterable, Sequence
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -50,8 +52,8 @@ def worked_out(name: str, sources: Sequence[Path], make: Callable[[], Any]) -> A
 
 
 def stamps(paths: Iterable[Path]) -> str:
-    """Differs whenever one of these files is another than before."""
-    found = []
+    """Differs whenever one of these files, or Python, is another than before."""
+    found = [sys.version]
     for path in paths:
         try:
             status = path.stat()
@@ -63,10 +65,18 @@ def stamps(paths: Iterable[Path]) -> str:
 
 
 def kept(file: Path, key: str) -> Any:
-    """What ``keep`` wrote under the same key; None where that is missing, stale or damaged."""
+    """What ``keep`` wrote under the same key; None where that is missing, stale or damaged.
+
+    Compiled conditions are kept here, and run. So a file counts only where this user wrote it in
+    this very place, and nobody else can have changed it: a copy, as from a checkout, does not.
+    """
     try:
-        digest, _, payload = file.read_bytes().partition(b"\n")
-        document = json.loads(payload) if _checksum(payload) == digest else {}
+        with file.open("rb") as opened:
+            status = os.fstat(opened.fileno())
+            if not _is_own(status):
+                return None
+            seal, _, payload = opened.read().partition(b"\n")
+        document = json.loads(payload) if _seal(payload, status) == seal else {}
         return document["value"] if document["key"] == key else None
     except (OSError, ValueError, TypeError, KeyError):
         return None
@@ -79,13 +89,20 @@ def keep(file: Path, key: str, value: Any) -> None:
     temporary = file.with_name(f"{file.name}.{os.getpid()}")
     try:
         file.parent.mkdir(parents=True, exist_ok=True)
-        temporary.write_bytes(_checksum(payload) + b"\n" + payload)
+        with open(temporary, "xb", opener=partial(os.open, mode=0o600)) as opened:
+            opened.write(_seal(payload, os.fstat(opened.fileno())) + b"\n" + payload)
         temporary.replace(file)
     except OSError:
         with contextlib.suppress(OSError):
             temporary.unlink(missing_ok=True)
 
 
-def _checksum(payload: bytes) -> bytes:
-    """Tells a damaged file; who may write the file may also run the program."""
-    return f"{zlib.crc32(payload):08x}".encode()
+def _is_own(status: os.stat_result) -> bool:
+    if not hasattr(os, "geteuid"):  # Windows, where the folder of a profile is closed to others
+        return True
+    return status.st_uid == os.geteuid() and not status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+
+
+def _seal(payload: bytes, status: os.stat_result) -> bytes:
+    """Tells a file that is damaged, or a copy."""
+    return f"{zlib.crc32(payload):08x} {status.st_ino}".encode()

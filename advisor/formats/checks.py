@@ -21,7 +21,6 @@ that says no more is made in code. The others go on with
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
@@ -33,8 +32,9 @@ from typing import Any, Final
 
 import yaml
 
-from advisor.formats import conditions
-from advisor.formats.conditions import Ask, asked
+from advisor import cel
+from advisor.cel.runtime import Code, Program, Runtime
+from advisor.cel.standard import Function
 from advisor.formats.imported import Objection, Place
 from advisor.model.text import printable
 from advisor.resources import folder, worked_out
@@ -164,6 +164,15 @@ _ASKED: Final = frozenset(
 _CHOICE: Final = re.compile(r"\{([^{}]*)\}")
 _OTHER_WORD: Final = 'value != "" && !(value in one_of)'
 _OF_A_PLACE: Final = ("value", "key", "i", "around", "before", "section", "it", "one_of", "what")
+_STRINGS: Final = (
+    Function(".join", ("list", "string"), "string", "", lambda texts, glue: glue.join(texts)),
+    Function(".lowerAscii", ("string",), "string", "", str.lower),
+    Function(".replace", ("string", "string", "string"), "string", "", str.replace),
+    Function(".split", ("string", "string"), "list<string>", "", str.split),
+    Function(".substring", ("string", "int"), "string", "", lambda text, start: text[start:]),
+    Function(".substring", ("string", "int", "int"), "string", "", lambda text, a, b: text[a:b]),
+)
+"""CEL's extension for strings, as far as checks use it."""
 
 
 @dataclass(frozen=True)
@@ -189,7 +198,7 @@ class Entries:
     def files(self) -> tuple[Path, ...]:
         """Where they lie, with the code that reads them."""
         around = folder("data") / "checks" / self.tool
-        code = (Path(__file__), Path(conditions.__file__))
+        code = (Path(__file__), *sorted(Path(cel.__file__).parent.glob("*.py")))
         return (*(around / f"{part}.yaml" for part in self.parts), *code)
 
     def _read(self) -> Iterator[tuple[list[Any], list[Tree]]]:
@@ -265,9 +274,9 @@ class Declared:
         """``elements`` names those of a list, by the list; ``searches`` are for ``find``."""
         self._entries = entries
         self._elements = elements
-        self._functions = functions
+        self._runtime = Runtime((*_STRINGS, *(_function(*each) for each in functions.items())))
         self._searches = searches
-        self._variables = (*_OF_A_PLACE, *facts, *elements.values())
+        self._variables = dict.fromkeys((*_OF_A_PLACE, *facts, *elements.values()), "dyn")
 
     def said(self, subject: Any, tree: Tree, facts: Mapping[str, Any]) -> Iterator[Said]:
         """What the checks have against ``tree``; searches are given ``subject``."""
@@ -341,8 +350,9 @@ class Declared:
 
     def _value(self, expression: str, known: Mapping[str, Any]) -> Any:
         """What ``expression`` gives; None where something is missing or of another type."""
+        program = self._programs[expression]
         try:
-            return self._ask(expression)(known)
+            return program.evaluate(known)
         except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
             return None
 
@@ -356,23 +366,23 @@ class Declared:
         return "".join(parts)
 
     @cached_property
-    def _ask(self) -> Callable[[str], Ask]:
-        return cache(lambda text: asked(json.loads(self._trees[text]), self._functions))
-
-    @cached_property
-    def _trees(self) -> Mapping[str, str]:
+    def _programs(self) -> Mapping[str, Program]:
         entries = self._entries
 
-        def parsed() -> Mapping[str, str]:
-            from advisor.formats.parsed import trees  # once after an installation
+        def compiled() -> Mapping[str, Code]:
+            from advisor.cel.compiler import translate  # once after an installation
 
             texts = {text for _, forms in entries.checks for form in forms for text in _texts(form)}
-            found = trees(texts, self._variables, self._functions)
-            # Few are asked of a file: the others stay text.
-            return {text: json.dumps(tree) for text, tree in found.items()}
+            return {text: translate(text, self._variables, self._runtime).code for text in texts}
 
-        found: Mapping[str, str] = worked_out(f"{entries.tool}-conditions", entries.files, parsed)
-        return found
+        found = worked_out(f"{entries.tool}-conditions", entries.files, compiled)
+        return {text: Program(Code(*code), self._runtime) for text, code in found.items()}
+
+
+def _function(name: str, call: Callable[..., Any]) -> Function:
+    """``call`` for conditions; parameters with a default are for others to give."""
+    wanted = call.__code__.co_argcount - len(call.__defaults__ or ())
+    return Function(name, ("dyn",) * wanted, "dyn", "", call)
 
 
 _split = cache(split)

@@ -10,42 +10,19 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from functools import cache, lru_cache, partial
+from functools import cache, partial
 from itertools import pairwise
 from typing import Any
 
 from advisor.catalog import Catalog, InstanceType, attach_limit, eni_max_pods
+from advisor.cel.standard import Function
 from advisor.model.labels import is_domain
 
 
 class MissingFact(Exception):
     """Something a condition asks for that nobody knows; its text names the fact."""
-
-    MARK = "missing fact: "
-
-    def __init__(self, fact: str) -> None:
-        super().__init__(f"{self.MARK}{fact}")
-
-
-@dataclass(frozen=True, slots=True)
-class Function:
-    """One function of the rule language.
-
-    ``parameters`` and ``returns`` are CEL types: ``int``, ``double``, ``bool``, ``string``,
-    ``dyn``, ``list`` (of anything), ``list<string>``.
-    """
-
-    name: str
-    parameters: tuple[str, ...]
-    returns: str
-    doc: str
-    implementation: Callable[..., Any]
-    native: str = ""
-    """The same as CEL's own extensions write it, with ``{}`` for the argument; where they have no
-    answer, the implementation is asked."""
 
 
 def arithmetic() -> tuple[Function, ...]:
@@ -218,25 +195,9 @@ _QUORUM = (
 
 _LISTS = (
     Function("sum", ("list",), "dyn", "Sum of a list of numbers; 0 for an empty one.", sum),
-    Function(
-        "least",
-        ("list",),
-        "dyn",
-        "Smallest element; an empty list has none.",
-        _smallest,
-        "math.least({})",
-    ),
-    Function(
-        "greatest",
-        ("list",),
-        "dyn",
-        "Largest element; an empty list has none.",
-        _largest,
-        "math.greatest({})",
-    ),
-    Function(
-        "distinct", ("list",), "list", "The list without repetitions.", _distinct, "({}).distinct()"
-    ),
+    Function("least", ("list",), "dyn", "Smallest element; an empty list has none.", _smallest),
+    Function("greatest", ("list",), "dyn", "Largest element; an empty list has none.", _largest),
+    Function("distinct", ("list",), "list", "The list without repetitions.", _distinct),
 )
 
 _VERSIONS = (
@@ -497,7 +458,6 @@ def _zones(catalog: Catalog) -> tuple[Function, ...]:
 
 
 def _sizing(catalog: Catalog) -> tuple[Function, ...]:
-    @lru_cache(maxsize=1024)
     def limit(key: str, version: str = "") -> int | float | str:
         known = catalog.limits.keys()
         if version and key in known and catalog.limits.find(key, version) is None:

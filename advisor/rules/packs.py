@@ -21,8 +21,8 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
+from advisor.cel.runtime import Code
 from advisor.errors import DocumentError, RuleError
-from advisor.rules.asks import Ask
 from advisor.rules.environment import BEFORE
 from advisor.rules.rule import Rule
 
@@ -201,41 +201,24 @@ def _slug(text: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class CompiledRule:
-    """A rule with its expressions in CEL's serialized form.
+    """A rule with its expressions compiled.
 
-    The message is ``texts`` with the values of ``expressions`` between them; ``values`` gives
-    all of them as one list. Where an expression calls functions there are two forms of it: that
-    of its author, and a quick one, which needs no Python; see ``tables.py``.
+    The message is ``texts`` with the values of ``expressions`` between them.
     """
 
     rule: Rule
     reads: tuple[str, ...]
     """Every field the condition reads, such as ``design.nodes.pools[].min``."""
-    condition: bytes
-    """In its author's words; says what is missing where the quick form has no answer."""
+    condition: Code
     texts: tuple[str, ...]
     expressions: tuple[str, ...]
-    values: bytes
-    """In the quick form; empty where that cannot be."""
-    asked: str = ""
-    """The text of the condition's quick form; the author's own where nothing is quicker."""
-    quick: bytes = b""
-    """The same compiled; empty where it is the author's own."""
-    asks: tuple[Ask, ...] = ()
-    """The calls that the quick forms of condition and message look up in tables."""
+    values: tuple[Code, ...]
+    """Of each of ``expressions``."""
 
     @property
     def about_change(self) -> bool:
         """Whether it judges a step from one design to another, and no design by itself."""
         return any(path.partition(".")[0] == BEFORE for path in self.reads)
-
-
-@dataclass(frozen=True, slots=True)
-class CompiledGroup:
-    """The quick conditions of some rules, by id, as one number; see ``groups.py``."""
-
-    rules: tuple[str, ...]
-    program: bytes
 
 
 @dataclass(frozen=True, slots=True)
@@ -253,5 +236,3 @@ class Bundle:
 
     rules: tuple[CompiledRule, ...]
     problems: tuple[Problem, ...]
-    groups: tuple[CompiledGroup, ...] = ()
-    """Rules that are in no group are evaluated by themselves."""

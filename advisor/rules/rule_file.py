@@ -17,7 +17,6 @@ from advisor.errors import DocumentError, RuleError, did_you_mean
 from advisor.model.parse import Parsed, parse_yaml
 from advisor.rules import fixes, message
 from advisor.rules.environment import Compiled, Environment
-from advisor.rules.groups import compile_groups
 from advisor.rules.packs import MAX_EXPRESSIONS, Bundle, CompiledRule, Pack, Problem, rule_files
 from advisor.rules.rule import (
     ANY,
@@ -292,7 +291,7 @@ def compile_rules(pack: Pack, environment: Environment) -> Bundle:
         except RuleError as error:
             problems.append(Problem(name, error.message, error.hint))
     rules = tuple(compiled[each] for each in sorted(compiled))
-    return Bundle(rules, tuple(problems), compile_groups(rules, environment))
+    return Bundle(rules, tuple(problems))
 
 
 def _too_much(pack: Pack) -> Problem:
@@ -349,9 +348,6 @@ def compile_rule(rule: Rule, environment: Environment) -> CompiledRule:
     condition = _at("when", environment, rule.when, condition=True)
     texts, expressions = message.split(rule.message)
     shown = [_at("message", environment, expression) for expression in expressions]
-    shown_asks = [ask for each in shown for ask in each.asks]
-    asked, condition_asks = environment.quick(rule.when, condition.asks)
-    values, values_asks = environment.quick(_list_of(expressions), shown_asks)
     fixes.require_sound(rule, environment)
     decision = rule.decision or _deciding(rule, condition.reads)
     if decision:
@@ -361,29 +357,11 @@ def compile_rule(rule: Rule, environment: Environment) -> CompiledRule:
     return CompiledRule(
         rule=replace(rule, decision=decision),
         reads=condition.reads,
-        condition=condition.program,
+        condition=condition.code,
         texts=texts,
         expressions=expressions,
-        values=_program(environment, values),
-        asked=asked,
-        quick=_program(environment, asked) if asked != rule.when else b"",
-        asks=(*condition_asks, *values_asks),
+        values=tuple(each.code for each in shown),
     )
-
-
-def _program(environment: Environment, quick: str) -> bytes:
-    """Empty where the author's own words have to do."""
-    try:
-        return environment.serialized(quick, quick=True)
-    except RuleError:
-        return b""
-
-
-def _list_of(expressions: Sequence[str]) -> str:
-    """One list of all values: a call into CEL costs more than most expressions do."""
-    # Each expression is valid alone; the line break ends a comment at its end.
-    entries = (f"dyn({expression}\n)" for expression in expressions)
-    return f"[{','.join(entries)}]"
 
 
 def _at(key: str, environment: Environment, source: str, *, condition: bool = False) -> Compiled:

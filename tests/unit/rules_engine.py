@@ -11,9 +11,10 @@ from typing import Any
 import yaml
 from pydantic import BaseModel
 
+from advisor.cel.standard import Function
 from advisor.rules import Facts, RuleBook
 from advisor.rules.environment import Environment
-from advisor.rules.functions import Function, MissingFact, arithmetic
+from advisor.rules.functions import MissingFact, arithmetic
 from advisor.rules.schema import FieldKind, FieldType, known_paths
 
 TODAY = date(2026, 11, 22)

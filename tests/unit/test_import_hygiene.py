@@ -25,18 +25,18 @@ print(json.dumps({"code": int(code), "loaded": loaded}), file=sys.stderr)
 
 HEAVY = {
     *("aiohttp", "boto3", "botocore", "mcp", "networkx", "numpy", "rich", "textual"),
-    "textual_serve",
+    *("cel_expr_python", "textual_serve"),
 }
 
 # Each command with the packages it has no use for.
 COMMANDS = [
     (
         ["--version"],
-        {"aiohttp", "mcp", "cel_expr_python", "networkx", "pydantic", "ruamel", "textual", "yaml"},
+        {"aiohttp", "mcp", "networkx", "pydantic", "ruamel", "textual", "yaml"},
     ),
     (
         ["--help"],
-        {"aiohttp", "mcp", "cel_expr_python", "networkx", "pydantic", "ruamel", "textual", "yaml"},
+        {"aiohttp", "mcp", "networkx", "pydantic", "ruamel", "textual", "yaml"},
     ),
     (["check", "ha-kops"], HEAVY | {"filelock", "ruamel"}),
     (["cost", "ha-kops"], HEAVY | {"filelock", "ruamel"}),
@@ -46,9 +46,9 @@ COMMANDS = [
     (["explore", "eks-auto", "--hold", "machines"], HEAVY | {"filelock", "ruamel"}),
     (["--export", "kops", "ha-kops"], HEAVY | {"filelock"}),
     (["upgrade", "ha-kops"], HEAVY | {"filelock"}),
-    (["prices", "status"], HEAVY | {"cel_expr_python", "filelock", "yaml"}),
-    (["prices", "diff"], HEAVY | {"cel_expr_python", "filelock", "pydantic", "yaml"}),
-    (["designs", "list"], HEAVY | {"cel_expr_python", "pydantic", "yaml"}),
+    (["prices", "status"], HEAVY | {"filelock", "yaml"}),
+    (["prices", "diff"], HEAVY | {"filelock", "pydantic", "yaml"}),
+    (["designs", "list"], HEAVY | {"pydantic", "yaml"}),
 ]
 
 
@@ -89,7 +89,7 @@ def test_a_remembered_answer_needs_little_more_than_click(command: str, tmp_path
     assert loaded >= {"pydantic", "yaml"}, "the first time it is worked out"
     again, loaded = _loaded_by([command, str(file)])
     assert again == code
-    assert loaded & (HEAVY | {"cel_expr_python", "platformdirs", "pydantic", "yaml"}) == set()
+    assert loaded & (HEAVY | {"platformdirs", "pydantic", "yaml"}) == set()
 
 
 def test_entry_point_needs_the_standard_library_only() -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 from pathlib import Path
 
 import pytest
@@ -118,3 +119,19 @@ def test_a_cache_that_cannot_be_written_costs_no_answer(folder: Path) -> None:
     blocked.write_text("not a folder")
     found = book(folder, strict=False, cache=blocked / "rules.json").evaluate(facts(), "kops")
     assert {finding.rule for finding in found.fired} == {"ADV-000", "T-001", "T-004"}
+
+
+@pytest.mark.parametrize("how", ["group may write", "all may write", "another's", "a copy"])
+def test_what_somebody_else_could_have_written_is_not_run(
+    folder: Path, compiled: list[str], monkeypatch: pytest.MonkeyPatch, how: str
+) -> None:
+    cache = folder / "rules.json"
+    book(folder, strict=False, cache=cache)
+    if how == "another's":
+        monkeypatch.setattr(os, "geteuid", lambda: cache.stat().st_uid + 1)
+    elif how == "a copy":
+        shutil.copy2(cache.rename(folder / "elsewhere"), cache)
+    else:
+        cache.chmod(0o620 if how == "group may write" else 0o602)
+    book(folder, strict=False, cache=cache)
+    assert compiled == [*RULES, *RULES]

@@ -1,0 +1,314 @@
+"""Checks the types of a CEL expression, and translates it into one expression of Python.
+
+Nothing that an author wrote stands in the Python but literals, as ``repr`` writes them: variables,
+fields and functions become keys, and variables of macros become numbers. It reads no attribute,
+and the only names it can reach are those of ``runtime``.
+"""
+
+from __future__ import annotations
+
+import marshal
+from binascii import b2a_base64
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache, reduce
+from typing import Final, NamedTuple
+
+from advisor.cel.runtime import Code, Runtime
+from advisor.cel.standard import DURATION, NUMBERS, ORDERS, TIMESTAMP, TYPES, UInt, type_name
+from advisor.cel.syntax import (
+    MAX_DEPTH,
+    Call,
+    Constant,
+    Items,
+    Macro,
+    Name,
+    Node,
+    Select,
+    parse,
+    underlined,
+)
+from advisor.errors import RuleError, did_you_mean
+
+
+@dataclass(frozen=True, slots=True)
+class Translation:
+    """A checked expression."""
+
+    tree: Node
+    code: Code
+    gives: str
+    """Its type, such as ``int`` or ``list<bool>``; ``dyn`` when only the values can tell."""
+    concatenates: bool
+    """Whether a ``+`` inside a macro may join texts or lists, which then double at each step."""
+
+
+def translate(
+    source: str, variables: Mapping[str, str], runtime: Runtime, budget: int | None = None
+) -> Translation:
+    """``source`` over ``variables``, by name and type; raises ``RuleError`` with the place marked.
+
+    ``budget`` limits the elements that macros inside macros look at in one evaluation.
+    """
+    tree = parse(source)
+    scope = {name: _Part(f"given[{name!r}]", _named(kind)) for name, kind in variables.items()}
+    writer = _Writer(source, runtime, budget, exact=False)
+    quick = writer.function(tree, scope)
+    exact = _Writer(source, runtime, budget, exact=True).function(tree, scope)
+    code = Code(_compiled(quick.python), "" if exact == quick else _compiled(exact.python))
+    return Translation(tree, code, str(quick.type), writer.concatenates)
+
+
+def _compiled(python: str) -> str:
+    code = compile(python, "<CEL>", "eval", dont_inherit=True)
+    return b2a_base64(marshal.dumps(code), newline=False).decode()
+
+
+# --- types -------------------------------------------------------------------------------------
+
+
+class _Type(NamedTuple):
+    name: str
+    of: tuple[_Type, ...] = ()
+    """Of a list its elements, of a map its keys and values."""
+
+    def __str__(self) -> str:
+        return f"{self.name}<{', '.join(map(str, self.of))}>" if self.of else self.name or "dyn"
+
+
+_DYN: Final = _Type("dyn")
+_OPEN: Final = _Type("")
+"""Of the elements of ``[]``: whatever they meet."""
+_UNKNOWN: Final = (_DYN, _OPEN)
+_BOOL, _INT, _STRING = _Type("bool"), _Type("int"), _Type("string")
+
+
+@cache
+def _named(text: str) -> _Type:
+    name, _, element = text.removesuffix(">").partition("<")
+    parts = {"list": (_Type(element or "dyn"),), "map": (_DYN, _DYN)}
+    return _Type(name, parts.get(name, ()))
+
+
+def _unified(one: _Type, other: _Type) -> _Type | None:
+    """The type that holds values of both; None where they never meet."""
+    if _OPEN in (one, other):
+        return other if one == _OPEN else one
+    if _DYN in (one, other):
+        return _DYN
+    if one.name != other.name:
+        nullable = {one.name, other.name} in ({"null_type", TIMESTAMP}, {"null_type", DURATION})
+        return _DYN if nullable else None
+    parts = tuple(filter(None, map(_unified, one.of, other.of)))
+    return _Type(one.name, parts) if len(parts) == len(one.of) else None
+
+
+def _common(types: Iterable[_Type]) -> _Type:
+    return reduce(lambda one, other: _unified(one, other) or _DYN, types, _OPEN)
+
+
+# --- Python ------------------------------------------------------------------------------------
+
+
+class _Part(NamedTuple):
+    python: str
+    type: _Type
+
+
+_Scope = Mapping[str, _Part]
+
+
+class _Writer:
+    def __init__(self, source: str, runtime: Runtime, budget: int | None, *, exact: bool) -> None:
+        self._source = source
+        self._overloads = runtime.overloads
+        self._budget = budget
+        self._exact = exact
+        self._depth = self._macros = 0
+        self._counts = self.concatenates = False
+
+    def function(self, tree: Node, scope: _Scope) -> _Part:
+        python, kind = self._part(tree, scope)
+        if self._counts:
+            python = f"(lambda budget: {python})(budget_of({self._budget}))"
+        return _Part(f"lambda given: {python}", kind)
+
+    def _part(self, node: Node, scope: _Scope) -> _Part:
+        self._depth += 1
+        if self._depth > MAX_DEPTH:
+            raise self._error(f"the expression nests more than {MAX_DEPTH} deep", node)
+        match node:
+            case Constant(value):
+                python = f"uint({value})" if isinstance(value, UInt) else repr(value)
+                found = _Part(python, _Type(type_name(value)))
+            case Name():
+                found = self._name(node, scope)
+            case Select():
+                found = self._select(node, self._part(node.operand, scope))
+            case Items():
+                found = _items(node, [self._part(each, scope) for each in node.elements])
+            case Macro():
+                found = self._macro(node, scope)
+            case _:
+                found = self._call(node, [self._part(each, scope) for each in node.arguments])
+        self._depth -= 1
+        return found
+
+    def _name(self, node: Name, scope: _Scope) -> _Part:
+        if node.name in scope:
+            return scope[node.name]
+        if node.name in TYPES:
+            return _Part(f"types[{node.name!r}]", _Type("type"))
+        raise self._undeclared(node.name, scope, node)
+
+    def _select(self, node: Select, section: _Part) -> _Part:
+        if section.type not in _UNKNOWN and section.type.name != "map":
+            raise self._error(f"{section.type} has no fields", node)
+        if node.presence:
+            return _Part(f"has({section.python}, {node.field!r})", _BOOL)
+        kind = section.type.of[1] if section.type.of else _DYN
+        if isinstance(node.operand, Name | Select):
+            return _Part(f"{section.python}[{node.field!r}]", kind)
+        return _Part(f"index({section.python}, {node.field!r})", kind)
+
+    def _macro(self, node: Macro, scope: _Scope) -> _Part:
+        among, kind = self._range(node, self._part(node.range, scope))
+        self._macros += 1
+        each = f"each{self._macros}"
+        inner = {**scope, node.variable: _Part(each, kind)}
+        condition = self._part(node.condition or Constant(True, node.at), inner)
+        element = self._part(node.element or Constant(True, node.at), inner)
+        self._macros -= 1
+        test = self._truth(condition, node)
+        if node.name in ("all", "exists"):
+            one_decides = node.name == "exists"
+            quick = f"{'any' if one_decides else 'all'}([{test} for {each} in {among}])"
+            exact = f"until({one_decides}, {among}, lambda {each}: {condition.python})"
+            return _Part(exact if self._exact else quick, _BOOL)
+        listed = f"[{element.python} for {each} in {among} if {test}]"
+        if self._exact and node.condition:
+            listed = f"collect({among}, lambda {each}: {test}, lambda {each}: {element.python})"
+        if node.name == "exists_one":
+            return _Part(f"(len({listed}) == 1)", _BOOL)
+        return _Part(listed, _Type("list", (element.type,)))
+
+    def _range(self, node: Macro, among: _Part) -> tuple[str, _Type]:
+        """What a macro walks through, and the type of its variable."""
+        if among.type not in _UNKNOWN and not among.type.of:
+            raise self._error(f"{among.type} has no elements", node)
+        python = among.python if among.type.of else f"elements({among.python})"
+        if self._macros and self._budget is not None:
+            python, self._counts = f"counted({python}, budget)", True
+        return python, among.type.of[0] if among.type.of else _DYN
+
+    def _call(self, node: Call, parts: Sequence[_Part]) -> _Part:
+        found: _Part | None
+        match node.function:
+            case "&&" | "||":
+                found = self._logic(node, parts)
+            case "!":
+                found = _Part(f"(not {self._truth(parts[0], node)})", _BOOL)
+            case "?:":
+                found = _conditional(self._truth(parts[0], node), *parts[1:])
+            case "==" | "!=":
+                found = _equality(node.function, *parts)
+            case "in":
+                found = _membership(*parts)
+            case "[]":
+                found = _index(*parts)
+            case _:
+                found = self._overloaded(node, parts)
+        if found is None:
+            name, kinds = node.function.lstrip("."), ", ".join(str(each.type) for each in parts)
+            raise self._error(f"no matching overload for {name!r} applied to ({kinds})", node)
+        return found
+
+    def _logic(self, node: Call, parts: Sequence[_Part]) -> _Part:
+        terms = list(map(self._truth, parts, node.arguments))
+        one_decides = node.function == "||"
+        if self._exact:
+            later = ", ".join(f"lambda: {each.python}" for each in parts)
+            return _Part(f"until({one_decides}, ({later}))", _BOOL)
+        return _Part(f"({(' or ' if one_decides else ' and ').join(terms)})", _BOOL)
+
+    def _truth(self, part: _Part, node: Node) -> str:
+        if not _unified(part.type, _BOOL):
+            raise self._error(f"{part.type} is not true or false", node)
+        return part.python if part.type == _BOOL else f"truth({part.python})"
+
+    def _overloaded(self, node: Call, parts: Sequence[_Part]) -> _Part | None:
+        name, types = node.function, [each.type for each in parts]
+        if name not in self._overloads:
+            raise self._undeclared(name, self._overloads, node)
+        results = {
+            each.returns
+            for each in self._overloads[name]
+            if len(each.parameters) == len(parts)
+            and all(map(_unified, map(_named, each.parameters), types))
+        }
+        # Numbers of two kinds have an order only where one of them is not known beforehand.
+        of_one_type = name in ORDERS or (name == "+" and results == {"list"})
+        if not results or (of_one_type and not _unified(*types)):
+            return None
+        if name == "+" and self._macros:
+            self.concatenates |= not results <= {*NUMBERS, TIMESTAMP, DURATION}
+        kind = _common(map(_named, results))
+        if name == "+" and all(each.of for each in types):
+            kind = _common(types)
+        return _Part(_called(name, parts), kind)
+
+    def _undeclared(self, name: str, known: Iterable[str], node: Node) -> RuleError:
+        hint = did_you_mean(name, list(known), otherwise="")
+        return self._error(f"undeclared reference to {name.lstrip('.')!r}", node, hint)
+
+    def _error(self, message: str, node: Node, hint: str = "") -> RuleError:
+        return RuleError(underlined(message, self._source, node.at), hint=hint)
+
+
+def _called(name: str, parts: Sequence[_Part]) -> str:
+    """By the runtime, which chooses the overload; the most frequent calls are Python's own."""
+    if name in ("size", ".size"):
+        return f"len({parts[0].python})"
+    if name in ORDERS and any(each.type.name in NUMBERS for each in parts):
+        one, other = (f"number({python})" if kind in _UNKNOWN else python for python, kind in parts)
+        return f"({one} {name} {other})"
+    return f"calls[{name!r}]({', '.join(each.python for each in parts)})"
+
+
+def _items(node: Items, parts: Sequence[_Part]) -> _Part:
+    listed, types = ", ".join(each.python for each in parts), [each.type for each in parts]
+    if node.is_map:
+        return _Part(f"map_of({listed})", _Type("map", (_common(types[::2]), _common(types[1::2]))))
+    return _Part(f"[{listed}]", _Type("list", (_common(types),)))
+
+
+def _conditional(test: str, then: _Part, otherwise: _Part) -> _Part | None:
+    kind = _unified(then.type, otherwise.type)
+    return _Part(f"({then.python} if {test} else {otherwise.python})", kind) if kind else None
+
+
+def _equality(sign: str, one: _Part, other: _Part) -> _Part | None:
+    if not _unified(one.type, other.type):
+        return None
+    if _STRING in (one.type, other.type) or one.type == other.type == _INT:
+        return _Part(f"({one.python} {sign} {other.python})", _BOOL)
+    equal = f"equal({one.python}, {other.python})"
+    return _Part(equal if sign == "==" else f"(not {equal})", _BOOL)
+
+
+def _membership(value: _Part, among: _Part) -> _Part | None:
+    kind = among.type
+    if kind not in _UNKNOWN and not (kind.of and _unified(value.type, kind.of[0])):
+        return None
+    if kind.of == (_STRING,):
+        return _Part(f"({value.python} in {among.python})", _BOOL)
+    return _Part(f"within({value.python}, {among.python})", _BOOL)
+
+
+def _index(among: _Part, key: _Part) -> _Part | None:
+    python, kind = f"index({among.python}, {key.python})", among.type
+    if kind in _UNKNOWN:
+        return _Part(python, _DYN)
+    if kind.of and _unified(key.type, _INT if kind.name == "list" else kind.of[0]):
+        return _Part(python, kind.of[-1])
+    return None

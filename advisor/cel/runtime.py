@@ -1,0 +1,230 @@
+"""Runs compiled CEL: all that the Python of ``compiler`` can reach stands here.
+
+An expression without a value raises: ``KeyError`` for a key that a map lacks, ``IndexError`` for an
+element that a list lacks, ``TypeError`` for values that no overload takes, or what a function does.
+"""
+
+from __future__ import annotations
+
+import marshal
+from binascii import a2b_base64
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property, lru_cache
+from typing import Any, Final, NamedTuple
+
+from advisor.cel.standard import TYPES, Function, UInt, definitions, signed, type_name
+
+Variables = Mapping[str, Any]
+_Lambda = Callable[[Any], Any]
+_KEYS: Final = (str, int, bool, UInt)
+_REMEMBERED: Final = ("string", "int", "bool")
+
+
+class Code(NamedTuple):
+    """An expression as byte code of Python, in Base64 so that it can be kept as JSON.
+
+    In the ``quick`` form ``&&``, ``||`` and the macros are Python's own, which end at the first
+    error. The ``exact`` one goes on as CEL does; it is empty where there is no difference.
+    """
+
+    quick: str
+    exact: str
+
+
+class BudgetExceeded(Exception):
+    """Macros inside macros have looked at too many elements; no other term can make up for it."""
+
+
+class Runtime:
+    """CEL's own functions and some more, by name; all of them are pure."""
+
+    def __init__(self, functions: Iterable[Function]) -> None:
+        self.overloads: dict[str, list[Function]] = {}
+        for each in (*definitions(), *functions):
+            self.overloads.setdefault(each.name, []).append(each)
+        calls = {name: _dispatch(name, each) for name, each in self.overloads.items()}
+        self._names = {**_NAMES, "calls": calls}
+
+    def load(self, code: str) -> Callable[[Variables], Any]:
+        """One form of ``Code`` as a function. Only what the compiler wrote may come here."""
+        function: Callable[[Variables], Any] = eval(marshal.loads(a2b_base64(code)), self._names)
+        return function
+
+
+class Program:
+    """An expression that can be evaluated; each of its forms is loaded when it is first needed."""
+
+    def __init__(self, code: Code, runtime: Runtime) -> None:
+        self._code = code
+        self._runtime = runtime
+
+    def evaluate(self, variables: Variables) -> Any:
+        """Its value; raises where it has none."""
+        try:
+            return self._quick(variables)
+        except Exception:
+            if not self._code.exact:
+                raise
+        return self._exact(variables)
+
+    @cached_property
+    def _quick(self) -> Callable[[Variables], Any]:
+        return self._runtime.load(self._code.quick)
+
+    @cached_property
+    def _exact(self) -> Callable[[Variables], Any]:
+        return self._runtime.load(self._code.exact)
+
+
+def _dispatch(name: str, overloads: Sequence[Function]) -> Callable[..., Any]:
+    """A function that calls the overload for the types of its arguments."""
+    chosen: dict[tuple[type, ...], Callable[..., Any]] = {}
+
+    def choose(*values: Any) -> Callable[..., Any]:
+        for each in overloads:
+            if len(each.parameters) == len(values) and all(map(_is, values, each.parameters)):
+                return chosen.setdefault(tuple(map(type, values)), each.implementation)
+        raise _no_overload(name, *values)
+
+    def call(*values: Any) -> Any:
+        return (chosen.get(tuple(map(type, values))) or choose(*values))(*values)
+
+    # Designs that are tried one after another ask about the same machines, versions and ranges.
+    if all(kind in _REMEMBERED for each in overloads for kind in each.parameters):
+        return lru_cache(maxsize=512, typed=True)(call)
+    return call
+
+
+def _is(value: object, kind: str) -> bool:
+    return kind == "dyn" or type(value) is TYPES[kind.partition("<")[0]]
+
+
+def _no_overload(name: str, *values: object) -> TypeError:
+    kinds = ", ".join(map(type_name, values))
+    return TypeError(f"no matching overload for {name.lstrip('.')!r} applied to ({kinds})")
+
+
+# --- operators that take values of any type ----------------------------------------------------
+
+
+def _truth(value: object) -> bool:
+    if value is True or value is False:
+        return value
+    raise TypeError(f"{type_name(value)} is not true or false")
+
+
+def _number(value: object) -> object:
+    """For an order with a number: Python itself refuses all else but true and false."""
+    if type(value) is bool:
+        raise TypeError("true and false are no numbers")
+    return value
+
+
+def _equal(one: Any, other: Any) -> bool:
+    if type(one) is list and type(other) is list:
+        return len(one) == len(other) and all(map(_equal, one, other))
+    if type(one) is dict and type(other) is dict:
+        return one.keys() == other.keys() and all(_equal(one[key], other[key]) for key in one)
+    return bool(one == other) and (type(one) is bool) is (type(other) is bool)
+
+
+def _within(value: Any, among: Any) -> bool:
+    if type(among) is list or (type(among) is dict and type(value) in (*_KEYS, float)):
+        return value in among and (type(value) is str or any(_equal(value, e) for e in among))
+    raise _no_overload("in", value, among)
+
+
+def _index(among: Any, key: Any) -> Any:
+    if type(among) is dict:
+        if not _within(key, among):
+            raise KeyError(key)
+        return among[key]
+    if type(among) is not list or type(key) not in (int, UInt, float) or key % 1:
+        raise _no_overload("[]", among, key)
+    if key < 0:
+        raise IndexError(key)
+    return among[signed(key)]
+
+
+def _has(section: Any, field: str) -> bool:
+    if type(section) is not dict:
+        raise _no_overload("has", section)
+    return field in section
+
+
+def _map(*parts: Any) -> dict[Any, Any]:
+    keys, values = parts[::2], parts[1::2]
+    if not all(type(key) in _KEYS for key in keys) or len(set(keys)) < len(keys):
+        raise TypeError("keys of a map are texts, whole numbers, true or false, and each once")
+    return dict(zip(keys, values, strict=True))
+
+
+# --- logic and macros --------------------------------------------------------------------------
+
+
+def _elements(among: Any) -> Any:
+    if type(among) is list or type(among) is dict:
+        return among
+    raise TypeError(f"{type_name(among)} has no elements")
+
+
+def _counted(elements: Iterable[Any], budget: Iterator[int]) -> Iterator[Any]:
+    for each in elements:
+        if next(budget, None) is None:
+            raise BudgetExceeded("macros in macros look at too many elements")
+        yield each
+
+
+def _until(deciding: bool, elements: Iterable[Any], test: _Lambda = lambda term: term()) -> bool:
+    """``deciding`` as soon as one element gives it, although others have no answer."""
+    others: list[object] = []
+    for each in elements:
+        value = _attempt(test, each)
+        if value is deciding:
+            return deciding
+        if type(value) is not bool:
+            others.append(value)
+    if others and isinstance(others[0], Exception):
+        raise others[0]
+    return _truth(others[0]) if others else not deciding
+
+
+def _collect(elements: Iterable[Any], test: _Lambda, make: _Lambda) -> list[Any]:
+    """What ``make`` gives of those that pass; of errors the last test's counts, as in cel-cpp."""
+    tested = [(each, _attempt(test, each)) for each in elements]
+    for _, passes in reversed(tested):
+        if isinstance(passes, Exception):
+            raise passes
+    return [make(each) for each, passes in tested if passes]
+
+
+def _attempt(test: _Lambda, element: Any) -> object:
+    try:
+        return test(element)
+    except BudgetExceeded:
+        raise
+    except Exception as error:  # noqa: BLE001 - in CEL an error is a value
+        return error
+
+
+_NAMES: Final = {
+    "__builtins__": {},
+    "all": all,
+    "any": any,
+    "budget_of": lambda steps: iter(range(steps)),
+    "collect": _collect,
+    "counted": _counted,
+    "elements": _elements,
+    "equal": _equal,
+    "has": _has,
+    "index": _index,
+    "inf": float("inf"),
+    "len": len,
+    "map_of": _map,
+    "number": _number,
+    "truth": _truth,
+    "types": TYPES,
+    "uint": UInt,
+    "until": _until,
+    "within": _within,
+}

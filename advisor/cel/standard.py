@@ -1,0 +1,333 @@
+"""CEL's own operators and functions (cel-spec, doc/langdef.md, "Standard Definitions").
+
+Values are those of Python, by their exact type: ``True`` is no number. Timestamps and durations
+count microseconds.
+"""
+
+from __future__ import annotations
+
+import math
+import operator
+import re
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from decimal import Decimal
+from functools import cache, lru_cache, partial
+from types import NoneType
+from typing import Any, Final
+
+
+@dataclass(frozen=True, slots=True)
+class Function:
+    """One overload of a function, of a method (``.size``) or of an operator (``+``).
+
+    ``parameters`` and ``returns`` are names of ``TYPES``, ``dyn`` for any, or ``list<string>``.
+    """
+
+    name: str
+    parameters: tuple[str, ...]
+    returns: str
+    doc: str
+    implementation: Callable[..., Any]
+
+
+class UInt(int):
+    """An unsigned number, ``1u``: it does not calculate with signed ones."""
+
+
+TIMESTAMP: Final = "google.protobuf.Timestamp"
+DURATION: Final = "google.protobuf.Duration"
+TYPES: Final[Mapping[str, type]] = {
+    "bool": bool,
+    "int": int,
+    "uint": UInt,
+    "double": float,
+    "string": str,
+    "bytes": bytes,
+    "list": list,
+    "map": dict,
+    "null_type": NoneType,
+    "type": type,
+    TIMESTAMP: datetime,
+    DURATION: timedelta,
+}
+NUMBERS: Final = ("int", "uint", "double")
+ORDERS: Final = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
+
+
+@cache
+def definitions() -> tuple[Function, ...]:
+    """All overloads; what takes values of any type (``==``, ``in``, ``[]``) is the runtime's."""
+    rows = (*_orders(), *_arithmetic(), *_conversions(), *_texts(), *_times())
+    return tuple(
+        Function(name, tuple(parameters.split()), returns, "", implementation)
+        for name, parameters, returns, implementation in rows
+    )
+
+
+def type_name(value: object) -> str:
+    """What CEL calls the type of ``value``."""
+    names = (name for name, kind in TYPES.items() if type(value) is kind)
+    return next(names, type(value).__name__)
+
+
+_Rows = Iterator[tuple[str, str, str, Callable[..., Any]]]
+
+# --- numbers -----------------------------------------------------------------------------------
+
+
+def signed(number: float) -> int:
+    """``number`` as CEL's ``int``, cut off; raises ``OverflowError`` beyond 64 bits."""
+    if not -(2**63) <= number < 2**63:
+        raise OverflowError("a number beyond 64 bits")
+    return int(number)
+
+
+def unsigned(number: float) -> UInt:
+    """``number`` as CEL's ``uint``, likewise."""
+    if not 0 <= number < 2**64:
+        raise OverflowError("an unsigned number below 0 or beyond 64 bits")
+    return UInt(number)
+
+
+def _orders() -> _Rows:
+    pairs = [f"{one} {other}" for one in NUMBERS for other in NUMBERS]
+    pairs += [f"{kind} {kind}" for kind in ("bool", "string", "bytes", TIMESTAMP, DURATION)]
+    for sign, compare in ORDERS.items():
+        for pair in pairs:
+            yield sign, pair, "bool", compare
+
+
+def _arithmetic() -> _Rows:
+    def within(limits: Callable[[int], int], work: Callable[..., int], *numbers: int) -> int:
+        return limits(work(*numbers))
+
+    usual: dict[str, Callable[..., Any]] = {"+": operator.add, "-": operator.sub, "*": operator.mul}
+    for sign, work in (usual | {"/": _quotient, "%": _remainder}).items():
+        yield sign, "int int", "int", partial(within, signed, work)
+        yield sign, "uint uint", "uint", partial(within, unsigned, work)
+    for sign, work in (usual | {"/": _ratio}).items():
+        yield sign, "double double", "double", work
+    for kind in ("string", "bytes", "list"):
+        yield "+", f"{kind} {kind}", kind, operator.add
+    yield "-", "int", "int", partial(within, signed, operator.neg)
+    yield "-", "double", "double", operator.neg
+
+
+def _quotient(one: int, other: int) -> int:
+    """Cut off towards 0, where Python rounds down."""
+    found = abs(one) // abs(other)
+    return found if (one < 0) is (other < 0) else -found
+
+
+def _remainder(one: int, other: int) -> int:
+    return one - other * _quotient(one, other)
+
+
+def _ratio(one: float, other: float) -> float:
+    return one / other if other else one * math.copysign(math.inf, other)
+
+
+# --- conversions -------------------------------------------------------------------------------
+
+
+def _conversions() -> _Rows:
+    for kind in NUMBERS:
+        yield "int", kind, "int", signed
+        yield "uint", kind, "uint", unsigned
+        yield "double", kind, "double", float
+    yield "int", "bool", "int", int
+    yield "int", "string", "int", lambda text: signed(int(_numeral(text)))
+    yield "uint", "string", "uint", lambda text: unsigned(int(_numeral(text)))
+    yield "double", "string", "double", lambda text: float(_numeral(text))
+    for kind in ("string", "int", "uint"):
+        yield "string", kind, "string", str
+    yield "string", "double", "string", _shortest
+    yield "string", "bool", "string", lambda truth: str(truth).lower()
+    yield "string", "bytes", "string", bytes.decode
+    yield "bytes", "string", "bytes", str.encode
+    yield "bytes", "bytes", "bytes", bytes
+    yield "bool", "string", "bool", _truth
+    yield "bool", "bool", "bool", bool
+    yield "dyn", "dyn", "dyn", lambda value: value
+    yield "type", "dyn", "type", type
+
+
+def _numeral(text: str) -> str:
+    if "_" in text or not text.isascii():  # which Python would read
+        raise ValueError(f"{text!r} is no number")
+    return text
+
+
+def _shortest(number: float) -> str:
+    """With the fewest digits that read as the same number, and an exponent from a million on."""
+    if math.isfinite(number) and abs(number) >= 1e6:
+        digits = len(Decimal(repr(number)).normalize().as_tuple().digits)
+        return f"{number:.{digits - 1}e}"
+    return repr(number).removesuffix(".0")
+
+
+def _truth(text: str) -> bool:
+    if text in ("1", "t", "true", "True", "TRUE"):
+        return True
+    if text in ("0", "f", "false", "False", "FALSE"):
+        return False
+    raise ValueError(f"{text!r} is neither true nor false")
+
+
+# --- texts -------------------------------------------------------------------------------------
+
+
+def _texts() -> _Rows:
+    for name in ("size", ".size"):
+        for kind in ("string", "bytes", "list", "map"):
+            yield name, kind, "int", len
+    for name in ("matches", ".matches"):
+        yield name, "string string", "bool", lambda text, pattern: _search(pattern)(text)
+    yield ".contains", "string string", "bool", operator.contains
+    yield ".startsWith", "string string", "bool", str.startswith
+    yield ".endsWith", "string string", "bool", str.endswith
+
+
+@lru_cache(maxsize=128)
+def _search(pattern: str) -> Callable[[str], bool]:
+    """Whether a text holds a pattern of RE2, found in time linear in the text.
+
+    Python's ``re`` backtracks, so that one pattern of a pack could take for ever. pydantic brings
+    the ``regex`` crate, which works as RE2 does and spells a few things differently.
+    """
+    from pydantic_core import SchemaError, SchemaValidator, core_schema
+
+    respelled = re.sub(_PART, _respelled, pattern)
+    try:
+        schema = core_schema.str_schema(pattern=respelled, regex_engine="rust-regex")
+        return SchemaValidator(schema).isinstance_python
+    except SchemaError:
+        raise ValueError(f"{pattern!r} is no regular expression") from None
+
+
+_ESCAPE: Final = r"\\(?:[pPx]\{[^}]*\}|0[0-7]{0,2}|[1-7][0-7]{1,2}|.)"
+_MEMBER: Final = rf"\[:\^?[a-z]+:\]|{_ESCAPE}"
+_PART: Final = (
+    rf"(?s)\\Q(?P<quoted>.*?)(?:\\E|\Z)|{_ESCAPE}|\{{(?!\d+(?:,\d*)?\}})"
+    rf"|\[(?P<members>\^?+\]?+(?:{_MEMBER}|[^\]])*+)\]"
+)
+_IN_ASCII: Final = {
+    r"\d": "[0-9]",
+    r"\D": "[^0-9]",
+    r"\s": r"[\t\n\f\r ]",
+    r"\S": r"[^\t\n\f\r ]",
+    r"\w": "[[:word:]]",
+    r"\W": "[[:^word:]]",
+    r"\b": r"(?-u:\b)",
+    r"\B": r"(?-u:\B)",
+}
+
+
+def _respelled(part: re.Match[str]) -> str:
+    if part["quoted"] is not None:
+        return "".join(map(_by_code, part["quoted"]))
+    if part["members"] is not None:
+        # To the crate these begin a class in a class, and calculate with classes.
+        members = re.sub(rf"(?s){_MEMBER}|[\[&~]|(?<=-)-", _atom, part["members"])
+        return f"[{members}]"
+    return _atom(part)
+
+
+def _atom(part: re.Match[str]) -> str:
+    text = part[0]
+    if len(text) == 1 or text in (r"\<", r"\>"):
+        return _by_code(text[-1])
+    if text[1] == "0" or (len(text) > 2 and text[1].isdecimal()):
+        return _by_code(chr(int(text[1:], 8)))
+    return _IN_ASCII.get(text, text)
+
+
+def _by_code(character: str) -> str:
+    return rf"\x{{{ord(character):x}}}"
+
+
+# --- timestamps and durations ------------------------------------------------------------------
+
+_EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
+_SECOND: Final = timedelta(seconds=1)
+_SECONDS_IN: Final = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600}
+_CALENDAR: Final[Mapping[str, Callable[[datetime], int]]] = {
+    ".getFullYear": lambda time: time.year,
+    ".getMonth": lambda time: time.month - 1,
+    ".getDate": lambda time: time.day,
+    ".getDayOfMonth": lambda time: time.day - 1,
+    ".getDayOfWeek": lambda time: time.isoweekday() % 7,
+    ".getDayOfYear": lambda time: time.timetuple().tm_yday - 1,
+    ".getHours": lambda time: time.hour,
+    ".getMinutes": lambda time: time.minute,
+    ".getSeconds": lambda time: time.second,
+    ".getMilliseconds": lambda time: time.microsecond // 1000,
+}
+
+
+def _times() -> _Rows:
+    def in_zone(read: Callable[[datetime], int], time: datetime, zone: str) -> int:
+        return read(time.astimezone(_zone(zone)))
+
+    yield "timestamp", "string", TIMESTAMP, _timestamp
+    yield "timestamp", "int", TIMESTAMP, lambda seconds: _EPOCH + seconds * _SECOND
+    yield "timestamp", TIMESTAMP, TIMESTAMP, lambda time: time
+    yield "duration", "string", DURATION, _duration
+    yield "duration", DURATION, DURATION, lambda span: span
+    yield "int", TIMESTAMP, "int", lambda time: (time - _EPOCH) // _SECOND
+    yield "string", TIMESTAMP, "string", _timestamp_text
+    yield "string", DURATION, "string", lambda span: _trimmed(f"{span / _SECOND:f}") + "s"
+    for sign, work in (("+", operator.add), ("-", operator.sub)):
+        yield sign, f"{TIMESTAMP} {DURATION}", TIMESTAMP, work
+        yield sign, f"{DURATION} {DURATION}", DURATION, work
+    yield "+", f"{DURATION} {TIMESTAMP}", TIMESTAMP, operator.add
+    yield "-", f"{TIMESTAMP} {TIMESTAMP}", DURATION, operator.sub
+    for name, read in _CALENDAR.items():
+        yield name, TIMESTAMP, "int", read
+        yield name, f"{TIMESTAMP} string", "int", partial(in_zone, read)
+    yield ".getHours", DURATION, "int", lambda span: int(span / timedelta(hours=1))
+    yield ".getMinutes", DURATION, "int", lambda span: int(span / timedelta(minutes=1))
+    yield ".getSeconds", DURATION, "int", lambda span: int(span / _SECOND)
+    yield ".getMilliseconds", DURATION, "int", _milliseconds
+
+
+def _timestamp(text: str) -> datetime:
+    time = datetime.fromisoformat(text.strip().upper())
+    if time.tzinfo is None:
+        raise ValueError(f"{text!r} does not read like 2026-12-01T00:00:00Z")
+    return time.astimezone(UTC)
+
+
+def _duration(text: str) -> timedelta:
+    term = rf"(\d+(?:\.\d*)?|\.\d+)({'|'.join(_SECONDS_IN)})"
+    if not re.fullmatch(rf"[-+]?(?:0|(?:{term})+)", text, re.ASCII):
+        raise ValueError(f"{text!r} does not read like 1h30m")
+    seconds = sum(float(count) * _SECONDS_IN[unit] for count, unit in re.findall(term, text))
+    return timedelta(seconds=-seconds if text.startswith("-") else seconds)
+
+
+def _milliseconds(span: timedelta) -> int:
+    return _remainder(int(span / timedelta(milliseconds=1)), 1000)
+
+
+def _timestamp_text(time: datetime) -> str:
+    return _trimmed(time.replace(tzinfo=None).isoformat(timespec="microseconds")) + "Z"
+
+
+def _trimmed(seconds: str) -> str:
+    """With six, three or no decimals."""
+    return seconds.removesuffix("000").removesuffix(".000")
+
+
+def _zone(name: str) -> tzinfo:
+    from zoneinfo import ZoneInfo
+
+    hours, colon, minutes = name.partition(":")
+    if colon:
+        return timezone(_duration(f"{hours}h{minutes}m"))
+    try:
+        return UTC if name in ("", "UTC") else ZoneInfo(name)
+    except (KeyError, OSError):
+        raise ValueError(f"there is no time zone {name!r}") from None

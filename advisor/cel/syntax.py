@@ -1,0 +1,316 @@
+"""The syntax tree of a CEL expression, and its parser (cel-spec, doc/langdef.md, "Syntax")."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final, NamedTuple, TypeVar
+
+from advisor.cel.standard import UInt, signed, unsigned
+from advisor.errors import RuleError
+
+MAX_DEPTH: Final = 40
+"""Of brackets and of operators in one another; cel-cpp takes 32."""
+
+Literal = bool | int | float | str | bytes | None
+
+
+@dataclass(frozen=True, slots=True)
+class Constant:
+    """A literal; ``null`` is None. As in every node, ``at`` is its position in the text."""
+
+    value: Literal
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class Name:
+    """A variable of the environment or of an enclosing macro, or the name of a type."""
+
+    name: str
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class Select:
+    """``operand.field``, or ``has(operand.field)`` when ``presence`` is set."""
+
+    operand: Node
+    field: str
+    presence: bool
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class Call:
+    """A function (``size``), a method with its target first (``.size``), or an operator (``+``).
+
+    ``&&`` and ``||`` hold all terms of their chain; the others with a name of their own are ``?:``
+    and ``[]``.
+    """
+
+    function: str
+    arguments: tuple[Node, ...]
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class Items:
+    """A list literal; or a map literal, whose keys and values take turns."""
+
+    elements: tuple[Node, ...]
+    is_map: bool
+    at: int
+
+
+@dataclass(frozen=True, slots=True)
+class Macro:
+    """``all``, ``exists``, ``exists_one``, ``filter`` or ``map``; the last two make a list."""
+
+    name: str
+    range: Node
+    variable: str
+    condition: Node | None
+    element: Node | None
+    at: int
+
+
+Node = Constant | Name | Select | Call | Items | Macro
+
+
+def parse(source: str) -> Node:
+    """The tree of ``source``; raises ``RuleError`` with the place underlined."""
+    return _Parser(source).whole()
+
+
+def underlined(message: str, source: str, at: int, length: int = 1) -> str:
+    """``message``, and below it the line of ``source`` with a mark at position ``at``."""
+    start = source.rfind("\n", 0, at) + 1
+    line = source[start:].partition("\n")[0]
+    return f"{message}\n | {line}\n | {'.' * (at - start)}{'^' * length}"
+
+
+_TOKEN: Final = re.compile(
+    r"""(?P<space>\s+|//[^\n]*)
+    |(?P<double>\d*\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+)
+    |(?P<int>(?:0[xX][0-9a-fA-F]+|\d+)[uU]?)
+    |(?P<text>[bB]?(?:
+        [rR](?:"{3}.*?"{3}|'{3}.*?'{3}|"[^"\n\r]*"|'[^'\n\r]*')
+        |"{3}(?:[^\\]|\\.)*?"{3}|'{3}(?:[^\\]|\\.)*?'{3}
+        |"(?:[^"\\\n\r]|\\.)*"|'(?:[^'\\\n\r]|\\.)*'))
+    |(?P<type>google\.protobuf\.(?:Timestamp|Duration)\b)
+    |(?P<word>(?:true|false|null)\b)
+    |(?P<sign>in\b|&&|\|\||[=!<>]=|[-+*/%<>!?:.,()\[\]{}])
+    |(?P<name>[A-Za-z_]\w*)
+    |(?P<quoted>`[\w./ -]+`)
+    |(?P<other>.)""",
+    re.VERBOSE | re.ASCII | re.DOTALL,
+)
+_ESCAPE: Final = re.compile(
+    r"\\([xX][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|[0-3][0-7]{2}|.)", re.DOTALL
+)
+_ESCAPED: Final = dict(zip("abfnrtv\\\"'`?", "\a\b\f\n\r\t\v\\\"'`?", strict=True))
+_WORDS: Final = {"true": True, "false": False, "null": None}
+_PRECEDENCE: Final = (("==", "!=", "<", "<=", ">", ">=", "in"), ("+", "-"), ("*", "/", "%"))
+_MACROS: Final = ("all", "exists", "exists_one", "filter", "map")
+
+_T = TypeVar("_T")
+
+
+class _Token(NamedTuple):
+    kind: str
+    text: str
+    at: int
+
+
+class _Parser:
+    def __init__(self, source: str) -> None:
+        self._source = source
+        found = [_Token(m.lastgroup or "", m[0], m.start()) for m in _TOKEN.finditer(source)]
+        found.append(_Token("end", "", len(source)))
+        self._ahead = [token for token in reversed(found) if token.kind != "space"]
+        self._depth = 0
+
+    def whole(self) -> Node:
+        node = self._expression()
+        if self._next.kind != "end":
+            raise self._unexpected(self._next)
+        return node
+
+    def _expression(self) -> Node:
+        self._depth += 1
+        if self._depth > MAX_DEPTH:
+            raise self._error(f"brackets nest more than {MAX_DEPTH} deep", self._next.at)
+        node = self._either()
+        if sign := self._take("?"):
+            then = self._either()
+            self._expect(":")
+            node = Call("?:", (node, then, self._expression()), sign.at)
+        self._depth -= 1
+        return node
+
+    def _either(self) -> Node:
+        return self._chain("||", lambda: self._chain("&&", self._binary))
+
+    def _chain(self, operator: str, term: Callable[[], Node]) -> Node:
+        terms = [term()]
+        while self._take(operator):
+            terms.append(term())
+        return Call(operator, tuple(terms), terms[0].at) if len(terms) > 1 else terms[0]
+
+    def _binary(self, level: int = 0) -> Node:
+        if level == len(_PRECEDENCE):
+            return self._unary()
+        node = self._binary(level + 1)
+        while sign := self._take(*_PRECEDENCE[level]):
+            node = Call(sign.text, (node, self._binary(level + 1)), sign.at)
+        return node
+
+    def _unary(self) -> Node:
+        sign = self._take("!", "-")
+        if sign is None:
+            return self._member()
+        odd = True
+        while self._take(sign.text):
+            odd = not odd
+        if odd and sign.text == "-" and self._next.kind in ("int", "double"):
+            # Part of the number: the smallest one has no positive counterpart.
+            self._ahead[-1] = self._next._replace(text=f"-{self._next.text}")
+            return self._member()
+        return Call(sign.text, (self._member(),), sign.at) if odd else self._member()
+
+    def _member(self) -> Node:
+        node = self._primary()
+        while sign := self._take(".", "["):
+            if sign.text == "[":
+                node = Call("[]", (node, self._expression()), sign.at)
+                self._expect("]")
+                continue
+            name = self._ahead.pop()
+            if name.kind not in ("name", "quoted"):
+                raise self._unexpected(name)
+            if self._take("("):
+                node = self._method(node, name)
+            else:
+                node = Select(node, name.text.strip("`"), False, name.at)
+        return node
+
+    def _primary(self) -> Node:
+        token = self._ahead.pop()
+        if token.text == "." and self._next.kind in ("name", "type"):
+            token = self._ahead.pop()  # "from the root": there are no other namespaces
+        if token.kind in ("int", "double", "text", "word"):
+            try:
+                return Constant(_literal(token), token.at)
+            except (ValueError, OverflowError) as error:
+                raise self._error(str(error), token.at) from None
+        if token.kind in ("name", "type"):
+            return self._function(token) if self._take("(") else Name(token.text, token.at)
+        if token.text == "(":
+            node = self._expression()
+            self._expect(")")
+            return node
+        if token.text == "[":
+            return Items(self._listed(self._expression, "]"), False, token.at)
+        if token.text == "{":
+            entries = self._listed(self._entry, "}")
+            return Items(tuple(part for entry in entries for part in entry), True, token.at)
+        raise self._unexpected(token)
+
+    def _entry(self) -> tuple[Node, Node]:
+        key = self._expression()
+        self._expect(":")
+        return key, self._expression()
+
+    def _listed(self, item: Callable[[], _T], closing: str) -> tuple[_T, ...]:
+        found = [] if self._next.text in (closing, ",") else [item()]
+        while found and self._next.text == "," and self._ahead[-2].text != closing:
+            self._expect(",")
+            found.append(item())
+        if closing != ")":
+            self._take(",")
+        self._expect(closing)
+        return tuple(found)
+
+    def _function(self, name: _Token) -> Node:
+        match name.text, self._listed(self._expression, ")"):
+            case "has", (Select(operand, field),):
+                return Select(operand, field, True, name.at)
+            case "has", _:
+                raise self._error("has() takes a field, as in has(design.etcd)", name.at)
+            case _, arguments:
+                return Call(name.text, arguments, name.at)
+
+    def _method(self, target: Node, token: _Token) -> Node:
+        name, at = token.text, token.at
+        given = self._listed(self._expression, ")")
+        if name not in _MACROS:
+            return Call(f".{name}", (target, *given), at)
+        match given:
+            case (Name(variable), element) if name == "map":
+                return Macro(name, target, variable, None, element, at)
+            case (Name(variable), condition, element) if name == "map":
+                return Macro(name, target, variable, condition, element, at)
+            case (Name(variable) as same, condition):
+                kept = same if name == "filter" else None
+                return Macro(name, target, variable, condition, kept, at)
+        raise self._error(f"{name}() takes a name and an expression", at)
+
+    @property
+    def _next(self) -> _Token:
+        return self._ahead[-1]
+
+    def _take(self, *signs: str) -> _Token | None:
+        return self._ahead.pop() if self._ahead[-1].text in signs else None
+
+    def _expect(self, sign: str) -> None:
+        if not self._take(sign):
+            raise self._error(f"{sign!r} is expected here", self._next.at)
+
+    def _unexpected(self, token: _Token) -> RuleError:
+        what = repr(token.text) if token.text else "the end"
+        return self._error(f"{what} is not expected here", token.at)
+
+    def _error(self, message: str, at: int) -> RuleError:
+        return RuleError(underlined(f"Syntax error: {message}", self._source, at))
+
+
+def _literal(token: _Token) -> Literal:
+    match token.kind:
+        case "int":
+            return _whole_number(token.text.lower())
+        case "double":
+            return float(token.text)
+        case "text":
+            return _text(token.text)
+        case _:
+            return _WORDS[token.text]
+
+
+def _whole_number(text: str) -> int | UInt:
+    number = int(text.removesuffix("u"), 16 if "x" in text else 10)
+    return unsigned(number) if text.endswith("u") else signed(number)
+
+
+def _text(literal: str) -> str | bytes:
+    quoted = literal.lstrip("bBrR")
+    prefix = literal.removesuffix(quoted).lower()
+    quotes = 3 if quoted.startswith(quoted[0] * 3) else 1
+    text = quoted[quotes:-quotes]
+    if "b" in prefix:
+        text = text.encode().decode("latin-1")  # a character a byte, as its escapes give them
+    if "r" not in prefix:
+        text = _ESCAPE.sub(_unescaped, text)
+    return text.encode("latin-1") if "b" in prefix else text
+
+
+def _unescaped(escape: re.Match[str]) -> str:
+    code = escape[1]
+    if code in _ESCAPED:
+        return _ESCAPED[code]
+    if len(code) > 1:
+        number = int(code, 8) if code.isdecimal() else int(code[1:], 16)
+        if number < 0xD800 or 0xDFFF < number <= 0x10FFFF:
+            return chr(number)
+    raise ValueError(f"{escape[0]} stands for no character")
