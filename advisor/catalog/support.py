@@ -75,6 +75,7 @@ class Calendar:
         """``karpenter_minimum``: the oldest Karpenter per Kubernetes minor."""
         self._releases = {(each.component, each.version): each for each in releases}
         self._karpenter_minimum = karpenter_minimum
+        self._versions: dict[str, tuple[str, ...]] = {}
 
     def release(self, component: str, version: str) -> Release | None:
         """The release itself, or the minor that the patch version belongs to."""
@@ -83,8 +84,10 @@ class Calendar:
 
     def versions(self, component: str) -> tuple[str, ...]:
         """Versions of a component in the calendar, oldest first."""
-        known = (version for name, version in self._releases if name == component)
-        return tuple(sorted(known, key=_version_order))
+        if component not in self._versions:
+            known = (version for name, version in self._releases if name == component)
+            self._versions[component] = tuple(sorted(known, key=_version_order))
+        return self._versions[component]
 
     def eks_standard_end(self, version: str) -> date | None:
         """The day EKS standard support ends; from its beginning the extended fee is due."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import lru_cache
 from typing import Any, Final
 
 from advisor.catalog import Catalog
@@ -224,6 +225,7 @@ def capacity(design: Design, catalog: Catalog) -> Capacity | None:
     return Capacity(known, workload, Decimal(str(design.workload.peak_factor)))
 
 
+@lru_cache(maxsize=256)
 def node_capacity(
     kind: InstanceType, pods: int, daemonsets: int, catalog: Catalog, *, eks: bool
 ) -> NodeCapacity:

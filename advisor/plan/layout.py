@@ -6,16 +6,41 @@ exported file cannot disagree about a zone or a range.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, wraps
 from ipaddress import IPv4Network, ip_network
+from typing import TypeVar
 
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Subnet
 from advisor.model.vocabulary import EtcdTopology, NodeSubnets, SubnetRole
 
 _SMALLEST_SUBNET = 28  # AWS: subnets are /16 to /28
+
+_T = TypeVar("_T")
+
+
+def once_a_design(work_out: Callable[[Design], _T]) -> Callable[[Design], _T]:
+    """``work_out``, done once for a design however many parts of its plan ask.
+
+    Parts ask for what they need and are not handed the whole layout, because the search for better
+    designs learns from the fields that a part reads which decisions it depends on. Its stand-in
+    for a design changes between two calls, and is never answered from memory.
+    """
+    last: tuple[Design, _T] | None = None
+
+    @wraps(work_out)
+    def answer(design: Design) -> _T:
+        nonlocal last
+        if type(design) is not Design:
+            return work_out(design)
+        known = last  # another thread may put its own design there
+        if known is None or known[0] is not design:
+            known = last = design, work_out(design)
+        return known[1]
+
+    return answer
 
 
 def deal(count: int, zones: Sequence[str]) -> tuple[str, ...]:
@@ -34,6 +59,7 @@ def unique(zones: Sequence[str]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(zones))
 
 
+@once_a_design
 def control_plane_zones(design: Design) -> tuple[str, ...]:
     """One zone for each self-run control-plane member; empty when AWS runs them."""
     if design.control_plane.managed:
@@ -42,6 +68,7 @@ def control_plane_zones(design: Design) -> tuple[str, ...]:
     return deal(design.control_plane.count, zones)
 
 
+@once_a_design
 def etcd_zones(design: Design) -> tuple[str, ...]:
     """One zone for each etcd member; empty when AWS runs etcd.
 
@@ -60,6 +87,7 @@ def pool_zones(pool: NodePool, design: Design) -> tuple[str, ...]:
     return unique(pool.zones or design.placement.zones)
 
 
+@once_a_design
 def zones_in_use(design: Design) -> tuple[str, ...]:
     """Every zone that needs subnets, in the order of the design."""
     pools = [z for pool in design.nodes.pools for z in pool_zones(pool, design)]
@@ -79,6 +107,7 @@ class PlannedSubnet:
     free_ips: int | None = None
 
 
+@once_a_design
 def subnets(design: Design) -> tuple[PlannedSubnet, ...]:
     """The subnets of the design: those listed in it, or planned from the VPC range."""
     listed = design.network.subnets

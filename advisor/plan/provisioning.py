@@ -24,7 +24,7 @@ from advisor.model.vocabulary import (
     SubnetRole,
     Tool,
 )
-from advisor.plan.layout import subnets, zones_in_use
+from advisor.plan.layout import once_a_design, subnets, zones_in_use
 
 KOPS_ETCD_CLUSTERS: Final = ("main", "events", "cilium", "leases")
 """The names kops accepts (validateEtcdClusterSpec)."""
@@ -156,6 +156,7 @@ def nat_mode(design: Design) -> NatMode:
     return wanted
 
 
+@once_a_design
 def nat_zones(design: Design) -> tuple[str | None, ...]:
     """Zone of each NAT gateway that is made; a regional one has no zone.
 

@@ -300,7 +300,7 @@ def plain(value: object) -> Plain:
     if type(value) is tuple or type(value) is list:
         return [each if type(each) in _PLAIN else plain(each) for each in value]
     if isinstance(value, Enum):
-        return plain(value.value)
+        return value._value_
     if type(value) is not dict and isinstance(value, BaseModel):
         value = value.__dict__
     if type(value) is dict or isinstance(value, Mapping):
