@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import sys
+from contextlib import contextmanager
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 import click
@@ -13,7 +16,7 @@ if TYPE_CHECKING:
 
     from advisor.cli.workbench import Workbench
     from advisor.evaluate import Evaluation
-    from advisor.explore import Found, Front
+    from advisor.explore import Found, Front, Judgement
     from advisor.explore.proposals import Proposals
     from advisor.store.references import Document
 
@@ -128,7 +131,23 @@ def _fronts(
                 left = (monotonic() - begun) / number * (len(places) - number)
                 said = f"about {max(1, left):.0f} s left"
             say(f"{region}: {number + 1} of {len(places)}; {said}")
-        yield from fronts(now, bench.judgement, free, hold)
+        with _with_progress(bench.judgement) as by:
+            yield from fronts(now, by, free, hold)
+
+
+@contextmanager
+def _with_progress(by: Judgement) -> Iterator[Judgement]:
+    """On a terminal one line says how far a search is, and is gone afterwards."""
+    from advisor.report.explored import narrated
+
+    def show(text: str) -> None:
+        if sys.stderr.isatty():
+            click.echo(f"\r{text:<39}\r", nl=False, err=True)
+
+    try:
+        yield replace(by, progress=narrated(show))
+    finally:
+        show("")
 
 
 def _take(
@@ -230,7 +249,8 @@ def propose(
     load = read_load(files) if files else stated(pods or _USUAL_PODS, vcpus, memory)
     wishes = wishes_for(load, bench, region, budget, availability, tool, survive_zone=survive_zone)
     guessed = {"vcpus": load.without_cpu, "memory": load.without_memory}
-    found = proposals.propose(wishes, bench.judgement)
+    with _with_progress(bench.judgement) as by:
+        found = proposals.propose(wishes, by)
     if output_format == "json":
         write_json(proposals_data(wishes, found, guessed, bench.today, load_data(load)))
     else:

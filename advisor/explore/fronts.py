@@ -5,19 +5,21 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
-from itertools import count
 
 from advisor.availability import Parameters, budget_minutes
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.explore.knobs import Knob, knobs_of
-from advisor.explore.platforms import elsewhere, platform_of
+from advisor.explore.platforms import PLATFORMS, elsewhere, platform_of
 from advisor.explore.search import Found, Search, serious
 from advisor.explore.tables import figures
 from advisor.model.design import Design
 from advisor.plan import machines_known
 from advisor.rules import RuleBook
+
+Progress = Callable[[int, int], None]
+"""Is told how many platforms of how many are searched; what it raises ends the search."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +30,7 @@ class Judgement:
     rules: RuleBook
     parameters: Parameters
     evaluate: Callable[[Design], Evaluation]
+    progress: Progress = lambda *_: None
 
     def search(
         self,
@@ -91,7 +94,8 @@ class Exploration:
             NotFoundError: ``free`` or ``hold`` of this exploration names what is no knob.
             AdvisorError: nobody has stated machines to search by.
         """
-        for place in count():
+        for place in range(len(PLATFORMS)):
+            self._by.progress(place, len(PLATFORMS))
             if place == len(self._found):
                 more = next(self._others, None)
                 if more is None:

@@ -17,7 +17,7 @@ from advisor.rules import RuleBook, Severity
 EKS: Final = "EKS"
 AUTO_MODE: Final = "EKS Auto Mode"
 SELF_RUN: Final = "kops"
-_PLATFORMS: Final = (EKS, AUTO_MODE, SELF_RUN)
+PLATFORMS: Final = (EKS, AUTO_MODE, SELF_RUN)
 
 _MOST_FIXES: Final = 20
 
@@ -34,7 +34,7 @@ def elsewhere(
 ) -> Iterator[tuple[str, Evaluation]]:
     """The design of ``now`` on each other platform, repaired where rules know how."""
     own = platform_of(now.design)
-    for platform in _PLATFORMS:
+    for platform in PLATFORMS:
         if platform == own or (platform == SELF_RUN and not now.design.control_plane.managed):
             continue
         try:

@@ -200,7 +200,9 @@ def _points(wishes: Wishes, profile: str, by: Judgement) -> tuple[list[Proposal]
     """Every design that none of its platform beats."""
     found, exact, carried = [], True, False
     most = budget_minutes(wishes.availability_percent / 100)
-    for begin in _starts(wishes, profile, by.catalog):
+    starts = tuple(_starts(wishes, profile, by.catalog))
+    for done, begin in enumerate(starts):
+        by.progress(done, len(starts))
         sized = _sized(begin, by)
         if sized is None:
             continue

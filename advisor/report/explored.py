@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from advisor.evaluate import Evaluation
 from advisor.explore import Found, Front, cheapest_as_good, figures
+from advisor.explore.fronts import Progress
 from advisor.explore.proposals import Compromise, Proposal, Proposals, Wishes
 from advisor.formats.workloads import Application, Load
 from advisor.model.design import Design
@@ -17,7 +18,16 @@ from advisor.model.paths import differences
 from advisor.model.vocabulary import IpFamily, NodeAutoscaler
 from advisor.plan.fitting import load_is_assumed
 from advisor.report.findings import headline
-from advisor.report.text import capital, cells_table, columns, count, dollars, table, wrapped
+from advisor.report.text import (
+    TimeLeft,
+    capital,
+    cells_table,
+    columns,
+    count,
+    dollars,
+    table,
+    wrapped,
+)
 from advisor.rules import Severity
 
 _GAP: Final = 2
@@ -476,3 +486,14 @@ def _unused(load: Load) -> Iterator[str]:
 
 def _number(load: Load, each: Callable[[Application], bool]) -> int:
     return sum(1 for application in load.applications if each(application))
+
+
+def narrated(say: Callable[[str], object]) -> Progress:
+    """The progress of a search in words: ``platform 2 of 3, about 2 s left``."""
+    rest = TimeLeft(wait=0)
+
+    def progress(done: int, total: int) -> None:
+        left = rest.after(done, total)
+        say(f"platform {done + 1} of {total}{', ' if left else ''}{left}")
+
+    return progress

@@ -153,21 +153,24 @@ def _folded(cell: str, width: int) -> list[str]:
 class TimeLeft:
     """Judges the rest by the part that is done."""
 
-    def __init__(self, clock: Callable[[], float] = monotonic) -> None:
-        self._clock = clock
+    def __init__(self, clock: Callable[[], float] = monotonic, *, wait: float = 1) -> None:
+        """``wait``: the seconds of work that it takes to judge by."""
+        self._clock, self._wait = clock, wait
         self._began: tuple[int, float] | None = None
         self._done = 0
 
     def after(self, done: int, total: int) -> str:
-        """``about 12 s left``; empty in the first second. A smaller ``done`` begins anew."""
+        """``about 12 s left``; empty at first. A smaller ``done`` begins anew."""
         now = self._clock()
         if self._began is None or done < self._done:
             self._began = (done, now)
         self._done = done
         first, since = self._began
-        if done == first or now - since < 1:
+        if done == first or now - since < self._wait:
             return ""
         seconds = (now - since) / (done - first) * max(total - done, 0)
         return (
-            f"about {seconds:.0f} s left" if seconds < 100 else f"about {seconds / 60:.0f} min left"
+            f"about {max(1, seconds):.0f} s left"
+            if seconds < 100
+            else f"about {seconds / 60:.0f} min left"
         )

@@ -20,27 +20,45 @@ class Result(Message):
 
 
 @dataclass
+class Progressed(Message):
+    """How far it is, in words."""
+
+    text: str
+
+
+@dataclass
 class Finished(Message):
     """There is no more to come; with a problem when that is why."""
 
     problem: AdvisorError | None = None
 
 
-class Search:
+class Search(threading.Thread):
     """Posts each of ``results`` as it comes. Textual's own threads would hold up the exit."""
 
     def __init__(
         self, post: Callable[[Message], object], results: Callable[[], Iterable[Any]]
     ) -> None:
+        super().__init__(daemon=True, name="search of the wizard")
         self._post, self._results = post, results
         self._stopped = False
-        threading.Thread(target=self._run, daemon=True, name="search of the wizard").start()
+        self.start()
 
     def stop(self) -> None:
         """Nobody wants the rest."""
         self._stopped = True
 
-    def _run(self) -> None:
+    @staticmethod
+    def report(text: str) -> None:
+        """From inside ``results``: say how far it is, or end it there if it was stopped."""
+        search = threading.current_thread()
+        assert isinstance(search, Search)
+        if search._stopped:
+            raise AdvisorError("The search was stopped.")
+        search._post(Progressed(text))
+
+    def run(self) -> None:
+        """The work of the thread."""
         problem = None
         try:
             for each in self._results():

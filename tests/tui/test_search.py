@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -145,3 +146,31 @@ async def test_a_load_leads_to_a_design(
         assert app.work.design.control_plane.endpoint.public_cidrs == ("8.8.4.0/24", "9.9.9.9/32")
         assert not app.work.is_saved
     assert [each.pods for each in asked] == [250]
+
+
+async def test_a_search_says_how_long_it_takes_and_is_stopped_with_the_form_kept(
+    wizard: Wizard, rules: RuleBook, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    go_on, threads, steps = threading.Event(), [], []
+
+    def propose(wishes, by):
+        threads.append(threading.current_thread())
+        for done in range(3):
+            by.progress(done, 3)
+            steps.append(done)
+            go_on.wait(30 * done)
+
+    monkeypatch.setattr("advisor.tui.screens.propose.propose", propose)
+    app = wizard(None, rules=rules)
+    async with app.run_test(size=WIDE) as pilot:
+        await pilot.press("enter")
+        await settled(pilot)
+        type_text(app, "250")
+        await pilot.press("enter")
+        assert "platform 2 of 3, about 1 s left" in await until(pilot, lambda text: "left" in text)
+        await pilot.press("escape")
+        go_on.set()
+        threads[0].join()
+        assert steps == [0, 1]
+        assert "Enter: find designs" in await settled(pilot)
+        assert app.screen.query_one("#wish-pods", Input).value == "250"

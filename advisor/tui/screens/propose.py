@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from ipaddress import ip_network
 from typing import TYPE_CHECKING, ClassVar, Final
@@ -22,10 +22,10 @@ from advisor.explore.proposals import Proposal, Proposals, Wishes, per_pod, prop
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
-from advisor.report.explored import why_none_fits
+from advisor.report.explored import narrated, why_none_fits
 from advisor.report.text import capital
 from advisor.store.files import check_name
-from advisor.tui.background import Finished, Result, Search
+from advisor.tui.background import Finished, Progressed, Result, Search
 from advisor.tui.base_app import TooSmall
 from advisor.tui.theme import tally
 from advisor.tui.widgets.detailed import Detailed, Row, cut, heading
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from advisor.explore import Judgement
 
 _MUTED: Final = "$foreground-muted"
+_KEYS: Final = "Enter: find designs that fit   Tab: next field"
 _TOOLS: Final = ("kops", "eksctl", "cloudformation", "terraform", "capa", "kubeadm")
 
 
@@ -68,7 +69,7 @@ class ProposeScreen(Screen[Design | None]):
     CSS_PATH: ClassVar = ["design.tcss", "propose.tcss"]
     AUTO_FOCUS = "#wish-pods"
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("escape", "dismiss(None)", "Back", id="propose.back"),
+        Binding("escape", "back", "Back", id="propose.back"),
         Binding("down", "app.focus_next", "Next field", show=False, id="propose.next"),
         Binding("up", "app.focus_previous", "Field before", show=False, id="propose.previous"),
     ]
@@ -93,9 +94,7 @@ class ProposeScreen(Screen[Design | None]):
                     with Horizontal(classes="wish"):
                         yield Static(field.label, classes="wish-label")
                         yield Input(field.value, field.hint, compact=True, id=f"wish-{field.name}")
-                yield KeyHints(
-                    "Enter: find designs that fit   Tab: next field", id="propose-problem"
-                )
+                yield KeyHints(_KEYS, id="propose-problem")
             yield ProposalList(id="proposals")
         yield Footer()
         yield TooSmall()
@@ -118,8 +117,23 @@ class ProposeScreen(Screen[Design | None]):
             return
         if self._search is not None:
             self._search.stop()
-        self._say("Looking for designs that fit ... Esc stops")
+        self._say("Looking for designs that fit ...   Esc: stop")
         self._search = Search(self.post_message, lambda: _proposals(wishes, self._by))
+
+    def on_progressed(self, event: Progressed) -> None:
+        """Say how far the search is."""
+        event.stop()
+        if self._search is not None:
+            self._say(f"Looking: {event.text}   Esc: stop")
+
+    def action_back(self) -> None:
+        """Stop the search and keep what was typed; without one, leave."""
+        if self._search is None:
+            self.dismiss(None)
+            return
+        self._search.stop()
+        self._search = None
+        self._say(_KEYS)
 
     def _text(self, name: str) -> str:
         return self.query_one(f"#wish-{name}", Input).value.strip()
@@ -190,6 +204,7 @@ class ProposeScreen(Screen[Design | None]):
     def on_finished(self, event: Finished) -> None:
         """The search may have ended without an answer."""
         event.stop()
+        self._search = None
         if event.problem is not None:
             self._say(f"✖ {event.problem.message} {event.problem.hint}".rstrip(), "$text-error")
 
@@ -242,4 +257,4 @@ class ProposalList(Detailed):
 
 
 def _proposals(wishes: Wishes, by: Judgement) -> Iterable[Proposals]:
-    yield propose(wishes, by)
+    yield propose(wishes, replace(by, progress=narrated(Search.report)))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 from typing import TYPE_CHECKING, ClassVar, Final
 
@@ -14,8 +15,9 @@ from textual.screen import Screen
 from textual.widgets import Static
 
 from advisor.explore import Exploration, Found, Front
+from advisor.report.explored import narrated
 from advisor.session import describe_effect, effect
-from advisor.tui.background import Finished, Result, Search
+from advisor.tui.background import Finished, Progressed, Result, Search
 from advisor.tui.base_app import TooSmall, settle_focus
 from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.dialogs import Item, Picker
@@ -56,6 +58,7 @@ class VariantsScreen(Screen[Found | None]):
         """``free`` is a question whose answer may change as well."""
         super().__init__()
         self._free = free
+        by = replace(by, progress=narrated(Search.report))
         self._exploration = Exploration(now, by, (free.id,) if free else ())
         self._held: frozenset[str] = frozenset()
         self._now, self._by, self._rules = now, by, rules
@@ -99,11 +102,16 @@ class VariantsScreen(Screen[Found | None]):
         self.draw_scatter()
         self.call_after_refresh(settle_focus, self, self.query_one(VariantList).take_focus)
 
+    def on_progressed(self, event: Progressed) -> None:
+        """Say how far the search is."""
+        event.stop()
+        self._state = f"Looking: {event.text} ... Esc stops"
+        self.query_one(VariantList).redraw_head(self._head)
+
     def on_result(self, event: Result) -> None:
         """The variants of one platform."""
         event.stop()
         self._fronts.append(event.value)
-        self._state = f"{event.value.platform} is searched; looking elsewhere ... Esc stops"
         self._show()
 
     def on_finished(self, event: Finished) -> None:
