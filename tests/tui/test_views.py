@@ -490,3 +490,17 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
         await pilot.press("1", "enter")
         await settled(pilot)
         assert app.work
+
+
+async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
+    app = wizard()
+    async with app.run_test(size=WIDE) as pilot:
+        await pilot.press("e")
+        await settled(pilot)
+        await pilot.press("Z")
+        await settled(pilot)
+        app.focused.scroll_end(animate=False)
+        text = await settled(pilot)
+        assert all(
+            line[:100] in text for line in app.screen.exports.ready.export.text.splitlines()[-20:]
+        )

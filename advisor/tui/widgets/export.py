@@ -10,15 +10,15 @@ from typing import ClassVar, Final
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Horizontal, Vertical, VerticalScroll
+from textual.containers import Horizontal, Vertical
 from textual.content import Content
-from textual.highlight import highlight
 from textual.widgets import OptionList, Static
 from textual.widgets.option_list import Option
 
 from advisor.tui.messages import JumpWanted, ProductShown, WriteWanted
 from advisor.tui.widgets.detailed import ReadingList, cut, fit
 from advisor.tui.widgets.footer import KeyHints
+from advisor.tui.widgets.source_view import SourceView
 
 _MUTED: Final = "$foreground-muted"
 _NOTHING: Final = Content("")
@@ -85,8 +85,7 @@ class ExportView(Vertical, can_focus=False):
         super().__init__(id=id)
         self._list = ReadingList(compact=True, classes="export-list")
         self._head = Static(classes="export-head")
-        self._scroll = VerticalScroll(classes="export-scroll")
-        self._text = Static(classes="export-text")
+        self._text = SourceView(classes="export-text")
         self._note = KeyHints(classes="export-note")
         self._shown: Preview | None = None
         self._rows: list[Product | Remark | None] = []
@@ -97,8 +96,7 @@ class ExportView(Vertical, can_focus=False):
             yield self._list
             with Vertical():
                 yield self._head
-                with self._scroll:
-                    yield self._text
+                yield self._text
         yield self._note
 
     def show(self, preview: Preview) -> None:
@@ -107,12 +105,8 @@ class ExportView(Vertical, can_focus=False):
         if preview == before:
             return
         if before is None or (before.text, before.problem) != (preview.text, preview.problem):
-            problem = Content(preview.problem)
-            text = highlight(preview.text, language=preview.language)
-            wraps = bool(preview.problem) or preview.language == "markdown"
-            self._text.set_class(wraps, "-prose")
-            self._text.update(problem if preview.problem else text)
-            self._scroll.scroll_home(animate=False)
+            language = "text" if preview.problem else preview.language
+            self._text.show(preview.problem or preview.text, language)
         self._head.update(preview.head)
         self._draw_list()
         self._say()
@@ -176,7 +170,7 @@ class ExportView(Vertical, can_focus=False):
 
     def take_focus(self) -> None:
         """Keys go to the list; to the text, where that is enlarged."""
-        (self._list if self._list.display else self._scroll).focus()
+        (self._list if self._list.display else self._text).focus()
 
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Another product is shown; a remark is read in full."""
@@ -215,7 +209,7 @@ class ExportView(Vertical, can_focus=False):
 
     def action_read(self, direction: int) -> None:
         """Scroll the text."""
-        self._scroll.scroll_relative(y=5 * direction, animate=False)
+        self._text.scroll_relative(y=5 * direction, animate=False)
 
 
 def _sections(preview: Preview) -> Iterator[tuple[str, list[Product | Remark]]]:

@@ -1,0 +1,63 @@
+"""A long text with syntax highlighting, of which only the lines in sight are drawn."""
+
+from __future__ import annotations
+
+import textwrap
+from typing import Final
+
+from rich.cells import cell_len
+from textual.content import Content
+from textual.geometry import Size
+from textual.highlight import highlight
+from textual.scroll_view import ScrollView
+from textual.strip import Strip
+from textual.visual import Visual
+
+_PROSE: Final = ("markdown", "text")
+"""Languages whose lines are wrapped; those of others scroll sideways."""
+
+
+class SourceView(ScrollView, can_focus=True):
+    """Highlights as far as somebody reads: a whole template would take a second."""
+
+    ALLOW_SELECT = False
+    DEFAULT_CSS = "SourceView { overflow: auto auto; scrollbar-gutter: stable; text-wrap: nowrap; }"
+
+    def __init__(self, *, classes: str) -> None:
+        super().__init__(classes=classes)
+        self._text = self._language = ""
+        self._lines: list[str] = []
+        self._highlighted: list[Content] = []
+
+    def show(self, text: str, language: str) -> None:
+        """Show ``text`` from its beginning."""
+        self._text, self._language = text, language
+        self._break_lines()
+        self.scroll_home(animate=False)
+
+    def on_resize(self) -> None:
+        """Prose follows the width."""
+        if self._language in _PROSE:
+            self._break_lines()
+
+    def _break_lines(self) -> None:
+        lines, width = self._text.expandtabs().splitlines(), self.scrollable_content_region.width
+        if self._language in _PROSE and width > 0:
+            lines = [part for line in lines for part in textwrap.wrap(line, width) or [""]]
+        self._lines, self._highlighted = lines, []
+        self.virtual_size = Size(max(map(cell_len, lines), default=0), len(lines))
+        self.refresh()
+
+    def render_line(self, y: int) -> Strip:
+        """One row of the part in sight."""
+        left, top = self.scroll_offset
+        width, height = self.size
+        if top + y >= len(self._lines) or not self._lines[top + y]:
+            return Strip.blank(width, self.rich_style)
+        if top + y >= len(self._highlighted):
+            # From the first line on: what a line means depends on those above it.
+            part = "\n".join(self._lines[: 2 * top + height])
+            self._highlighted = highlight(part, language=self._language).split(allow_blank=True)
+        line = self._highlighted[top + y]
+        (strip,) = Visual.to_strips(self, line, left + width, 1, self.visual_style)
+        return strip.crop_extend(left, left + width, self.rich_style)
