@@ -3,6 +3,8 @@
 VENV = .venv
 BIN = $(VENV)/bin
 PIP = $(BIN)/python -m pip --disable-pip-version-check --quiet
+# Hundreds of tests start the program: without byte code each of them would compile it first.
+PYTEST = PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest
 DESIGN = ha-kops
 CONFORMANCE = tests/conformance
 CHECKOV = 3.4.5
@@ -39,10 +41,10 @@ run: $(VENV)/.installed
 	fi
 
 test: lint
-	$(BIN)/python -m pytest -n 2 $(PYTEST_ARGS)
+	$(PYTEST) -n 2 $(PYTEST_ARGS)
 
 test-all: lint
-	$(BIN)/python -m pytest -n 2 --thorough $(PYTEST_ARGS)
+	$(PYTEST) -n 2 --thorough $(PYTEST_ARGS)
 
 corpus: $(VENV)/.installed-dev
 	$(BIN)/python -m tests.corpus
@@ -64,7 +66,7 @@ judges: $(VENV)/.go
 	done
 
 conformance: $(VENV)/.installed-dev $(VENV)/.checkov $(VENV)/.go
-	$(WITH_GO) $(BIN)/python -m pytest -m conformance -n 2 --dist loadfile $(CONFORMANCE) $(PYTEST_ARGS)
+	$(WITH_GO) $(PYTEST) -m conformance -n 2 --dist loadfile $(CONFORMANCE) $(PYTEST_ARGS)
 
 docs: $(VENV)/.installed
 	$(BIN)/python -m tools.build_docs

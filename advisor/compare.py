@@ -6,9 +6,8 @@ Works on evaluations, so that a comparison never computes anything its parts wou
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from advisor import decisions
 from advisor.availability import Answer, Estimate, budget_minutes
@@ -23,8 +22,7 @@ from advisor.rules import Finding, RuleBook, Severity
 from advisor.running import How, how
 
 
-@dataclass(frozen=True, slots=True)
-class Difference:
+class Difference(NamedTuple):
     """One decision on which the designs differ, with each design's answer in words.
 
     ``one_way`` says why the change cannot be made on a live cluster; empty when it can.
@@ -40,16 +38,14 @@ class Difference:
     how: How | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Row:
+class Row(NamedTuple):
     """One line of a comparison: a label and a value for each design."""
 
     label: str
     values: tuple[Any, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Transition:
+class Transition(NamedTuple):
     """The first design turned into another on the live cluster, and what stands against it.
 
     ``to`` is the place of the other design in the comparison.
@@ -59,8 +55,7 @@ class Transition:
     findings: tuple[Finding, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Bought:
+class Bought(NamedTuple):
     """What one design gives for the one before it; less is better in each.
 
     Minutes a year are those that the layouts lose themselves, in the base case; None where one of
@@ -74,8 +69,7 @@ class Bought:
     own_work: int
 
 
-@dataclass(frozen=True, slots=True)
-class Comparison:
+class Comparison(NamedTuple):
     """Designs side by side; every tuple of values has one entry for each design, in order."""
 
     evaluations: tuple[Evaluation, ...]

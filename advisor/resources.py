@@ -51,12 +51,12 @@ def worked_out(name: str, sources: Sequence[Path], make: Callable[[], Any]) -> A
     return found
 
 
-def stamps(paths: Iterable[Path]) -> str:
+def stamps(paths: Iterable[Path | str]) -> str:
     """Differs whenever one of these files, or Python, is another than before."""
     found = [sys.version]
     for path in paths:
         try:
-            status = path.stat()
+            status = os.stat(path)  # noqa: PTH116 - a Path takes longer to make than this
         except OSError:
             found.append(f"{path} unreadable")
         else:

@@ -9,7 +9,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from pydantic import ValidationError
 
@@ -27,7 +27,8 @@ Judge = Callable[[Design], Evaluation]
 Changes = Mapping[str, Any]
 """Field path to plain value."""
 
-_REMEMBERED: Final = 256
+_REMEMBERED: Final = 64
+"""Evaluations of 100 kB each: enough for the options of a long list."""
 _UNDO_STEPS: Final = 200
 _NOTICEABLE_MINUTES: Final = 0.05
 
@@ -58,8 +59,7 @@ class Effect:
     refused: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Step:
+class Step(NamedTuple):
     """One entry of the undo history."""
 
     design: Design

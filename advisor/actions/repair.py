@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.cost.fleet import at_maximum
 from advisor.errors import AdvisorError, NotFoundError
@@ -18,8 +18,7 @@ from advisor.running import FAR_BEHIND, How, fitted, how
 from advisor.session import Changes, Effect, Session, changed, effect
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
+class Change(NamedTuple):
     """One field before and after; values are plain.
 
     ``how`` says how the tool brings it to a cluster that runs; None for a cluster of paper.
@@ -45,8 +44,7 @@ class Repair:
         return {each.path: each.new for each in self.changes}
 
 
-@dataclass(frozen=True, slots=True)
-class Left:
+class Left(NamedTuple):
     """A finding that stays, and why."""
 
     finding: Finding
@@ -63,8 +61,7 @@ Offer = Callable[[Session, Finding], Repair | Left]
 """``offer`` with the rules already chosen."""
 
 
-@dataclass(frozen=True, slots=True)
-class Repairs:
+class Repairs(NamedTuple):
     """What became of the findings of one design."""
 
     made: tuple[Repair, ...]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from advisor.availability.contracts import Sla, slas
 from advisor.availability.control_plane import ControlPlane, api_answer
@@ -13,8 +13,7 @@ from advisor.availability.serving import serving_answer
 from advisor.availability.state import Volumes, state_answer
 
 
-@dataclass(frozen=True, slots=True)
-class Availability:
+class Availability(NamedTuple):
     """Minutes of outage per year for three questions that must not be mixed.
 
     ``api``: can the cluster be changed? ``serving``: do running pods serve? ``state``: can the

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from typing import NamedTuple
 
 from advisor.availability.estimate import MINUTES_PER_YEAR, Answer, Term
@@ -22,8 +21,7 @@ class Events(NamedTuple):
     share: float = 1.0
 
 
-@dataclass(frozen=True, slots=True)
-class Cause:
+class Cause(NamedTuple):
     """A cause, the ``parameters`` it reads by name, and its formula in words.
 
     ``beyond_layout``: no layout inside one region changes it.

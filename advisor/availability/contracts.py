@@ -6,15 +6,14 @@ would chain refund thresholds with different periods, measures and exclusions.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from functools import cache
+from typing import NamedTuple
 
 from advisor.availability.estimate import FactKind
 from advisor.availability.parameters import bundled_document
 
 
-@dataclass(frozen=True, slots=True)
-class Sla:
+class Sla(NamedTuple):
     """A commitment: ``percent`` of a ``period`` for ``subject``, with source and date of text."""
 
     subject: str

@@ -6,8 +6,8 @@ Running pods survive an outage of the API; scaling, healing and deploys do not.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from advisor.availability import cause
 from advisor.availability.cause import Cause, Events
@@ -22,8 +22,7 @@ _INSTANCE = ("instance.rate_per_year", "instance.mttr_minutes")
 _ZONE = ("zone.rate_per_year", "zone.mttr_hours")
 
 
-@dataclass(frozen=True, slots=True)
-class ControlPlane:
+class ControlPlane(NamedTuple):
     """What the API answer needs to know of a control plane.
 
     ``api_zones`` and ``etcd_zones`` name one zone per machine or member. With ``stacked`` etcd

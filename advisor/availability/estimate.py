@@ -9,6 +9,7 @@ import math
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import NamedTuple
 
 from advisor.errors import AdvisorError
 
@@ -40,8 +41,7 @@ class Outcome(StrEnum):
     MISSED = "missed"
 
 
-@dataclass(frozen=True, slots=True)
-class Verdict:
+class Verdict(NamedTuple):
     """Whether each figure of an estimate stays within the budget of a target."""
 
     budget_minutes: float
@@ -86,8 +86,7 @@ class Estimate:
         return f"{describe_minutes(self.base)} ({low} to {high})"
 
 
-@dataclass(frozen=True, slots=True)
-class Term:
+class Term(NamedTuple):
     """One cause of outage and its share of the sum.
 
     ``explanation`` gives the formula with the base numbers; ``kind`` is the weakest kind among
@@ -114,8 +113,7 @@ class Term:
         return self.minutes.base / self.events_per_year / self.share
 
 
-@dataclass(frozen=True, slots=True)
-class Answer:
+class Answer(NamedTuple):
     """One availability answer: the terms and their sum.
 
     Terms that overlap in time are added all the same, which errs on the side of caution.

@@ -7,7 +7,6 @@ of the two allows.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
@@ -37,8 +36,7 @@ class Amount(NamedTuple):
     memory_gib: float = 0.0
 
 
-@dataclass(frozen=True, slots=True)
-class WorkerGroup:
+class WorkerGroup(NamedTuple):
     """Nodes of one node group in one zone at its ordinary minimum.
 
     ``max_nodes`` limits growth in that zone, None where nothing does. ``spot_share`` of the nodes

@@ -27,7 +27,7 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 _PAGE: Final = re.compile(r"\b(?:[a-z0-9-]+\.)+(?:com|io|dev|org|sh|date)\b(?:/[\w./#-]*\w)?")
 _REPOSITORY: Final = re.compile(r"(?<![\w/.-])(?!EKS/)[A-Za-z0-9][A-Za-z0-9-]*/[A-Za-z][\w.-]*\w")
@@ -115,8 +115,7 @@ def agreed(price: Price, discount: Decimal) -> Price:
     )
 
 
-@dataclass(frozen=True, slots=True)
-class SpotDiscount:
+class SpotDiscount(NamedTuple):
     """Average saving of spot against on-demand, in whole percent of the on-demand price.
 
     ``interruption`` is AWS' range of the monthly interruption rate (``<5%``, ``5-10%``, ...,
@@ -130,8 +129,7 @@ class SpotDiscount:
     interruption_as_of: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Commitment:
+class Commitment(NamedTuple):
     """Discount of a standard Reserved Instance, in percent of the on-demand price.
 
     EC2 Instance Savings Plans of the same term usually cost the same; that is an assumption.

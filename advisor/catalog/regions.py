@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog.prices import (
     Commitment,
@@ -276,8 +275,7 @@ NOTABLE_PERCENT: Final = Decimal(20)
 """A price that moved further deserves a look: so far AWS seldom goes, misreadings do."""
 
 
-@dataclass(frozen=True, slots=True)
-class Coverage:
+class Coverage(NamedTuple):
     """What the price book knows of one region.
 
     ``families`` gives, by family, how many of the prices that a bill can need are known, and how
@@ -305,8 +303,7 @@ class Coverage:
         return sum(needed for _, needed in self.families.values())
 
 
-@dataclass(frozen=True, slots=True)
-class Move:
+class Move(NamedTuple):
     """A price that is another one now."""
 
     before: Price
@@ -325,8 +322,7 @@ class Move:
         return self.percent is None or abs(self.percent) > NOTABLE_PERCENT
 
 
-@dataclass(frozen=True, slots=True)
-class Difference:
+class Difference(NamedTuple):
     """What a refresh has changed in one region; the furthest moves come first."""
 
     region: str

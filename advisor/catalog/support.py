@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
-from typing import Any
+from typing import Any, NamedTuple
 
 
 class SupportState(StrEnum):
@@ -24,8 +24,7 @@ class SupportState(StrEnum):
     """Not in the calendar, without an end date, or not yet available on that day."""
 
 
-@dataclass(frozen=True, slots=True)
-class Release:
+class Release(NamedTuple):
     """One minor version in the support calendar. A None date is not known or does not exist.
 
     The ``*_until`` dates are the last day of that support, but for ``eks`` the day it ends: the
@@ -225,8 +224,7 @@ class Break:
         return self.tools in ("both", kind)
 
 
-@dataclass(frozen=True, slots=True)
-class KopsRelease:
+class KopsRelease(NamedTuple):
     """A minor of kops: the window of Kubernetes minors it takes, and what it installs."""
 
     kops: str
@@ -255,8 +253,7 @@ class KopsRelease:
         return ""
 
 
-@dataclass(frozen=True, slots=True)
-class KopsImage:
+class KopsImage(NamedTuple):
     """A machine image that kops holds for stable from one of its releases on."""
 
     name: str
@@ -266,8 +263,7 @@ class KopsImage:
     gone: str
 
 
-@dataclass(frozen=True, slots=True)
-class AddonVersion:
+class AddonVersion(NamedTuple):
     """The versions of an add-on for one Kubernetes minor; empty where none is published."""
 
     addon: str
@@ -278,8 +274,7 @@ class AddonVersion:
     source: str
 
 
-@dataclass(frozen=True, slots=True)
-class RemovedApi:
+class RemovedApi(NamedTuple):
     """A kind of an API version that a minor stops to serve; ``use`` is what takes its place.
 
     That is served from ``use_since`` on, where it is known: between the two both are valid.

@@ -8,6 +8,7 @@ and the only names it can reach are those of ``runtime``.
 from __future__ import annotations
 
 import marshal
+import zlib
 from binascii import b2a_base64
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -61,7 +62,7 @@ def translate(
 
 def _compiled(python: str) -> str:
     code = compile(python, "<CEL>", "eval", dont_inherit=True)
-    return b2a_base64(marshal.dumps(code), newline=False).decode()
+    return b2a_base64(zlib.compress(marshal.dumps(code)), newline=False).decode()
 
 
 # --- types -------------------------------------------------------------------------------------

@@ -7,6 +7,7 @@ element that a list lacks, ``TypeError`` for values that no overload takes, or w
 from __future__ import annotations
 
 import marshal
+import zlib
 from binascii import a2b_base64
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, lru_cache
@@ -21,7 +22,7 @@ _REMEMBERED: Final = ("string", "int", "bool")
 
 
 class Code(NamedTuple):
-    """An expression as byte code of Python, in Base64 so that it can be kept as JSON.
+    """An expression as byte code of Python, compressed and in Base64 to be kept as JSON.
 
     In the ``quick`` form ``&&``, ``||`` and the macros are Python's own, which end at the first
     error. The ``exact`` one goes on as CEL does; it is empty where there is no difference.
@@ -47,7 +48,8 @@ class Runtime:
 
     def load(self, code: str) -> Callable[[Variables], Any]:
         """One form of ``Code`` as a function. Only what the compiler wrote may come here."""
-        function: Callable[[Variables], Any] = eval(marshal.loads(a2b_base64(code)), self._names)
+        byte_code = marshal.loads(zlib.decompress(a2b_base64(code)))
+        function: Callable[[Variables], Any] = eval(byte_code, self._names)
         return function
 
 

@@ -10,16 +10,14 @@ import math
 import operator
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from decimal import Decimal
 from functools import cache, lru_cache, partial
 from types import NoneType
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 
-@dataclass(frozen=True, slots=True)
-class Function:
+class Function(NamedTuple):
     """One overload of a function, of a method (``.size``) or of an operator (``+``).
 
     ``parameters`` and ``returns`` are names of ``TYPES``, ``dyn`` for any, or ``list<string>``.

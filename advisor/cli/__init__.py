@@ -8,9 +8,8 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 
@@ -58,8 +57,7 @@ DEFAULT_COMMAND = "open"
 COMPLETION_VARIABLE = "_K8S_ADVISOR_COMPLETE"
 
 
-@dataclass(frozen=True, slots=True)
-class RootOptions:
+class RootOptions(NamedTuple):
     """The options given before any command; a command finds them in ``ctx.obj``."""
 
     export: str | None = None

@@ -28,10 +28,12 @@ from advisor.store.files import is_path
 if TYPE_CHECKING:
     import socket
 
+    from advisor.actions.repair import Left, Repair
     from advisor.catalog import Catalog
     from advisor.cli.exporting import Order
     from advisor.cli.workbench import Workbench
-    from advisor.session import Judge
+    from advisor.rules import Finding
+    from advisor.session import Judge, Session
     from advisor.store.references import Source
 
 
@@ -86,11 +88,15 @@ def _wizard(design: str | None, order: Order | None = None, *, read_only: bool =
     from advisor.tui import Opening, in_browser, refuse_without_terminal, run
 
     refuse_without_terminal()
-    from advisor.actions.repair import offer
     from advisor.cli.workbench import Workbench
     from advisor.store.files import home
     from advisor.store.recovery import ForgetfulRecoveries, ReadOnlyStore, Recoveries
     from advisor.store.settings import person
+
+    def offer(session: Session, finding: Finding) -> Repair | Left:
+        from advisor.actions import repair  # the first paint needs no fixes
+
+        return repair.offer(session, bench.rules, finding)
 
     bench = Workbench.open()
     result = run(
@@ -108,7 +114,7 @@ def _wizard(design: str | None, order: Order | None = None, *, read_only: bool =
             keys=bench.settings.keys,
             reload=lambda: _reloaded(bench),
             rules=bench.rules,
-            offer=lambda session, finding: offer(session, bench.rules, finding),
+            offer=offer,
             who=person,
             warning=bench.warning,
             read_only=read_only,

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog, RegionBook
 from advisor.cost.charges import ALLOWANCES, Category, Charge
@@ -80,8 +80,7 @@ _LOGS = (Charge.LOG_INGESTION, Charge.LOG_STORAGE)
 _BALANCERS = (Charge.BALANCER_HOURS, Charge.BALANCER_UNITS, Charge.BALANCER_DATA)
 
 
-@dataclass(frozen=True, slots=True)
-class Bill:
+class Bill(NamedTuple):
     """What a plan costs a month at its desired size, in US dollars at list price before tax.
 
     Every sum is the exact sum of the amounts shown, which are rounded to the cent. Lines without

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from decimal import ROUND_CEILING, Decimal
 from typing import Final, NamedTuple
 
@@ -19,8 +18,7 @@ _OFFERED: Final = {1: Purchase.COMMITTED_1Y, 3: Purchase.COMMITTED_3Y}
 """What machines bought on demand could be committed by."""
 
 
-@dataclass(frozen=True, slots=True)
-class Commitment:
+class Commitment(NamedTuple):
     """Machines of a design bought for ``years`` with nothing upfront, against on demand.
 
     ``break_even_month`` is how long the machines must run for the commitment to have been

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from advisor.catalog import Catalog, RegionBook, SupportState
 from advisor.cost.charges import Charge
@@ -13,8 +13,7 @@ from advisor.cost.rates import Rates, assumed, rates
 from advisor.model.vocabulary import SupportType
 
 
-@dataclass(frozen=True, slots=True)
-class EksFee:
+class EksFee(NamedTuple):
     """Hourly prices that add up to the fee of one cluster, and what to know about them."""
 
     state: SupportState

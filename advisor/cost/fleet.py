@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from advisor import plan as planning
 from advisor.catalog import Catalog, RegionBook
@@ -14,8 +14,7 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 
 
-@dataclass(frozen=True, slots=True)
-class FleetRange:
+class FleetRange(NamedTuple):
     """Monthly totals in US dollars with all pools at their smallest and at their largest."""
 
     at_minimum: Decimal

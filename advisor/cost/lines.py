@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
 
@@ -36,8 +35,7 @@ class Factor(NamedTuple):
         return f"{text} / {self.per}" if self.per != 1 else text
 
 
-@dataclass(frozen=True, slots=True)
-class Line:
+class Line(NamedTuple):
     """One line: ``amount`` is ``quantity`` times ``unit_price``, in US dollars a month.
 
     Without a price ``unit_price`` and ``amount`` are ``None``, and ``reason`` says why; such a

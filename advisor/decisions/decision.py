@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any
+from typing import Any, NamedTuple
 
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
@@ -55,8 +55,7 @@ class Step(StrEnum):
     REVIEW = "review"
 
 
-@dataclass(frozen=True, slots=True)
-class StepInfo:
+class StepInfo(NamedTuple):
     """A step as shown: its title, and in one sentence what is decided there."""
 
     step: Step

@@ -1,7 +1,6 @@
 """The design: everything a person decides about a cluster, and nothing else."""
 
-from __future__ import annotations
-
+# Annotations are not postponed here: pydantic would evaluate each of them from its text.
 from datetime import date
 from typing import Annotated, Any, Final, Literal
 

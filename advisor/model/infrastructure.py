@@ -1,8 +1,7 @@
 """What a cluster stands on: region and zones, its tool, control plane, etcd, nodes and network."""
 
-from __future__ import annotations
-
-from typing import Annotated, Final, TypeVar
+# Annotations are not postponed here: pydantic would evaluate each of them from its text.
+from typing import Annotated, Final, Self, TypeVar
 
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator, model_validator
 
@@ -314,7 +313,7 @@ class Nodes(Section):
     )
 
     @model_validator(mode="after")
-    def _pool_names_are_unique(self) -> Nodes:
+    def _pool_names_are_unique(self) -> Self:
         seen: set[str] = set()
         for pool in self.pools:
             if pool.name in seen:

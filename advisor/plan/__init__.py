@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
@@ -78,8 +77,7 @@ FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
 """What the rules read, but for what only the whole plan tells; each reads few decisions."""
 
 
-@dataclass(frozen=True, slots=True)
-class Plan:
+class Plan(NamedTuple):
     """Every AWS resource of a design, its subnets, and the facts rules read."""
 
     resources: Resources

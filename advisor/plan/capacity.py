@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from functools import lru_cache
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.limits import InstanceType, attach_limit
@@ -48,8 +48,7 @@ class NodeCapacity:
         object.__setattr__(self, "left", left)
 
 
-@dataclass(frozen=True, slots=True)
-class PoolCapacity:
+class PoolCapacity(NamedTuple):
     """A pool's nodes; of several instance types the least of each counts."""
 
     name: str
@@ -72,8 +71,7 @@ class PoolCapacity:
         return Group(self.name, self.node.left, size, most, self.zones)
 
 
-@dataclass(frozen=True, slots=True)
-class Capacity:
+class Capacity(NamedTuple):
     """The machines of a design against its workload."""
 
     pools: tuple[PoolCapacity, ...]

@@ -7,10 +7,9 @@ exported file cannot disagree about a zone or a range.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import lru_cache, wraps
 from ipaddress import IPv4Network, ip_network
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Subnet
@@ -96,8 +95,7 @@ def zones_in_use(design: Design) -> tuple[str, ...]:
     )
 
 
-@dataclass(frozen=True, slots=True)
-class PlannedSubnet:
+class PlannedSubnet(NamedTuple):
     """One subnet of the plan; ``id`` is set when it exists already."""
 
     zone: str

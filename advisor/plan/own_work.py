@@ -8,8 +8,7 @@ versions to choose) is no part.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.model.design import Design
 from advisor.model.vocabulary import (
@@ -45,8 +44,7 @@ _PROXIES = {
 _LOG_STORES = {Logging.LOKI: "Loki", Logging.OPENSEARCH: "OpenSearch"}
 
 
-@dataclass(frozen=True, slots=True)
-class OwnPart:
+class OwnPart(NamedTuple):
     """One thing that is the team's to run, and what that means."""
 
     name: str

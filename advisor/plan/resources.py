@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.model.vocabulary import (
     ControlPlaneTier,
@@ -92,8 +92,7 @@ class Meter(StrEnum):
     KMS_REQUESTS = "KMS requests"
 
 
-@dataclass(frozen=True, slots=True)
-class Usage:
+class Usage(NamedTuple):
     """A metered amount a month for all of the resource's quantity, and how it came about."""
 
     meter: Meter

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from decimal import ROUND_CEILING, Decimal
 from functools import lru_cache
 from math import inf
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.plan.layout import spread
 
@@ -58,8 +58,7 @@ class Amounts:
         return {name: _share(part, all_of_it) for (name, part), (_, all_of_it) in pairs}
 
 
-@dataclass(frozen=True, slots=True)
-class Group:
+class Group(NamedTuple):
     """Equal machines: what each of them carries, how many there are, and how many there may be."""
 
     name: str
@@ -70,8 +69,7 @@ class Group:
     zones: tuple[str, ...] = ("",)
 
 
-@dataclass(frozen=True, slots=True)
-class Fleet:
+class Fleet(NamedTuple):
     """Machines of each group, and how they stand to the load."""
 
     sizes: Mapping[str, int]

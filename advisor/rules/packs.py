@@ -19,7 +19,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.cel.runtime import Code
 from advisor.errors import DocumentError, RuleError
@@ -108,16 +108,20 @@ def rule_files(pack: Pack) -> list[tuple[Path, str]]:
     if pack.path.is_file():
         return [(pack.path, pack.path.name)]
     start = len(str(pack.path)) - len(pack.path.name)
-    return [(path, str(path)[start:].replace("\\", "/")) for path in _bounded(pack)]
+    ordered = sorted(map(Path, rule_paths(pack)), key=lambda path: path.parts)
+    return [(path, str(path)[start:].replace("\\", "/")) for path in ordered]
 
 
-def _bounded(pack: Pack) -> list[Path]:
-    found: list[Path] = []
+def rule_paths(pack: Pack) -> list[str]:
+    """The same files in any order, and as texts: every start looks whether one has changed."""
+    if pack.path.is_file():
+        return [str(pack.path)]
+    found: list[str] = []
     size = 0
     try:
         for looked_at, entry in enumerate(_entries(str(pack.path))):
             if entry.name.endswith(".yaml") and entry.name != MANIFEST and entry.is_file():
-                found.append(Path(entry.path))
+                found.append(entry.path)
                 size += entry.stat().st_size
             if looked_at > MAX_ENTRIES or len(found) > MAX_RULES:
                 raise RuleError(
@@ -131,7 +135,7 @@ def _bounded(pack: Pack) -> list[Path]:
             f"{pack.path}: the rule files have {size / 1024 / 1024:,.1f} MiB, a pack at most "
             f"{MAX_BYTES // 1024 // 1024}"
         )
-    return sorted(found)
+    return found
 
 
 def _entries(
@@ -199,8 +203,7 @@ def _slug(text: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", text.lower()).strip("-")[:31].strip("-") or "pack"
 
 
-@dataclass(frozen=True, slots=True)
-class CompiledRule:
+class CompiledRule(NamedTuple):
     """A rule with its expressions compiled.
 
     The message is ``texts`` with the values of ``expressions`` between them.
@@ -221,8 +224,7 @@ class CompiledRule:
         return any(path.partition(".")[0] == BEFORE for path in self.reads)
 
 
-@dataclass(frozen=True, slots=True)
-class Problem:
+class Problem(NamedTuple):
     """A rule file that cannot be used; ``text`` names the file, the key and the reason."""
 
     file: str
@@ -230,8 +232,7 @@ class Problem:
     hint: str
 
 
-@dataclass(frozen=True, slots=True)
-class Bundle:
+class Bundle(NamedTuple):
     """All rules of some folders, ready to evaluate."""
 
     rules: tuple[CompiledRule, ...]

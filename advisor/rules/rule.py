@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any
+from typing import Any, NamedTuple
 
 
 class Severity(StrEnum):
@@ -46,8 +46,7 @@ def platform_of(tool: str, managed: bool) -> Platform:
     return Platform.KOPS if tool == Platform.KOPS else Platform.CAPA
 
 
-@dataclass(frozen=True, slots=True)
-class Refusal:
+class Refusal(NamedTuple):
     """A tool that rejects what the rule finds; ``since`` is the tool's version."""
 
     tool: str
@@ -55,8 +54,7 @@ class Refusal:
     note: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Source:
+class Source(NamedTuple):
     """Where a rule's facts stand; ``seen`` is the ISO date or month of reading."""
 
     ref: str
@@ -82,8 +80,7 @@ class Example:
     at: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class Question:
+class Question(NamedTuple):
     """What to ask the owner of an imported design where the file cannot answer a rule.
 
     It is asked where the rule fires as soon as the fields of ``when`` have these values.
@@ -154,8 +151,7 @@ class State(StrEnum):
     NOT_EVALUATED = "not-evaluated"
 
 
-@dataclass(frozen=True, slots=True)
-class Acceptance:
+class Acceptance(NamedTuple):
     """A waiver of the design: who accepts a finding, why, and until which day (ISO date)."""
 
     reason: str

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from functools import cache
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.resources import folder
 from advisor.rules.rule import Rule
@@ -16,8 +15,7 @@ OFF: Final = "off"
 """In place of a severity: the rule is left out."""
 
 
-@dataclass(frozen=True, slots=True)
-class Selector:
+class Selector(NamedTuple):
     """Takes a rule when every list that is not empty matches it."""
 
     severities: tuple[str, ...] = ()
@@ -34,8 +32,7 @@ class Selector:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class Profile:
+class Profile(NamedTuple):
     """A selection of rules with a name; any of its selectors brings a rule in."""
 
     name: str

@@ -14,10 +14,9 @@ import hashlib
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.errors import AdvisorError, NotFoundError, StorageError
 from advisor.model.text import MAX_BYTES, MAX_FOREIGN_BYTES
@@ -47,8 +46,7 @@ _MOVING: Final = ".moving"
 _STAMP: Final = "%Y%m%dT%H%M%SZ"
 
 
-@dataclass(frozen=True, slots=True)
-class Version:
+class Version(NamedTuple):
     """One earlier version; numbers count up and are never used again."""
 
     number: int
@@ -156,8 +154,7 @@ def _file_name(number: int, saved_at: datetime) -> str:
     return f"{number:06d}-{saved_at.astimezone(UTC).strftime(_STAMP)}.yaml"
 
 
-@dataclass(frozen=True, slots=True)
-class Saved:
+class Saved(NamedTuple):
     """A design on disk; ``digest`` tells its content from any other."""
 
     name: str
@@ -166,16 +163,14 @@ class Saved:
     digest: str
 
 
-@dataclass(frozen=True, slots=True)
-class Opened:
+class Opened(NamedTuple):
     """A design as it was read, and where it was read from."""
 
     saved: Saved
     design: Design
 
 
-@dataclass(frozen=True, slots=True)
-class Entry:
+class Entry(NamedTuple):
     """A line of the list of saved designs: the design, or the problem with its file."""
 
     name: str
@@ -201,8 +196,7 @@ class ConflictError(StorageError):
         self.copy = copy
 
 
-@dataclass(frozen=True, slots=True)
-class _Target:
+class _Target(NamedTuple):
     """What a reference means: what to call it, its file, its key in the history."""
 
     name: str

@@ -8,9 +8,8 @@ never changed, and never deleted with a design: a design can be restored.
 from __future__ import annotations
 
 import hashlib
-from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.model.text import MAX_FOREIGN_BYTES
@@ -24,8 +23,7 @@ FOLDER: Final = "origins"
 _DIGITS: Final = 12
 
 
-@dataclass(frozen=True, slots=True)
-class Kept:
+class Kept(NamedTuple):
     """The text a design was imported from; None, and the reason, where it is not to be had."""
 
     text: str | None

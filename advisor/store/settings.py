@@ -8,11 +8,9 @@ from __future__ import annotations
 
 import getpass
 import subprocess
-import tomllib
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from pathlib import Path
-from typing import Annotated, Any, Final, Literal, TypeVar
+from typing import Annotated, Any, Final, Literal, NamedTuple, TypeVar
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
@@ -51,8 +49,7 @@ class Settings(BaseModel):
     """Discount agreed with AWS by service, as a fraction of the list price: ``ec2 = 0.12``."""
 
 
-@dataclass(frozen=True, slots=True)
-class LoadedSettings:
+class LoadedSettings(NamedTuple):
     """Settings that can be used, and what had to be left out of them."""
 
     settings: Settings
@@ -73,8 +70,6 @@ def load_settings(path: Path | None = None) -> LoadedSettings:
         return LoadedSettings(
             Settings.model_construct(), warning=f"{error.message} The default settings are used."
         )
-    # most people have none
-
     settings, problems, warning = read_settings(Settings, data, str(path))
     return LoadedSettings(settings, problems, warning)
 
@@ -87,6 +82,8 @@ def read_settings(model: type[S], data: bytes, name: str) -> tuple[S, tuple[Prob
 
     ``name`` is what the warning calls the file; it is empty when all is well.
     """
+    import tomllib  # most people have no settings
+
     shown = printable(name, 300)
     try:
         text = decoded(data, name)
@@ -141,6 +138,8 @@ def _positions(text: str) -> Callable[[Sequence[PathPart]], Mark | None]:
 
 def _keys(line: str) -> tuple[str, ...]:
     """The parts of the key that ``line`` sets: ``a."b.c" = 0`` sets (a, b.c)."""
+    import tomllib
+
     try:
         tree: Any = tomllib.loads(line)
     except tomllib.TOMLDecodeError:

@@ -6,11 +6,10 @@ stderr, so that stdout is free for an export.
 
 from __future__ import annotations
 
-import gc
 import os
 import sys
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.errors import AdvisorError, ExitCode
 
@@ -80,8 +79,7 @@ class Opening:
         return Judgement(self.catalog, self.rules, parameters, self.judge)
 
 
-@dataclass(frozen=True, slots=True)
-class RunResult:
+class RunResult(NamedTuple):
     """How the wizard ended; ``design`` is what is to be exported."""
 
     exit_code: int = ExitCode.OK
@@ -97,9 +95,6 @@ def run(opening: Opening) -> RunResult:
     refuse_without_terminal()
     from advisor.tui.app import AdvisorApp
 
-    # No key waits for a search for garbage among prices and rules, or for a long one.
-    gc.freeze()
-    gc.set_threshold(10_000, 10, 10)
     return AdvisorApp(opening).run_to_end()
 
 

@@ -1,9 +1,13 @@
-"""The application: owns the design in work, and decides what is saved, opened and ended."""
+"""The application: owns the design in work, and decides what is saved, opened and ended.
+
+Screens and dialogs are imported when they are first shown: the first paint waits for one of them.
+"""
 
 from __future__ import annotations
 
 import asyncio
 import contextlib
+import gc
 import os
 import signal
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -21,8 +25,6 @@ from advisor.tui import Opening, RunResult
 from advisor.tui.base_app import LEAST_COLUMNS, LEAST_ROWS, TOO_FLAT, TOO_NARROW, BaseApp, acts
 from advisor.tui.messages import DesignWanted, JumpWanted
 from advisor.tui.open_design import OpenDesign
-from advisor.tui.screens import files
-from advisor.tui.screens.dialogs import explain
 from advisor.tui.theme import DARK, SIXTEEN, THEMES, CursorLine
 
 if TYPE_CHECKING:
@@ -149,7 +151,10 @@ class AdvisorApp(BaseApp[RunResult]):
         if self.opening.source is None:
             self._show_start()
         else:
-            self._show_work(self._from_source(self.opening.source))
+            # Later, for what Textual draws while the app is being mounted it throws away.
+            self.call_later(self._show_work, self._from_source(self.opening.source))
+        if not self.is_headless:
+            self.call_after_refresh(_collect_little_and_often)
         if self.opening.warning:
             self.notify(self.opening.warning, severity="warning", timeout=10, markup=False)
 
@@ -166,10 +171,11 @@ class AdvisorApp(BaseApp[RunResult]):
     def _show_start(self) -> None:
         from advisor.tui.screens.start import StartScreen  # who names a design never sees it
 
-        self.push_screen(self._sized(StartScreen(self.opening)))
+        self.push_screen(self._prepared(StartScreen(self.opening)))
 
-    def _sized(self, screen: Screen[None]) -> Screen[None]:
+    def _prepared(self, screen: Screen[None]) -> Screen[None]:
         """``screen`` for the size there is; Textual tells it after the first frame only."""
+        self.stylesheet.read_all(screen.css_path)  # left to Textual, all others are parsed again
         for room, points in (
             (self.size.width, self.HORIZONTAL_BREAKPOINTS),
             (self.size.height, self.VERTICAL_BREAKPOINTS),
@@ -213,6 +219,8 @@ class AdvisorApp(BaseApp[RunResult]):
     @in_background(exclusive=True, group="dialog")
     async def action_leave(self) -> None:
         """Leave, after asking about unsaved work."""
+        from advisor.tui.screens import files
+
         if await files.may_leave(self, self.work):
             if self.work is not None:
                 self.work.leave_behind()
@@ -226,7 +234,7 @@ class AdvisorApp(BaseApp[RunResult]):
 
         self.work = work
         work.changed.subscribe(self, self._keep_soon)
-        self.push_screen(self._sized(DesignScreen(work, self.opening)))
+        self.push_screen(self._prepared(DesignScreen(work, self.opening)))
 
     def _keep_soon(self, _: OpenDesign) -> None:
         if self._autosave is None:
@@ -244,12 +252,16 @@ class AdvisorApp(BaseApp[RunResult]):
     @in_background(exclusive=True, group="dialog")
     async def action_save(self) -> None:
         """Save the design."""
+        from advisor.tui.screens import files
+
         if self.work is not None:
             await files.save(self, self.work)
 
     @in_background(exclusive=True, group="dialog")
     async def action_save_as(self) -> None:
         """Save the design under another name."""
+        from advisor.tui.screens import files
+
         if self.work is not None:
             await files.save_as(self, self.work)
 
@@ -272,6 +284,8 @@ class AdvisorApp(BaseApp[RunResult]):
 
     async def _close(self) -> bool:
         """Leave the open design, after asking about unsaved work; false to stay."""
+        from advisor.tui.screens import files
+
         if self.work is not None:
             if not await files.may_leave(self, self.work):
                 return False
@@ -291,6 +305,8 @@ class AdvisorApp(BaseApp[RunResult]):
     @in_background(exclusive=True, group="dialog")
     async def action_open_file(self) -> None:
         """Ask for a path and open it."""
+        from advisor.tui.screens import files
+
         source = await files.ask_for_file(self, self.opening.load)
         if source is not None:
             await self._open(source.design.name, lambda: self._from_source(source))
@@ -335,6 +351,8 @@ class AdvisorApp(BaseApp[RunResult]):
         try:
             self._show_work(work())
         except AdvisorError as problem:
+            from advisor.tui.screens.dialogs import explain
+
             await explain(self, f"{name} cannot be opened", problem)
 
     @in_background(exclusive=True, group="dialog")
@@ -383,3 +401,9 @@ class AdvisorApp(BaseApp[RunResult]):
             from advisor.tui.keys import commands_elsewhere
 
             yield from commands_elsewhere(screen)
+
+
+def _collect_little_and_often() -> None:
+    """Once all is loaded: no key waits for a search for garbage among prices and rules."""
+    gc.freeze()
+    gc.set_threshold(10_000, 10, 10)

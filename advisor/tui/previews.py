@@ -1,4 +1,4 @@
-"""What each answer and each fix would change, worked out while nobody types."""
+"""What each answer would change, worked out while nobody types."""
 
 from __future__ import annotations
 
@@ -10,13 +10,12 @@ from typing import Any, Final
 from textual.screen import Screen
 from textual.timer import Timer
 
-from advisor.actions.repair import Left, Offer, Repair
 from advisor.errors import AdvisorError
-from advisor.rules import Finding, RuleBook
+from advisor.rules import RuleBook
 from advisor.session import Changes, Effect, Session, describe_effect
 from advisor.tui.questions import Question, alternatives, changes_for, parse
 
-_IDLE_SECONDS: Final = 0.05
+IDLE_SECONDS: Final = 0.05
 _FINDINGS_NAMED: Final = 3
 _TYPING_SECONDS: Final = 0.15
 _SLICE_SECONDS: Final = 0.012
@@ -31,8 +30,6 @@ The first line of each is the effect, further lines name the findings it brings 
 
 ShowTyped = Callable[[str, str], None]
 """Takes the key of a question, and what the answer that is being typed would change."""
-
-ShowFix = Callable[[Finding, Repair | Left], None]
 
 
 class AnswerPreviews:
@@ -72,7 +69,7 @@ class AnswerPreviews:
         self._open = near[:_NEAR]
         self._effects = {}
         if self._open:
-            self._timer = self._screen.set_timer(_IDLE_SECONDS, self._work)
+            self._timer = self._screen.set_timer(IDLE_SECONDS, self._work)
 
     def _told(self, effect: Effect) -> str:
         told = describe_effect(effect)
@@ -122,61 +119,3 @@ class AnswerPreviews:
         self._show(self._key, dict(self._effects))
         if self._open:
             self._timer = self._screen.set_timer(0.001, self._work)
-
-
-class FixPreviews:
-    """Works out the fix of the finding that is read, one at a time, and remembers it.
-
-    What was found for another design is dropped.
-    """
-
-    def __init__(self, screen: Screen[Any], session: Session, show: ShowFix) -> None:
-        self._screen = screen
-        self._session = session
-        self._show = show
-        self._timer: Timer | None = None
-        self._found: dict[str, Repair | Left] = {}
-        self._design = session.design
-
-    def start(self, finding: Finding, offer: Offer) -> None:
-        """Report the fix of ``finding``: at once if it is known, else after a moment of rest."""
-        self.stop()
-        self._drop_stale()
-        if finding.rule in self._found:
-            self._show(finding, self._found[finding.rule])
-            return
-        self._timer = self._screen.set_timer(_IDLE_SECONDS, lambda: self._work(finding, offer))
-
-    def now(self, finding: Finding, offer: Offer) -> Repair | Left:
-        """The fix of ``finding`` in the design as it is."""
-        self._drop_stale()
-        if finding.rule not in self._found:
-            self._found[finding.rule] = self._find(finding, offer)
-        return self._found[finding.rule]
-
-    def stop(self) -> None:
-        """Drop what is under way."""
-        if self._timer is not None:
-            self._timer.stop()
-            self._timer = None
-
-    def forget(self) -> None:
-        """Drop everything: the design, or what it is judged by, is another."""
-        self.stop()
-        self._found.clear()
-
-    def _drop_stale(self) -> None:
-        if self._design is not self._session.design:
-            self._design = self._session.design
-            self._found.clear()
-
-    def _work(self, finding: Finding, offer: Offer) -> None:
-        self._timer = None
-        if self._design is self._session.design:
-            self._show(finding, self.now(finding, offer))
-
-    def _find(self, finding: Finding, offer: Offer) -> Repair | Left:
-        try:
-            return offer(self._session, finding)
-        except AdvisorError as problem:
-            return Left(finding, f"it cannot be worked out: {problem.message.splitlines()[0]}")

@@ -11,11 +11,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from math import inf
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor import decisions
 from advisor.catalog import Catalog
-from advisor.compare import Difference, differences
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.errors import AdvisorError
 from advisor.model import paths
@@ -25,6 +24,9 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.problems import InvalidDesign
 from advisor.rules import Finding, Severity
 from advisor.session import Changes
+
+if TYPE_CHECKING:
+    from advisor.compare import Difference
 
 LONG_LIST: Final = 16
 """Lists with more options than this open in a list of their own, with a filter."""
@@ -55,8 +57,7 @@ class PoolAction(StrEnum):
     REMOVE = "remove"
 
 
-@dataclass(frozen=True, slots=True)
-class Choice:
+class Choice(NamedTuple):
     """One answer on offer."""
 
     value: Any
@@ -171,11 +172,13 @@ def _neighbours(decision: Decision, value: Any) -> tuple[Choice, ...]:
     if decision.input != Input.NUMBER or not isinstance(value, int | float):
         return ()
     step = 10 ** max(0, len(str(int(value))) - 2) if value >= 2 or value == int(value) else 0.1
+    if decision.path.endswith("_percent") and (decision.minimum, decision.maximum) == (0, 100):
+        step = 10  # one in a hundred moves no machine
     low = -inf if decision.minimum is None else decision.minimum
     high = inf if decision.maximum is None else decision.maximum
-    near = [round(value - step, 3), round(value + step, 3)]
+    near = [round(min(high, max(low, each)), 3) for each in (value - step, value + step)]
     return tuple(
-        Choice(each, decisions.label(decision.path, each)) for each in near if low <= each <= high
+        Choice(each, decisions.label(decision.path, each)) for each in near if each != value
     )
 
 
@@ -317,7 +320,7 @@ def step_questions(
             if each.pool and pool and decisions.applies_to(each, design, pool.name)
         ]
     notes = [_one_way_doors(design)] if step is Step.REVIEW else []
-    if notes and opened is not None and (changes := differences((opened, design))):
+    if notes and opened is not None and (changes := _differences(opened, design)):
         notes.insert(0, _decided(changes))
     more = [_more(len(asked) - len(shown))] if len(asked) > len(shown) or sight.everything else []
     # Node pools first: they are what the step is about.
@@ -359,6 +362,12 @@ def _in_short(pool: NodePool) -> str:
     """A pool in a few words: ``6 x m6i.2xlarge, kops``."""
     first, *others = pool.instance_types
     return f"{pool.desired} x {first}{' and the like' if others else ''}, {pool.kind.value}"
+
+
+def _differences(opened: Design, design: Design) -> Sequence[Difference]:
+    from advisor.compare import differences  # only the last step asks
+
+    return differences((opened, design))
 
 
 def _decided(changes: Sequence[Difference]) -> Question:

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.availability import Answer, Outcome, Verdict, describe_minutes
 from advisor.evaluate import Evaluation
@@ -22,8 +21,7 @@ _TOO_FEW: Final = frozenset({"AZ-006", "NODE-047", "NODE-048", "NODE-074"})
 """Rules that find more load than the nodes carry."""
 
 
-@dataclass(frozen=True, slots=True)
-class Summary:
+class Summary(NamedTuple):
     """Figures of one design; money in US dollars a month, outages in minutes a year."""
 
     usd: Decimal

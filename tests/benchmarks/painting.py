@@ -18,7 +18,7 @@ from tests.benchmarks.measurement import Measurement, take_turns
 from tests.benchmarks.remembering import resident_mib
 from tests.benchmarks.starting import environment
 
-ROUNDS = 7
+ROUNDS = 21
 KEYS = 24
 _COLUMNS, _LINES = 120, 40
 _PATIENCE_SECONDS = 20.0
@@ -29,8 +29,8 @@ WIZARD = ("-m", "advisor", "ha-kops")
 
 _UP, _DOWN = b"\x1b[A", b"\x1b[B"
 _BARE_PAINTED = b"ready"
-WIZARD_PAINTED = b"What for"
-"""The first step of the rail: stands on the first complete screen."""
+WIZARD_PAINTED = b"Staging"
+"""An answer to the first question: no frame without it counts."""
 
 
 TO_NUMBER_OF_NODES = b"]]]]]]\t\t"

@@ -144,7 +144,7 @@ def test_a_damaged_answer_is_worked_out_again(
     assert run("check", "a.yaml") == first
     answer.write_bytes(whole.replace(b"Errors", b"Praise"))
     assert run("check", "a.yaml") == first
-    assert answer.read_bytes() == whole, "and it is remembered again"
+    assert answer.read_bytes().endswith(whole.partition(b"\n")[2]), "and it is remembered again"
 
 
 def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(

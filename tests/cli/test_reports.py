@@ -112,8 +112,8 @@ def test_singular_and_plural() -> None:
 def test_what_has_no_price_lowers_no_total_in_silence() -> None:
     evaluation = judged("dev")
     first, *rest = evaluation.bill.lines
-    unpriced = replace(first, unit_price=None, amount=None, reason="not in the snapshot")
-    text = bill_text(replace(evaluation, bill=replace(evaluation.bill, lines=(unpriced, *rest))))
+    unpriced = first._replace(unit_price=None, amount=None, reason="not in the snapshot")
+    text = bill_text(replace(evaluation, bill=evaluation.bill._replace(lines=(unpriced, *rest))))
     assert "unpriced" in text
     assert "[not in the snapshot]" in text
     total = " ".join(text.split("\n\n")[1].split())

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from decimal import Decimal
 
+import pytest
 from textual import events
+from textual.events import Key
 from textual.pilot import Pilot
 from textual.widgets import Digits
 
@@ -378,3 +380,16 @@ async def test_the_way_to_a_newer_kubernetes_is_a_key_away(wizard: Wizard) -> No
         assert "Build a new cluster and move the applications." in text
         await pilot.press("escape")
         assert isinstance(app.screen, DesignScreen)
+
+
+@pytest.mark.parametrize(("field", "step"), [("max", 1), ("spot_percent", 10)])
+async def test_each_plus_that_is_typed_ahead_counts(wizard: Wizard, field: str, step: int) -> None:
+    app = wizard()
+    async with app.run_test(size=WIDE) as pilot:
+        before = getattr(app.work.design.nodes.pools[0], field)
+        shown(app).jump(f"nodes.pools[0].{field}")
+        await settled(pilot)
+        for _ in range(6):
+            app.post_message(Key("plus", "+"))
+        await settled(pilot)
+        assert getattr(app.work.design.nodes.pools[0], field) == before + 6 * step

@@ -126,7 +126,7 @@ def test_one_of_many_is_switched_and_the_others_stay() -> None:
     zones = asked("zones")
     kept = answer(zones, zones.choices[0])
     assert kept == ["eu-central-1b", "eu-central-1c"]
-    added = replace(zones.choices[0], chosen=False)
+    added = zones.choices[0]._replace(chosen=False)
     without = replace(zones, choices=(added, *zones.choices[1:]))
     assert answer(without, added) == ["eu-central-1a", "eu-central-1b", "eu-central-1c"]
 

@@ -177,7 +177,7 @@ def test_lone_pod_waits_for_detection_and_eviction() -> None:
 
 
 def test_cluster_autoscaler_is_slower_than_karpenter() -> None:
-    groupless = tuple(replace(group, refilled=False) for group in workers("abc"))
+    groupless = tuple(group._replace(refilled=False) for group in workers("abc"))
     slow = plane(groupless, 24, node_scaling=NodeScaling.CLUSTER_AUTOSCALER)
     fast = plane(groupless, 24, node_scaling=NodeScaling.KARPENTER)
     assert term(slow, "node_loss") > term(fast, "node_loss")
@@ -355,7 +355,7 @@ def test_rolls_of_the_nodes_take_lone_pods_as_often_as_the_design_or_the_paramet
 
 
 def test_nodes_drained_together_take_replicas_that_no_budget_protects() -> None:
-    together = tuple(replace(group, drained_together=3) for group in workers("abc"))
+    together = tuple(group._replace(drained_together=3) for group in workers("abc"))
     # Two halves of six nodes; two replicas are in the same half twice in five.
     bare = plane(together, 8, budget=False)
     assert term(bare, "planned") == pytest.approx(12 * 0.5 * 2 * 3 / 15)
@@ -364,7 +364,7 @@ def test_nodes_drained_together_take_replicas_that_no_budget_protects() -> None:
 
 
 def test_nodes_drained_before_their_successors_are_missed_at_peak() -> None:
-    bare = tuple(replace(group, replaced_first=False) for group in workers("abc"))
+    bare = tuple(group._replace(replaced_first=False) for group in workers("abc"))
     # 12 rolls x 6 nodes x a sixth of the peak x (300 s + 30 s)
     assert term(plane(bare, 24), "planned") == pytest.approx(12 * 330 / 60)
     assert term(plane(bare, 16), "planned") == 0

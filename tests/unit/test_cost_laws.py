@@ -109,7 +109,7 @@ def test_more_use_never_costs_less(design: Design, more: int) -> None:
         tuple(
             replace(
                 each,
-                usage=tuple(replace(use, amount=use.amount + more) for use in each.usage),
+                usage=tuple(use._replace(amount=use.amount + more) for use in each.usage),
             )
             for each in before
         )

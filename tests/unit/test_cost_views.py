@@ -102,8 +102,8 @@ def test_a_spreadsheet_runs_nothing_of_a_table() -> None:
 def test_markdown_shows_what_has_no_price() -> None:
     evaluation = judged("dev")
     first, *rest = evaluation.bill.lines
-    unpriced = replace(first, unit_price=None, amount=None, reason="the snapshot lacks it")
-    bill = replace(evaluation.bill, lines=(unpriced, *rest))
+    unpriced = first._replace(unit_price=None, amount=None, reason="the snapshot lacks it")
+    bill = evaluation.bill._replace(lines=(unpriced, *rest))
     shown = bill_markdown(replace(evaluation, bill=bill))
     assert "unpriced | the snapshot lacks it" in shown
     assert "1 line has no price: the total is a lower bound." in shown
@@ -151,11 +151,11 @@ def test_old_prices_are_told_from_the_day_of_the_evaluation() -> None:
 def test_a_refreshed_price_says_so() -> None:
     found = judged("ha-kops")
     lines = [
-        replace(line, unit_price=replace(line.unit_price, provenance=REFRESHED))
+        line._replace(unit_price=replace(line.unit_price, provenance=REFRESHED))
         for line in found.bill.lines
         if line.unit_price
     ]
-    fresh = replace(found, bill=replace(found.bill, lines=tuple(lines)))
+    fresh = replace(found, bill=found.bill._replace(lines=tuple(lines)))
     text = " ".join(bill_text(fresh).split())
     assert "[1] list, 2026-11-20, refreshed: AWS Price List API" in text
     assert f"layers: {len(lines)} refreshed" in text

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from time import monotonic
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
+from textual import events
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -39,7 +42,6 @@ from advisor.tui.questions import (
     step_questions,
     why_nothing_is_asked,
 )
-from advisor.tui.screens.finding_actions import FindingActions
 from advisor.tui.summary import Summary, minutes_of, whole_dollars
 from advisor.tui.theme import tally
 from advisor.tui.widgets.detailed import Fluid
@@ -62,6 +64,7 @@ if TYPE_CHECKING:
     from advisor.tui.background import Result
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.screens.export import Exports
+    from advisor.tui.screens.finding_actions import FindingActions
     from advisor.tui.screens.views import Losses
 
 _AT_ONCE_SECONDS: Final = 0.001
@@ -145,7 +148,6 @@ class DesignScreen(Screen[None]):
         self._timer: Timer | None = None
         self._drawn_at = 0.0
         self._previews = AnswerPreviews(self, self._show_effects, self._show_typed, opening.rules)
-        self._finding_actions = FindingActions(self, work, opening)
         self._losses: Losses | None = None
         self.exports: Exports | None = None
 
@@ -158,7 +160,7 @@ class DesignScreen(Screen[None]):
             yield Rail()
             with ContentSwitcher(initial=_DECIDE, id="views"), Vertical(id=_DECIDE):
                 yield Fluid(id="step-head")
-                yield QuestionPane()
+                yield QuestionPane(self._questions())
             yield Panel()
         yield Footer()
         yield TooSmall()
@@ -171,6 +173,17 @@ class DesignScreen(Screen[None]):
             self.action_view("findings")
         else:
             self._draw()
+
+    def on_screen_resume(self, event: events.ScreenResume) -> None:
+        """Before the first layout every widget has just been given its styles."""
+        if not self.outer_size:
+            event.refresh_styles = False
+
+    @cached_property
+    def _finding_actions(self) -> FindingActions:
+        from advisor.tui.screens.finding_actions import FindingActions  # the first paint needs none
+
+        return FindingActions(self, self.work, self._opening)
 
     @property
     def _pane(self) -> QuestionPane:
@@ -197,12 +210,16 @@ class DesignScreen(Screen[None]):
     def _design_changed(self, _: OpenDesign) -> None:
         """Draw it: the first change of a burst at once, the others together."""
         self._previews.stop()
-        self._finding_actions.forget()
         self._pane.forget_effects()
         if self._timer is None:
             in_burst = monotonic() - self._drawn_at < _BURST_SECONDS
             pause = _DEBOUNCE_SECONDS if in_burst else _AT_ONCE_SECONDS
             self._timer = self.set_timer(pause, self._show_change)
+
+    def on_key(self) -> None:
+        """A key that is typed ahead acts on the answers as they are, though not drawn yet."""
+        if self.shown.design != self.work.design:
+            self._draw_questions()
 
     def _show_change(self) -> None:
         self._timer = None
@@ -269,18 +286,19 @@ class DesignScreen(Screen[None]):
         state = RailState(self.look.step, frozenset(self.look.visited), idle)
         self.query_one(Rail).show(state, findings)
 
-    def _draw_questions(self, active: str | None = None) -> None:
-        """The step's questions; ``active`` is the key of the one to open."""
-        step = self.look.step
-        marked = marks(self.shown.findings.fired)
-        questions = step_questions(
-            self.shown.design,
+    def _questions(self) -> Sequence[Question]:
+        return step_questions(
+            self.work.design,
             self._opening.catalog,
-            step,
+            self.look.step,
             self.look.sight,
-            marked,
+            marks(self.shown.findings.fired),
             self.work.opened,
         )
+
+    def _draw_questions(self, active: str | None = None) -> None:
+        """The step's questions; ``active`` is the key of the one to open."""
+        step, questions = self.look.step, self._questions()
         info = STEPS[_ORDER.index(step)]
         head = step_head(
             f"{_ORDER.index(step) + 1}/{len(_ORDER)}",

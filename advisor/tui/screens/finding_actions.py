@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any, ClassVar, Final
@@ -13,15 +13,16 @@ from textual.binding import Binding, BindingType
 from textual.containers import Horizontal, Vertical, VerticalScroll
 from textual.content import Content
 from textual.screen import ModalScreen
+from textual.timer import Timer
 from textual.widgets import Input, Static
 
-from advisor.actions.repair import Left, Repair
+from advisor.actions.repair import Left, Offer, Repair
 from advisor.errors import AdvisorError
 from advisor.model.design import Waiver
 from advisor.model.problems import explain as explained
 from advisor.rules import BROKEN_RULE, Finding, State
-from advisor.session import changed, describe_effect
-from advisor.tui.previews import FixPreviews
+from advisor.session import Session, changed, describe_effect
+from advisor.tui.previews import IDLE_SECONDS
 from advisor.tui.questions import reason
 from advisor.tui.widgets.footer import KeyHints
 
@@ -40,6 +41,67 @@ _USUAL_DAYS: Final = 90
 """A waiver lasts a quarter unless somebody says otherwise: our choice, short enough to be read."""
 
 
+ShowFix = Callable[[Finding, Repair | Left], None]
+
+
+class FixPreviews:
+    """Works out the fix of the finding that is read, one at a time, and remembers it.
+
+    What was found for another design is dropped.
+    """
+
+    def __init__(self, screen: Screen[Any], session: Session, show: ShowFix) -> None:
+        self._screen = screen
+        self._session = session
+        self._show = show
+        self._timer: Timer | None = None
+        self._found: dict[str, Repair | Left] = {}
+        self._design = session.design
+
+    def start(self, finding: Finding, offer: Offer) -> None:
+        """Report the fix of ``finding``: at once if it is known, else after a moment of rest."""
+        self.stop()
+        self._drop_stale()
+        if finding.rule in self._found:
+            self._show(finding, self._found[finding.rule])
+            return
+        self._timer = self._screen.set_timer(IDLE_SECONDS, lambda: self._work(finding, offer))
+
+    def now(self, finding: Finding, offer: Offer) -> Repair | Left:
+        """The fix of ``finding`` in the design as it is."""
+        self._drop_stale()
+        if finding.rule not in self._found:
+            self._found[finding.rule] = self._find(finding, offer)
+        return self._found[finding.rule]
+
+    def stop(self) -> None:
+        """Drop what is under way."""
+        if self._timer is not None:
+            self._timer.stop()
+            self._timer = None
+
+    def forget(self) -> None:
+        """Drop everything: the design, or what it is judged by, is another."""
+        self.stop()
+        self._found.clear()
+
+    def _drop_stale(self) -> None:
+        if self._design is not self._session.design:
+            self._design = self._session.design
+            self._found.clear()
+
+    def _work(self, finding: Finding, offer: Offer) -> None:
+        self._timer = None
+        if self._design is self._session.design:
+            self._show(finding, self.now(finding, offer))
+
+    def _find(self, finding: Finding, offer: Offer) -> Repair | Left:
+        try:
+            return offer(self._session, finding)
+        except AdvisorError as problem:
+            return Left(finding, f"it cannot be worked out: {problem.message.splitlines()[0]}")
+
+
 class FindingActions:
     """Fixes and waives findings of the open design, and tells the findings view."""
 
@@ -48,6 +110,7 @@ class FindingActions:
         self._work = work
         self._opening = opening
         self._previews = FixPreviews(screen, work.session, self._show)
+        work.changed.subscribe(screen, lambda _: self._previews.forget())
         self._note = ""
         self._noted: Design | None = None
 
@@ -68,10 +131,6 @@ class FindingActions:
         offer = self._opening.offer
         if offer is not None and finding.state is State.FIRES and not finding.about_file:
             self._previews.start(finding, offer)
-
-    def forget(self) -> None:
-        """The design is another: nothing found so far holds."""
-        self._previews.forget()
 
     def fix(self, finding: Finding) -> None:
         """Make the fix of ``finding``, or say why there is none."""

@@ -19,9 +19,12 @@ from advisor.report.availability import rhythm
 from advisor.report.bill import at, is_stale, stale
 from advisor.report.text import capital
 from advisor.tui.summary import OUTCOMES, Summary
+from advisor.tui.theme import BAR
 from advisor.tui.widgets.detailed import Row, cut, fit, heading
 
 _MUTED = "$foreground-muted"
+_BAR_CELLS = 20
+"""Of a section that is the whole bill."""
 
 
 # --- the bill ------------------------------------------------------------------------------------
@@ -102,8 +105,9 @@ def bill_rows(bill: Bill, today: date) -> list[Row]:
     """Rows by section, the dearest first, each with its sum and its share of the bill."""
     rows: list[Row] = []
     for category, usd in sorted(bill.by_category().items(), key=lambda each: -each[1]):
-        share = f"{usd / bill.total:.0%}" if bill.total else ""
-        rows.append(heading(category, str(category), f"{share:>5} {usd:>10,.2f}"))
+        share = usd / bill.total if bill.total else Decimal(0)
+        figures = f"{BAR * round(share * _BAR_CELLS)}{share:>5.0%} {usd:>10,.2f}"
+        rows.append(heading(category, str(category), figures))
         lines = [line for line in bill.lines if line.category == category]
         rows += [_row(bundle, i, category, today) for i, bundle in enumerate(bundles(lines))]
     return rows

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import ClassVar, Final
+from typing import ClassVar, Final, NamedTuple
 
 from textual import events
 from textual.app import ComposeResult
@@ -146,8 +145,7 @@ _TALLY_ROOM: Final = 23
 """From so many columns on all findings of a step are counted, not the grave ones alone."""
 
 
-@dataclass(frozen=True, slots=True)
-class RailState:
+class RailState(NamedTuple):
     """What the rail shows of a design."""
 
     current: Step
@@ -187,7 +185,9 @@ class Rail(OptionList):
         width = max(self.scrollable_content_region.width, 20)
         for position, info in enumerate(STEPS):
             prompt = _line(info, self._state, self._findings.get(info.step, ()), width)
-            self.replace_option_prompt_at_index(position, prompt)
+            shown = self.get_option_at_index(position).prompt
+            if not (isinstance(shown, Content) and shown.is_same(prompt)):
+                self.replace_option_prompt_at_index(position, prompt)  # which draws all lines anew
 
     def on_resize(self) -> None:
         """The lines are as wide as the list."""

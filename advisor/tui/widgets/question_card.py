@@ -6,7 +6,7 @@ import re
 import textwrap
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import ClassVar, Final
+from typing import ClassVar, Final, NamedTuple
 
 from textual import events
 from textual.app import ComposeResult
@@ -46,8 +46,7 @@ class CardState:
     """Whether there is room for the trade-off of every choice."""
 
 
-@dataclass(frozen=True, slots=True)
-class Layout:
+class Layout(NamedTuple):
     """Lines of a card; ``choices`` says which choice each line belongs to, -1 for none."""
 
     lines: tuple[Content, ...]
@@ -65,7 +64,8 @@ def lay_out(question: Question, state: CardState, width: int) -> Layout:
 def _closed(question: Question, width: int) -> list[Content]:
     title = _title(question, "")
     short = _in_short(question, width - title.cell_length - _GAP)
-    answer = Content.styled(_cut(short, width - 4), "$text-primary")
+    room = width - _GAP - min(title.cell_length, width * 2 // 5)
+    answer = Content.styled(_cut(short, room), "$text-primary")
     return _flush(title, answer, width)
 
 
@@ -223,19 +223,23 @@ class CardText(Widget):
         super().__init__()
         self.question = question
         self.state = CardState()
+        self._arranged: tuple[int, Layout] | None = None
+        """Textual asks for the height several times before it asks for the text."""
 
     def show(self, question: Question, state: CardState) -> None:
         """Draw ``question`` in this state."""
         if (question, state) == (self.question, self.state):
             return
-        self.question, self.state = question, state
+        self.question, self.state, self._arranged = question, state, None
         # A new height moves the cards below; anything else only needs paint.
-        lines = len(self.arrange_lines(self.size.width).lines)
-        self.refresh(layout=lines != self.size.height)
+        width, height = self.size if self.outer_size else (0, 0)
+        self.refresh(layout=not width or len(self.arrange_lines(width).lines) != height)
 
     def arrange_lines(self, width: int) -> Layout:
         """The lines for this width."""
-        return lay_out(self.question, self.state, max(width, 10))
+        if self._arranged is None or self._arranged[0] != width:
+            self._arranged = width, lay_out(self.question, self.state, max(width, 10))
+        return self._arranged[1]
 
     def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
         """As many lines as the card has."""
@@ -283,7 +287,7 @@ class Card(Widget):
         before, self.question, self.state = self.question, question, state
         self._text.show(question, state)
         self.set_class(state.active, "-active")
-        self.set_class(question.kind is Kind.ENTRY, "-entry")
+        self.set_class(state.active and question.kind is Kind.ENTRY, "-entry")
         if self._input is not None:
             self._input.set_class(question.number, "-number")
         if self._input is not None and (before.key, before.text) != (question.key, question.text):

@@ -24,7 +24,8 @@ from advisor.tui.messages import (
 from advisor.tui.questions import Kind, Question, answer
 from advisor.tui.widgets.question_card import Card, CardState
 
-_ROOMY_LINES: Final = 28
+_ROOMY_LINES: Final = 35
+"""Of the terminal, whose size is known before the first layout."""
 
 
 class QuestionPane(VerticalScroll, can_focus=True):
@@ -46,9 +47,10 @@ class QuestionPane(VerticalScroll, can_focus=True):
         Binding("end", "edge(1)", "Last question", show=False, id="question.last"),
     ]
 
-    def __init__(self) -> None:
-        super().__init__(id="questions")
-        self._cards: list[Card] = []
+    def __init__(self, first: Sequence[Question]) -> None:
+        """The ``first`` questions have their cards at once, so that no frame is without them."""
+        self._cards = [Card(question) for question in first]
+        super().__init__(*self._cards, id="questions")
         self._questions: tuple[Question, ...] = ()
         self._active = 0
         self._states: dict[str, CardState] = {}
@@ -154,7 +156,7 @@ class QuestionPane(VerticalScroll, can_focus=True):
 
     def _draw_card(self, position: int) -> None:
         question = self._questions[position]
-        roomy = self.size.height >= _ROOMY_LINES
+        roomy = self.app.size.height >= _ROOMY_LINES
         state = replace(self._state(question), active=position == self._active, roomy=roomy)
         self._cards[position].show(question, state)
 
