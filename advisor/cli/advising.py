@@ -35,7 +35,7 @@ from advisor.formats.replaced_groups import Replaced
 from advisor.formats.sources import InputFile
 from advisor.formats.terraform.changes import PLAN
 from advisor.formats.terraform.edits import changed
-from advisor.formats.terraform.marks import SUFFIXES, VALUES, is_terraform
+from advisor.formats.terraform_files import SUFFIXES, VALUES, is_terraform
 from advisor.formats.writing import coverage_of
 from advisor.formats.yaml.splice import NotMergedError, renamed
 from advisor.model.design import Design

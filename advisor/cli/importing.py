@@ -17,7 +17,7 @@ from advisor.errors import AdvisorError, ExitCode
 from advisor.formats.imported import How, Imported
 from advisor.formats.reading import read_files
 from advisor.formats.sources import SOURCES, InputFile
-from advisor.formats.terraform.marks import is_terraform, most_bytes
+from advisor.formats.terraform_files import is_terraform, most_bytes
 from advisor.model.design import Design
 from advisor.model.text import MAX_PLAN_BYTES, in_utf8
 from advisor.store.designs import Store

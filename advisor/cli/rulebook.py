@@ -11,15 +11,24 @@ from typing import Final
 import click
 
 from advisor.actions.rule_tests import Trial, Trials
-from advisor.cli.options import Judging, day
+from advisor.cli.options import (
+    Judging,
+    day,
+)
 from advisor.cli.output import say, write_json
-from advisor.cli.rules import find_rule
 from advisor.cli.workbench import Workbench
-from advisor.errors import AdvisorError, ExitCode, NotFoundError, StorageError
+from advisor.errors import (
+    AdvisorError,
+    ExitCode,
+    NotFoundError,
+    StorageError,
+    did_you_mean,
+    nearest,
+)
 from advisor.model.text import printable, scalar_text
 from advisor.report.rules import rule_data, rule_lines, stats_data, stats_lines
 from advisor.report.text import count
-from advisor.rules import Problem, Rule, RuleBook
+from advisor.rules import BROKEN_RULE, Problem, Rule, RuleBook
 from advisor.rules.packs import MANIFEST, read_pack
 from advisor.rules.rule_file import ID, MAX_TITLE, WORD
 from advisor.store.files import shown, slug, write_file
@@ -47,8 +56,6 @@ def check_area(area: str, book: RuleBook) -> None:
     """Raise ``NotFoundError`` for an area that no rule is of."""
     areas = sorted({rule.area for rule in book.rules})
     if area not in areas:
-        from advisor.errors import did_you_mean
-
         hint = did_you_mean(area, areas, otherwise=f"Areas: {', '.join(areas)}.")
         raise NotFoundError(f"No rule is of an area {printable(area)!r}.", hint=hint)
 
@@ -174,3 +181,43 @@ def _refuse_taken(folder: Path, rule_id: str) -> None:
         raise AdvisorError(
             f"{shown(taken[0])} has this id already.", hint="Ids are never used again."
         )
+
+
+def find_rule(book: RuleBook, rule_id: str) -> Rule:
+    """The rule of that id, whatever its case.
+
+    Raises:
+        NotFoundError: there is none; the hint names what is similar, by id or by title.
+    """
+
+    try:
+        return book.rule(rule_id.strip())
+    except NotFoundError:
+        raise NotFoundError(
+            f"There is no rule {printable(rule_id)!r}.", hint=_similar(book, rule_id.strip())
+        ) from None
+
+
+def _about_files() -> frozenset[str]:
+    """What the ids of findings about a file of another tool start with."""
+    from advisor.formats.sources import SOURCES
+
+    return frozenset({"FILE", *(source.prefix for source in SOURCES.values())})
+
+
+def _similar(book: RuleBook, wanted: str) -> str:
+
+    if wanted.upper() == BROKEN_RULE:
+        return "ADV-000 is the finding about a rule file that cannot be used; check names the file."
+    if wanted.upper().partition("-")[0] in _about_files():
+        return "It is a finding about a file, not about a design: check FILE says what to do."
+    if any(rule.id.startswith(f"{wanted.upper()}-") for rule in book.rules):
+        return f"Name one of them: k8s-advisor rules search {wanted.upper()}-"
+    rules = {rule.id.lower(): rule for rule in book.rules}
+    close = [rules[each] for each in nearest(wanted, rules)]
+    word = wanted.lower()
+    titled = [rule for rule in book.rules if len(word) > 2 and word in rule.title.lower()]
+    found = (titled or close)[:3]
+    if found:
+        return f"Did you mean {' or '.join(f'{rule.id} ({rule.title})' for rule in found)}?"
+    return "Ids read like ETCD-001; check lists those that fire on a design."

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import click
 from click.shell_completion import CompletionItem
 
@@ -15,9 +13,6 @@ from advisor.cli.options import (
     rules_option,
     var_file_option,
 )
-
-if TYPE_CHECKING:
-    from advisor.rules import Rule, RuleBook
 
 
 @click.group("rules", short_help="List, search and test rules; write and check your own.")
@@ -76,7 +71,7 @@ def search(words: tuple[str, ...], packs: tuple[str, ...], output_format: str) -
 def show(rule: str, packs: tuple[str, ...]) -> None:
     """Print the file of RULE as it is; `explain RULE` says it in words."""
 
-    from advisor.cli.rulebook import open_book
+    from advisor.cli.rulebook import find_rule, open_book
 
     book = open_book(packs)
     click.echo(book.path(find_rule(book, rule).id).read_text(encoding="utf-8"), nl=False)
@@ -181,6 +176,7 @@ def explain(
     and whether it fires, passes, or lacks a fact.
     """
     from advisor.cli.output import say, write_json
+    from advisor.cli.rulebook import find_rule
     from advisor.cli.workbench import Workbench
     from advisor.report.explanation import explain as explained
     from advisor.report.explanation import explanation_data, explanation_text
@@ -195,47 +191,3 @@ def explain(
         write_json(explanation_data(explanation, evaluation, design or ""))
     else:
         click.echo(explanation_text(explanation, evaluation, design or ""), nl=False)
-
-
-def find_rule(book: RuleBook, rule_id: str) -> Rule:
-    """The rule of that id, whatever its case.
-
-    Raises:
-        NotFoundError: there is none; the hint names what is similar, by id or by title.
-    """
-    from advisor.errors import NotFoundError
-    from advisor.model.text import printable
-
-    try:
-        return book.rule(rule_id.strip())
-    except NotFoundError:
-        raise NotFoundError(
-            f"There is no rule {printable(rule_id)!r}.", hint=_similar(book, rule_id.strip())
-        ) from None
-
-
-def _about_files() -> frozenset[str]:
-    """What the ids of findings about a file of another tool start with."""
-    from advisor.formats.sources import SOURCES
-
-    return frozenset({"FILE", *(source.prefix for source in SOURCES.values())})
-
-
-def _similar(book: RuleBook, wanted: str) -> str:
-    from advisor.errors import nearest
-    from advisor.rules import BROKEN_RULE
-
-    if wanted.upper() == BROKEN_RULE:
-        return "ADV-000 is the finding about a rule file that cannot be used; check names the file."
-    if wanted.upper().partition("-")[0] in _about_files():
-        return "It is a finding about a file, not about a design: check FILE says what to do."
-    if any(rule.id.startswith(f"{wanted.upper()}-") for rule in book.rules):
-        return f"Name one of them: k8s-advisor rules search {wanted.upper()}-"
-    rules = {rule.id.lower(): rule for rule in book.rules}
-    close = [rules[each] for each in nearest(wanted, rules)]
-    word = wanted.lower()
-    titled = [rule for rule in book.rules if len(word) > 2 and word in rule.title.lower()]
-    found = (titled or close)[:3]
-    if found:
-        return f"Did you mean {' or '.join(f'{rule.id} ({rule.title})' for rule in found)}?"
-    return "Ids read like ETCD-001; check lists those that fire on a design."

@@ -17,7 +17,7 @@ from advisor.cli.workbench import Workbench
 from advisor.errors import AdvisorError, DesignError, ExitCode, ExportError
 from advisor.formats.imported import Imported
 from advisor.formats.sources import InputFile
-from advisor.formats.terraform.marks import SUFFIXES, VALUES, is_terraform
+from advisor.formats.terraform_files import SUFFIXES, VALUES, is_terraform
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.design import Design
 from advisor.model.text import MAX_FOREIGN_BYTES

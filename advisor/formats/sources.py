@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from advisor.errors import AdvisorError, DocumentError
 from advisor.formats.imported import Objection, Reading
-from advisor.formats.terraform.marks import is_terraform
+from advisor.formats.terraform_files import is_terraform
 from advisor.formats.yaml.documents import Foreign, Tree, joined, parse_foreign
 from advisor.formats.yaml.merge import Edit
 from advisor.model.text import printable

@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from advisor import __version__
 from advisor.formats.imported import FileMark
-from advisor.formats.terraform.marks import OF_APPLY
+from advisor.formats.terraform_files import OF_APPLY
 from advisor.report.checked import (
     Checked,
     CheckedDesign,

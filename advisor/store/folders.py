@@ -13,7 +13,7 @@ from typing import Final
 
 from advisor.errors import DocumentError
 from advisor.formats.sources import SOURCES, InputFile, whose
-from advisor.formats.terraform.marks import MODULES, SUFFIXES, VALUES, is_terraform, most_bytes
+from advisor.formats.terraform_files import MODULES, SUFFIXES, VALUES, is_terraform, most_bytes
 from advisor.formats.yaml.documents import parse_foreign
 from advisor.model.text import MAX_BYTES, MAX_FOREIGN_BYTES, MAX_PLAN_BYTES, in_utf8, refuse_size
 from advisor.store.files import read_file, shown

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 from advisor import presets
 from advisor.errors import DocumentError, NotFoundError
-from advisor.formats.terraform.marks import SUFFIXES, is_terraform, most_bytes
+from advisor.formats.terraform_files import SUFFIXES, is_terraform, most_bytes
 from advisor.model.text import MAX_PLAN_BYTES, in_utf8, marked, printable
 from advisor.store.designs import Saved, Store, as_design
 from advisor.store.files import is_path

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from advisor.formats.cloudformation.eks.choices import own_key
-from advisor.formats.eksctl.choices import grouped
+from advisor.formats.eks.features import grouped
 from advisor.model.design import Design
 from advisor.model.vocabulary import ControlPlaneTier
 from advisor.plan import Plan

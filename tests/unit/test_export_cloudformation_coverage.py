@@ -258,3 +258,13 @@ def test_approximated_stands_in_the_header(path: str, changes: dict[str, Any]) -
     design = replace(load("eks-standard"), changes)
     assert verdict(design, path).state == State.APPROXIMATED
     assert f"#   {path}" in header(design).partition("Approximated")[2].partition("Not expr")[0]
+
+
+@pytest.mark.parametrize("target", ["cloudformation", "terraform"])
+def test_repair_of_a_self_managed_group_is_left_to_do_with_ipv6_too(target: str) -> None:
+    own = {"nodes.pools[0].kind": "self-managed", "nodes.pools[0].auto_repair": True}
+    design = replace(load("eks-standard"), {**own, "network.ip_family": "ipv6"})
+    found = export(target, design, CATALOG)
+    (repair,) = (each for each in found.coverage if each.path.endswith(".auto_repair"))
+    assert "noderepairconfig" not in found.text.lower().replace("_", "")
+    assert repair.state is State.NOT_EXPRESSIBLE

@@ -16,7 +16,7 @@ from advisor.formats.cloudformation.eks import template
 from advisor.formats.cloudformation.eks.header import companions
 from advisor.formats.cloudformation.template import literal, sub
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.groups import labels
+from advisor.formats.eks.pools import labels
 from advisor.formats.writing import export
 from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design

@@ -16,7 +16,7 @@ from advisor.availability import Answer as Minutes_
 from advisor.cli.assistant import answers
 from advisor.cli.assistant.answers import Found
 from advisor.cli.options import day
-from advisor.cli.rules import find_rule
+from advisor.cli.rulebook import find_rule
 from advisor.cli.workbench import Workbench
 from advisor.compare import compare
 from advisor.errors import AdvisorError, NotFoundError

@@ -20,7 +20,7 @@ from advisor.formats.capa.header import header, title
 from advisor.formats.capa.self_managed import self_managed
 from advisor.formats.capa.workers import workers
 from advisor.formats.coverage import Coverage, assess
-from advisor.formats.eksctl.choices import auto_mode
+from advisor.formats.eks.features import auto_mode
 from advisor.formats.writing import Export, ExportFile
 from advisor.formats.yaml.comments import noted_paths, stream
 from advisor.model.design import Design

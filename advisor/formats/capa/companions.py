@@ -10,10 +10,10 @@ from advisor.formats.capa.eks_plane import addon_names
 from advisor.formats.cloudformation import policies
 from advisor.formats.cloudformation.template import allow, document, trust
 from advisor.formats.drafting import compact, ipv6, load_balancer_controller, private_nodes
-from advisor.formats.eksctl.choices import existing_subnets, karpenter
+from advisor.formats.eks.features import existing_subnets, karpenter
+from advisor.formats.eks.karpenter import DISCOVERY, node_class, node_pools
 from advisor.formats.eksctl.network import given
 from advisor.formats.eksctl.nodes import fargate_profiles
-from advisor.formats.karpenter import DISCOVERY, node_class, node_pools
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
 from advisor.formats.yaml.comments import Noted

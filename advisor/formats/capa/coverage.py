@@ -26,8 +26,8 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import cluster_autoscaler
-from advisor.formats.eksctl.choices import external_dns, kms_key, log_retention
-from advisor.formats.karpenter import version
+from advisor.formats.eks.features import external_dns, kms_key, log_retention
+from advisor.formats.eks.karpenter import version
 from advisor.formats.storage_class import class_table
 from advisor.formats.usual import design_table, regions_table
 from advisor.model.design import Design

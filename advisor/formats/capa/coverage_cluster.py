@@ -31,7 +31,7 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import ipv6, with_load_balancer
-from advisor.formats.eksctl.choices import existing_subnets, public_endpoint
+from advisor.formats.eks.features import existing_subnets, public_endpoint
 from advisor.formats.usual import throughput
 from advisor.model.infrastructure import ClusterDns, Etcd, Volume
 from advisor.model.vocabulary import (

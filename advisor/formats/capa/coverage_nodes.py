@@ -30,9 +30,8 @@ from advisor.formats.coverage import (
     pool_of,
 )
 from advisor.formats.drafting import cluster_autoscaler, private_nodes, windows
-from advisor.formats.eksctl import groups
-from advisor.formats.eksctl.nodes import profile_name
-from advisor.formats.usual_eks import disk, karpenter_table
+from advisor.formats.eks.coverage_karpenter import disk, karpenter_table
+from advisor.formats.eks.pools import labels, profile_name
 from advisor.model.infrastructure import NodePool, Taint, Volume
 from advisor.model.labels import is_key, is_value
 from advisor.model.vocabulary import (
@@ -434,7 +433,7 @@ def _kind(pool: NodePool, at: str, draft: Draft) -> Verdict:
 
 
 def _labels(pool: NodePool, at: str, draft: Draft) -> Verdict:
-    kept = groups.labels(pool)
+    kept = labels(pool)
     if not pool.labels:
         return INFORMS
     if len(kept) < len(pool.labels):

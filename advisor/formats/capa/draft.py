@@ -12,7 +12,7 @@ from advisor.catalog import Catalog
 from advisor.catalog.support import minor_version
 from advisor.formats import drafting
 from advisor.formats.drafting import ipv6, windows
-from advisor.formats.eksctl.choices import karpenter
+from advisor.formats.eks.features import karpenter
 from advisor.formats.eksctl.draft import Draft as EksDraft
 from advisor.formats.releases import kubernetes_release
 from advisor.model.design import Design

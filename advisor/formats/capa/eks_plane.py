@@ -24,8 +24,8 @@ from advisor.formats.capa.draft import (
 )
 from advisor.formats.capa.self_managed import cluster, control_plane_name
 from advisor.formats.drafting import compact, private_nodes
+from advisor.formats.eks.features import kms_key, public_endpoint
 from advisor.formats.eksctl import addons as eks_addons
-from advisor.formats.eksctl.choices import kms_key, public_endpoint
 from advisor.formats.yaml.comments import plain
 from advisor.model.vocabulary import ControlPlaneLog, EksAuthMode, SupportType
 from advisor.plan.layout import zones_in_use

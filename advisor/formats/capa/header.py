@@ -24,7 +24,7 @@ from advisor.formats.capa.eks_plane import VERSION_OF, addon_names, known_versio
 from advisor.formats.capa.network import key_name
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import cluster_autoscaler, load_balancer_controller, private_nodes
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.features import (
     TIERS,
     existing_subnets,
     kms_key,
@@ -32,8 +32,8 @@ from advisor.formats.eksctl.choices import (
     log_retention,
     public_endpoint,
 )
+from advisor.formats.eks.karpenter import version as karpenter_version
 from advisor.formats.heading import on_control_plane, unsaid
-from advisor.formats.karpenter import version as karpenter_version
 from advisor.formats.shell import word
 from advisor.model.vocabulary import Cni, EksAuthMode, Encryption, Interruption, Scheme, ServiceDns
 from advisor.plan.network import GATEWAY_ENDPOINTS

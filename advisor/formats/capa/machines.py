@@ -18,7 +18,7 @@ from advisor.formats.capa.draft import (
     own_image,
 )
 from advisor.formats.drafting import compact, ipv6, private_nodes, windows
-from advisor.formats.eksctl.groups import labels, taints
+from advisor.formats.eks.pools import labels, taints
 from advisor.model.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import Architecture, ImageFamily, VolumeType
 

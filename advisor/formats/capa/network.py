@@ -13,8 +13,8 @@ from typing import Any, Final
 from advisor.errors import ExportError
 from advisor.formats.capa.draft import Draft, Form, eks, pools, shortened, version_numbers
 from advisor.formats.drafting import compact, ipv6, private_nodes
-from advisor.formats.eksctl.choices import existing_subnets, karpenter
-from advisor.formats.karpenter import DISCOVERY
+from advisor.formats.eks.features import existing_subnets, karpenter
+from advisor.formats.eks.karpenter import DISCOVERY
 from advisor.model.design import Design
 from advisor.model.infrastructure import WITHOUT_NAT
 from advisor.model.vocabulary import Cni, Encryption, SubnetRole

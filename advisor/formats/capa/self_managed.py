@@ -22,7 +22,7 @@ from advisor.formats.capa.draft import (
 )
 from advisor.formats.capa.machines import control_plane_machine, kubelet_flags
 from advisor.formats.drafting import compact, ipv6, with_load_balancer
-from advisor.formats.eksctl.groups import taints
+from advisor.formats.eks.pools import taints
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, Authorization, KubeProxy, Scheme
 

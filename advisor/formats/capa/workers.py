@@ -37,7 +37,7 @@ from advisor.formats.capa.machines import (
 )
 from advisor.formats.capa.self_managed import control_plane_name, repair_of_workers
 from advisor.formats.drafting import cluster_autoscaler, compact, private_nodes
-from advisor.formats.eksctl.groups import labels, taints
+from advisor.formats.eks.pools import labels, taints
 from advisor.formats.eksctl.nodes import fargate_profiles
 from advisor.model.infrastructure import NodePool
 from advisor.plan.layout import pool_zones

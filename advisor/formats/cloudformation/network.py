@@ -27,7 +27,7 @@ from advisor.formats.cloudformation.template import (
     trust,
 )
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.choices import nearest_retention
+from advisor.formats.eks.features import nearest_retention
 from advisor.model.design import Design
 from advisor.model.vocabulary import (
     IpFamily,

@@ -318,3 +318,7 @@ def deploy_command(
 def noted(value: Value, why: str, path: str = "") -> Noted:
     """``value`` with the reason for it."""
     return Noted(value, why, path)
+
+
+MEMBER_TAG: Final = "k8s-advisor/member"
+"""What a machine, its volume and its interface have in common."""

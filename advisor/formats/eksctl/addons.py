@@ -7,27 +7,32 @@ from typing import Any, Final
 
 from advisor.formats.context import View, addon_values
 from advisor.formats.drafting import ipv6
-from advisor.formats.eks_addons import FIELDS, NODE_MONITORING, READ_HERE, Told, read_settings
-from advisor.formats.eksctl.choices import auto_mode, external_dns, repairs_nodes
+from advisor.formats.eks.addons import (
+    FIELDS,
+    NODE_MONITORING,
+    READ_HERE,
+    Told,
+    cluster_dns,
+    proxy,
+    read_settings,
+    vpc_cni,
+)
+from advisor.formats.eks.features import auto_mode, external_dns, repairs_nodes
+from advisor.formats.eksctl.choices import form
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.formats.imported import Place
 from advisor.formats.yaml.comments import Noted
-from advisor.model.design import Design
 from advisor.model.document import emit_yaml
-from advisor.model.infrastructure import ClusterDns
 from advisor.model.vocabulary import (
     Cni,
     IngressController,
-    KubeProxy,
     LoadBalancerController,
     Metrics,
     NodeAutoscaler,
-    SecurityGroupMode,
     ServiceDns,
     TargetType,
 )
 
-_MOST_DNS_REPLICAS: Final = 10
 _AGENT: Final = "eks-pod-identity-agent"
 
 
@@ -79,7 +84,7 @@ def _further(draft: Draft, built_in: bool) -> Iterator[dict[str, Any]]:
     if wanted.metrics_server:
         reason = "Autoscaling of pods reads CPU and memory from it."
         yield _addon(draft.noted("metrics-server", "addons.metrics_server", reason))
-    if repairs_nodes(draft.design):
+    if repairs_nodes(draft.design, form):
         reason = "Finds broken nodes, so that EKS repairs them."
         yield _addon(draft.noted(NODE_MONITORING, "nodes.pools[].auto_repair", reason))
     if storage.ebs_csi and not built_in:
@@ -108,40 +113,6 @@ def _addon(name: Noted, values: dict[str, Any] | None = None) -> dict[str, Any]:
     if not values:
         return {"name": name}
     return {"name": name, "configurationValues": emit_yaml(values)}
-
-
-def vpc_cni(design: Design) -> dict[str, Any]:
-    """What the network plugin is told; the keys are those of its add-on."""
-    network = design.network
-    env: dict[str, str] = {}
-    if network.prefix_delegation and not ipv6(design):
-        env |= {"ENABLE_PREFIX_DELEGATION": "true", "WARM_PREFIX_TARGET": "1"}
-    if network.security_groups_for_pods:
-        strict = network.security_group_mode == SecurityGroupMode.STRICT
-        env |= {
-            "ENABLE_POD_ENI": "true",
-            "POD_SECURITY_GROUP_ENFORCING_MODE": "strict" if strict else "standard",
-        }
-    found: dict[str, Any] = {"env": env} if env else {}
-    return found | ({"enableNetworkPolicy": "true"} if network.network_policy_agent else {})
-
-
-def cluster_dns(dns: ClusterDns) -> dict[str, Any]:
-    """What CoreDNS is told; the keys are those of its add-on."""
-    found: dict[str, Any] = {"resources": {"limits": {"memory": f"{dns.memory_mib}Mi"}}}
-    if not dns.autoscale:
-        return found | {"replicaCount": dns.replicas}
-    most = max(dns.replicas, _MOST_DNS_REPLICAS)
-    return found | {
-        "autoScaling": {"enabled": True, "minReplicas": dns.replicas, "maxReplicas": most}
-    }
-
-
-def proxy(design: Design) -> dict[str, Any]:
-    """What kube-proxy is told; iptables without a word."""
-    if design.network.kube_proxy != KubeProxy.IPVS:
-        return {}
-    return {"mode": "ipvs", "ipvs": {"scheduler": "rr"}}
 
 
 # Read from a config.

@@ -9,9 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.formats.context import Record, View, slug, unseen
 from advisor.formats.drafting import cluster_autoscaler, compact, load_balancer_controller
-from advisor.formats.eksctl import network
-from advisor.formats.eksctl.addons import addons, addons_config, read_addons
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
     TIERS,
     auto_mode,
@@ -19,10 +17,12 @@ from advisor.formats.eksctl.choices import (
     kms_key,
     kubernetes_minor,
     log_retention,
-    withoidc,
 )
+from advisor.formats.eks.pools import check as check_machines
+from advisor.formats.eksctl import network
+from advisor.formats.eksctl.addons import addons, addons_config, read_addons
+from advisor.formats.eksctl.choices import withoidc
 from advisor.formats.eksctl.draft import Case, Draft, default_kubernetes
-from advisor.formats.eksctl.groups import check as check_machines
 from advisor.formats.eksctl.groups import node_groups, read_groups
 from advisor.formats.eksctl.network import read_network
 from advisor.formats.eksctl.nodes import fargate_profiles, install, read_nodes, tags

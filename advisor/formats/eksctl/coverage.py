@@ -1,7 +1,10 @@
-"""What an eksctl config says of each field: the whole table, and the parts about places."""
+"""What an eksctl config says of each field: the whole table, but for network and nodes."""
 
 from __future__ import annotations
 
+from typing import Any, Final
+
+from advisor.formats import usual
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -9,19 +12,40 @@ from advisor.formats.coverage import (
     Verdict,
     approximated,
     expressed,
+    not_expressible,
     only_when,
 )
-from advisor.formats.eksctl.choices import existing_subnets, kubernetes_minor
-from advisor.formats.eksctl.coverage_autoscaling import autoscaling_table
-from advisor.formats.eksctl.coverage_ingress import ingress_table
+from advisor.formats.drafting import cluster_autoscaler
+from advisor.formats.eks import coverage
+from advisor.formats.eks.coverage import authentication, karpenter_host, load_balancing_table
+from advisor.formats.eks.features import (
+    Form,
+    auto_mode,
+    existing_subnets,
+    has_credentials,
+    karpenter,
+    kms_key,
+    kubernetes_minor,
+    log_retention,
+    public_endpoint,
+)
+from advisor.formats.eks.karpenter import version
+from advisor.formats.eksctl.addons import addon_path
+from advisor.formats.eksctl.choices import fully_private, pools, withoidc
 from advisor.formats.eksctl.coverage_network import network_table
 from advisor.formats.eksctl.coverage_nodes import node_table
-from advisor.formats.eksctl.coverage_operations import operations_table
-from advisor.formats.eksctl.coverage_plane import plane_table
 from advisor.formats.eksctl.draft import Draft
+from advisor.formats.storage_class import class_table
 from advisor.formats.usual import design_table, regions_table
 from advisor.model.design import Design
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import (
+    ControlPlaneTier,
+    Interruption,
+    NodeAutoscaler,
+    NodeUpgrade,
+    PrivatePath,
+    Tool,
+)
 
 
 def table(draft: Draft) -> Table:
@@ -71,3 +95,259 @@ def _tool_version(field: Field, written_for: str) -> Verdict:
     if str(field.value).split(".")[:2] == written_for.split("."):
         return INFORMS
     return approximated("", f"written for eksctl {written_for}, asked for {field.value}")
+
+
+# What an eksctl config says of the control plane and etcd.
+
+
+def plane_table(draft: Draft) -> Table:
+    """Verdicts of ``control_plane`` and ``etcd``."""
+    return {
+        "control_plane.managed": only_when(
+            lambda managed: not managed,
+            not_expressible("eksctl creates EKS clusters; export the design to kops"),
+        ),
+        **_of_eks(),
+        **_endpoint(draft),
+    }
+
+
+def _of_eks() -> Table:
+    return {
+        "control_plane.tier": only_when(
+            lambda tier: tier != ControlPlaneTier.STANDARD,
+            expressed("controlPlaneScalingConfig.tier"),
+        ),
+        "control_plane.support_type": expressed("upgradePolicy.supportType"),
+        "control_plane.zonal_shift": only_when(bool, expressed("zonalShiftConfig.enabled")),
+        "control_plane.deletion_protection": only_when(
+            bool, not_expressible("eksctl has no field for it: run the command above")
+        ),
+        "control_plane.logs": only_when(len, expressed("cloudWatch.clusterLogging.enableTypes")),
+    }
+
+
+def _endpoint(draft: Draft) -> Table:
+    return {
+        **(_closed(draft) if fully_private(draft.design) else _open(draft)),
+        "control_plane.private_path": only_when(
+            lambda path: path != PrivatePath.NONE,
+            not_expressible("eksctl makes no way into the VPC; set it up beside the cluster"),
+        ),
+    }
+
+
+def _open(draft: Draft) -> dict[str, Any]:
+    endpoint = draft.design.control_plane.endpoint
+    public = public_endpoint(draft.design)
+    access = "vpc.clusterEndpoints"
+    opened: Verdict = expressed(f"{access}.publicAccess")
+    if endpoint.public and not public:
+        opened = approximated(f"{access}.publicAccess", "off: no range may use it")
+    ranges: Verdict = INFORMS
+    if public:
+        ranges = expressed("vpc.publicAccessCIDRs") if endpoint.public_cidrs else INFORMS
+    return {
+        "control_plane.endpoint.public": opened,
+        "control_plane.endpoint.private": expressed(f"{access}.privateAccess"),
+        "control_plane.endpoint.public_cidrs": ranges,
+    }
+
+
+def _closed(draft: Draft) -> dict[str, Any]:
+    """A fully private cluster: eksctl opens the public endpoint for a while, then closes it."""
+    target = "privateCluster.enabled"
+    public: Verdict = expressed(target, "open while eksctl creates the cluster")
+    if draft.design.control_plane.endpoint.public:
+        public = approximated(target, "off: no range may use it")
+    ranges: Verdict = INFORMS
+    if public_endpoint(draft.design):
+        reopened = "eksctl closes it at the end; the command above opens it again"
+        public = approximated(target, reopened)
+        ranges = approximated("header", "in the command that opens the endpoint again")
+    return {
+        "control_plane.endpoint.public": public,
+        "control_plane.endpoint.private": only_when(
+            bool, expressed(target), approximated(target, "always on in a fully private cluster")
+        ),
+        "control_plane.endpoint.public_cidrs": ranges,
+    }
+
+
+# What an eksctl config says of what brings traffic to Services.
+
+
+def ingress_table(draft: Draft) -> Table:
+    """Verdicts of ``load_balancing``."""
+    return load_balancing_table(
+        draft.design,
+        addon_path,
+        auto_mode_at="autoModeConfig",
+        built_in=expressed("autoModeConfig.enabled"),
+        by_chart=_by_chart(draft),
+        cert_manager=expressed("addons[cert-manager]"),
+    )
+
+
+def _by_chart(draft: Draft) -> Verdict:
+    if has_credentials(draft.design):
+        return approximated("iam", "its credentials; the command above installs it")
+    return approximated("header", "installed by the command above, without credentials")
+
+
+# What an eksctl config says of autoscaling and of machines that EC2 takes back.
+
+
+def autoscaling_table(draft: Draft) -> Table:
+    """Verdicts of ``autoscaling``."""
+    autoscaler = cluster_autoscaler(draft.design) and not auto_mode(draft.design)
+    return {
+        **usual.autoscaling_table(),
+        "autoscaling.engine": lambda field: _engine(field, draft),
+        "autoscaling.interruption": lambda field: _interruption(field, draft),
+        **(usual.autoscaler_by_command() if autoscaler else {}),
+        **_karpenter(draft),
+    }
+
+
+def _engine(field: Field, draft: Draft) -> Verdict:
+    match field.value:
+        case NodeAutoscaler.AUTO_MODE:
+            return expressed("autoModeConfig.enabled")
+        case NodeAutoscaler.KARPENTER if karpenter(draft.design):
+            return expressed("karpenter")
+        case NodeAutoscaler.NONE:
+            return INFORMS
+        case _ if auto_mode(draft.design):
+            return not_expressible("left out: a pool of Auto Mode is there, which scales itself")
+        case _:
+            return _by_chart(draft)
+
+
+def _interruption(field: Field, draft: Draft) -> Verdict:
+    match field.value:
+        case Interruption.KARPENTER if karpenter(draft.design):
+            return expressed("karpenter.withSpotInterruptionQueue")
+        case Interruption.KARPENTER:
+            return not_expressible("Karpenter does not run here")
+        case Interruption.NODE_TERMINATION_HANDLER:
+            if not pools(draft.design, Form.SELF_MANAGED):
+                return INFORMS
+            return not_expressible("install its chart, with a queue, for self-managed groups")
+        case _:
+            return INFORMS
+
+
+def _karpenter(draft: Draft) -> Table:
+    prefix = "autoscaling.karpenter"
+    if not karpenter(draft.design):
+        return {}
+    return {
+        f"{prefix}.version": only_when(
+            bool, expressed("karpenter.version"),
+            approximated("karpenter.version", f"{version(draft)}: eksctl wants one"),
+        ),
+        f"{prefix}.runs_on": karpenter_host("fargateProfiles[karpenter]"),
+        f"{prefix}.zonal_shift": only_when(
+            bool, approximated("header", "set by the command above; eksctl does not pass it on")
+        ),
+    }  # fmt: skip
+
+
+# What an eksctl config says of storage, access, observability and what runs on top.
+
+_RETENTION: Final = "cloudWatch.clusterLogging.logRetentionInDays"
+
+
+def operations_table(draft: Draft) -> Table:
+    """Verdicts of everything from ``storage`` to ``platform`` but quotas."""
+    return {
+        **usual.operations_table(),
+        **coverage.operations_table(draft.design, addon_path),
+        **_storage(draft),
+        **_identity(draft),
+        **_security(draft),
+        "observability.log_retention_days": lambda field: _retention(field, draft),
+        "addons.metrics_server": expressed(addon_path("metrics-server")),
+        **_upgrades(),
+    }
+
+
+def _storage(draft: Draft) -> Table:
+    design = draft.design
+    built_in = auto_mode(design)
+    driver = "addons[aws-ebs-csi-driver]"
+    credentials = design.identity.pod_identity or withoidc(design)
+    made = expressed(driver) if credentials else approximated(driver, "installed without rights")
+    return {
+        **class_table(draft, built_in=built_in),
+        "storage.ebs_csi": only_when(
+            bool,
+            INFORMS if built_in else made,
+            approximated("autoModeConfig", "Auto Mode brings it") if built_in else INFORMS,
+        ),
+    }
+
+
+def _identity(draft: Draft) -> Table:
+    forced = withoidc(draft.design) and not draft.design.identity.irsa
+    why = "Karpenter of eksctl" if karpenter(draft.design) else "the network plugin under IPv6"
+    return {
+        "identity.authentication": authentication("state it under identityProviders"),
+        "identity.eks_auth_mode": expressed("accessConfig.authenticationMode"),
+        "identity.irsa": approximated("iam.withOIDC", f"on: {why} needs it")
+        if forced
+        else expressed("iam.withOIDC"),
+        "identity.pod_identity": only_when(
+            bool, expressed("addonsConfig.autoApplyPodIdentityAssociations")
+        ),
+    }
+
+
+def _security(draft: Draft) -> Table:
+    return {
+        "security.secrets_encryption": lambda field: _secrets(field, draft),
+        "security.kms_key": lambda field: _key(field, draft),
+        "security.ssh_cidrs": only_when(
+            len, not_expressible("eksctl opens port 22 to the VPC or to all; use Session Manager")
+        ),
+        "security.bastion": only_when(
+            bool, not_expressible("eksctl makes no bastion; Session Manager reaches every node")
+        ),
+    }
+
+
+def _secrets(field: Field, draft: Draft) -> Verdict:
+    if not field.value:
+        return INFORMS
+    if kms_key(draft.design):
+        return expressed("secretsEncryption")
+    return approximated("", "EKS encrypts with a key of its own; state security.kms_key for yours")
+
+
+def _key(field: Field, draft: Draft) -> Verdict:
+    if not field.value:
+        return INFORMS
+    if kms_key(draft.design):
+        return expressed("secretsEncryption.keyARN")
+    if draft.design.security.secrets_encryption:
+        return not_expressible("eksctl wants the full ARN of the key (arn:aws:kms:...)")
+    return INFORMS
+
+
+def _retention(field: Field, draft: Draft) -> Verdict:
+    written = log_retention(draft.design)
+    if written is None:
+        return INFORMS
+    if written == field.value:
+        return expressed(_RETENTION)
+    return approximated(_RETENTION, f"{written} days, the next that eksctl takes")
+
+
+def _upgrades() -> Table:
+    return {
+        "upgrades.nodes": only_when(
+            lambda way: way == NodeUpgrade.ROLLING_UPDATE,
+            not_expressible("a command of kops; eksctl upgrade nodegroup replaces nodes"),
+        ),
+    }

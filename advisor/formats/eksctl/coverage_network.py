@@ -16,17 +16,13 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import ipv6
+from advisor.formats.eks.coverage import pod_network_table
+from advisor.formats.eks.features import existing_subnets, hybrid_nodes
 from advisor.formats.eksctl.addons import addon_path
-from advisor.formats.eksctl.choices import (
-    existing_subnets,
-    fully_private,
-    hybrid_nodes,
-    needed_endpoints,
-)
+from advisor.formats.eksctl.choices import fully_private, needed_endpoints
 from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.header import own_endpoints, own_gateways
 from advisor.formats.eksctl.network import nat_mode
-from advisor.formats.usual_eks import pod_network_table
 from advisor.model.infrastructure import Subnet
 from advisor.model.vocabulary import NatMode, SubnetRole
 from advisor.plan.layout import zones_in_use

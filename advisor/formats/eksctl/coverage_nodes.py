@@ -1,209 +1,246 @@
-"""What an eksctl config says of node pools."""
+"""What an eksctl config says of node pools, where it differs from other makers of EKS."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Final
 
-from advisor.formats import usual
 from advisor.formats.coverage import (
     INFORMS,
-    Field,
-    Judge,
     PoolJudge,
+    State,
     Table,
     Verdict,
     approximated,
     expressed,
-    for_pool,
     not_expressible,
-    only_when,
-    pool_of,
 )
+from advisor.formats.drafting import spans_zones
+from advisor.formats.eks.coverage_karpenter import budget, disk
+from advisor.formats.eks.coverage_nodes import Labels, PoolWords, capped, pool_table
+from advisor.formats.eks.features import BUILT_IN_POOLS, Form, auto_mode
+from advisor.formats.eks.pools import labels
 from advisor.formats.eksctl import groups
-from advisor.formats.eksctl.choices import BUILT_IN_POOLS, Form, form
-from advisor.formats.eksctl.coverage_changes import change_table
-from advisor.formats.eksctl.coverage_machines import machine_table, where
+from advisor.formats.eksctl.choices import form, inside
 from advisor.formats.eksctl.draft import Draft
-from advisor.formats.eksctl.groups import splits
-from advisor.formats.eksctl.nodes import profile_name
-from advisor.formats.usual_eks import machines_table
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import is_key, is_value
-from advisor.model.vocabulary import ContainerRuntime, PoolKind, Purchase
+from advisor.formats.eksctl.groups import stops_rebalancing
+from advisor.model.infrastructure import NodePool, Volume
 
-_POOL: Final = "nodes.pools[]"
-_COMMITMENT: Final = not_expressible(
-    "buy the Savings Plan in the account; the config stays the same"
+
+def where(pool: NodePool, draft: Draft) -> str:
+    """Where the pool stands in the export."""
+    prefix = f"{draft.file('nodegroups')}: " if auto_mode(draft.design) else ""
+    match form(pool, draft.design):
+        case Form.MANAGED:
+            return f"{prefix}managedNodeGroups[]"
+        case Form.SELF_MANAGED:
+            return f"{prefix}nodeGroups[]"
+        case Form.FARGATE:
+            return "fargateProfiles[]"
+        case Form.KARPENTER:
+            return draft.file("karpenter")
+        case Form.AUTO:
+            built_in = pool.name in BUILT_IN_POOLS
+            return "autoModeConfig.nodePools" if built_in else draft.file("nodepools")
+
+
+def _labels(pool: NodePool, kind: Form) -> Labels:
+    return Labels(labels(pool), ".selectors[].labels" if kind == Form.FARGATE else ".labels")
+
+
+_WORDS: Final = PoolWords(
+    maker="eksctl",
+    document="config",
+    selectors="selectors",
+    profile_name="fargateProfiles[].name",
+    labels=_labels,
+    no_own_group="eksctl refuses self-managed groups in an IPv6 cluster",
+    no_docker="eksctl refuses Docker; images of EKS run containerd",
+    no_own_version="eksctl creates groups with the version of the cluster",
+    name=".name",
+    types=".instanceTypes",
+    single_type=".instanceType",
+    mixed_types=".instancesDistribution.instanceTypes",
+    minimum=".minSize",
+    desired=".desiredCapacity",
+    maximum=".maxSize",
+    zones=".availabilityZones",
+    taints=".taints",
+    spot=".spot",
+    spot_share=".instancesDistribution.onDemandPercentageAboveBaseCapacity",
+    on_demand_base=".instancesDistribution.onDemandBaseCapacity",
+    system=".amiFamily",
+    repair=".nodeRepairConfig",
 )
 
 
 def node_table(draft: Draft) -> Table:
     """Verdicts of ``nodes``."""
 
-    # Asked for each field of each pool, and the answer depends on all pools.
-    places = {
-        pool.name: (form(pool, draft.design), where(pool, draft))
-        for pool in draft.design.nodes.pools
-    }
-
     def place(pool: NodePool) -> tuple[Form, str]:
-        return places[pool.name]
+        return form(pool, draft.design), where(pool, draft)
 
-    return {
-        **usual.pool_table(),
-        **_names(draft),
-        **machines_table(_machines(draft), draft.design, place),
-        f"{_POOL}.runtime": only_when(
-            lambda runtime: runtime != ContainerRuntime.CONTAINERD,
-            not_expressible("eksctl refuses Docker; images of EKS run containerd"),
-        ),
-    }
+    return pool_table(draft.design, _WORDS, place, _system(draft) | _disk(draft) | _changes(draft))
 
 
-def _names(draft: Draft) -> Table:
-    """What every kind of pool has."""
+def _system(draft: Draft) -> dict[str, PoolJudge]:
+    def public_ip(pool: NodePool, at: str) -> Verdict:
+        if inside(pool, draft.design):
+            lost = not_expressible("machines in private subnets get no public address")
+            return lost if pool.public_ip else INFORMS
+        if pool.public_ip:
+            return expressed(f"{at}.privateNetworking")
+        return approximated(
+            f"{at}.privateNetworking", "public subnets of eksctl give every machine one"
+        )
 
-    def name(pool: NodePool) -> Verdict:
-        if form(pool, draft.design) == Form.FARGATE and profile_name(pool) != pool.name:
-            return approximated("fargateProfiles[].name", "EKS keeps names from eks- on to itself")
-        return expressed(f"{where(pool, draft)}.name")
-
-    return {
-        f"{_POOL}.name": for_pool(name),
-        f"{_POOL}.kind": for_pool(lambda pool: _kind(pool, draft)),
-        f"{_POOL}.instance_types": for_pool(lambda pool: _types(pool, draft)),
-        f"{_POOL}.max": for_pool(lambda pool: _most(pool, draft)),
-        f"{_POOL}.zones": for_pool(lambda pool: _zones(pool, draft)),
-        f"{_POOL}.labels": for_pool(lambda pool: _labels(pool, draft)),
-        **{f"{_POOL}.taints[].{key}": _taint(draft) for key in Taint.model_fields},
-    }
-
-
-def _kind(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design), pool.kind:
-        case Form.FARGATE, _:
-            note = f"pods in the namespace {pool.name}; put your own namespaces into selectors"
-            return approximated(target, note)
-        case Form.MANAGED, PoolKind.SELF_MANAGED:
-            return approximated(target, "eksctl refuses self-managed groups in an IPv6 cluster")
-        case Form.MANAGED, PoolKind.KARPENTER:
-            return approximated(target, "a managed group: Karpenter is not the cluster's engine")
-        case Form.MANAGED, kind if kind != PoolKind.MANAGED_NODE_GROUP:
-            return approximated(target, f"a managed group, for eksctl has no {kind}")
-        case _:
-            return expressed(target)
-
-
-def _types(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return approximated(target, "AWS picks types of the families c, m and r")
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.template.spec.requirements")
-        case Form.SELF_MANAGED if len(pool.instance_types) == 1 and not pool.spot_percent:
-            return expressed(f"{target}.instanceType")
-        case Form.SELF_MANAGED:
-            return expressed(f"{target}.instancesDistribution.instanceTypes")
-        case Form.MANAGED:
-            return expressed(f"{target}.instanceTypes")
-
-
-def _most(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return not_expressible("the pools Auto Mode brings have no limit; add a pool with one")
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.limits.nodes")
-        case _:
-            return expressed(f"{target}.maxSize")
-
-
-def _zones(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return INFORMS
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.template.spec.requirements")
-        case _:
-            return expressed(f"{target}.availabilityZones")
-
-
-def _labels(pool: NodePool, draft: Draft) -> Verdict:
-    kept = groups.labels(pool)
-    kind = form(pool, draft.design)
-    target = f"{where(pool, draft)}.{'selectors[].labels' if kind == Form.FARGATE else 'labels'}"
-    if not pool.labels:
-        return INFORMS
-    if kind == Form.AUTO and pool.name in BUILT_IN_POOLS:
-        return not_expressible("the pools Auto Mode brings take no labels")
-    if len(kept) < len(pool.labels):
-        lost = ", ".join(sorted(repr(key) for key in pool.labels.keys() - kept.keys()))
-        return approximated(target, f"left out, for Kubernetes refuses them: {lost}")
-    if kind == Form.FARGATE:
-        return approximated(target, "pods with these labels run there; nodes have none")
-    return expressed(target)
-
-
-def _taint(draft: Draft) -> Judge:
-    def judge(field: Field) -> Verdict:
-        pool, taint = pool_of(field), field.owners[-1]
-        assert isinstance(taint, Taint)
+    def max_pods(pool: NodePool, at: str) -> Verdict:
         kind = form(pool, draft.design)
-        if kind == Form.FARGATE or (kind == Form.AUTO and pool.name in BUILT_IN_POOLS):
-            return not_expressible(f"{pool.kind} takes no taints of one's own")
-        if is_key(taint.key) and is_value(taint.value):
-            return expressed(f"{where(pool, draft)}.taints")
-        return not_expressible("Kubernetes refuses such a key or value; left out")
+        if pool.max_pods is None:
+            return INFORMS
+        if kind == Form.MANAGED and groups.own_image(pool, kind):
+            return not_expressible("eksctl refuses it beside an image of one's own")
+        return expressed(f"{at}.maxPodsPerNode")
 
-    return judge
-
-
-def _machines(draft: Draft) -> dict[str, PoolJudge]:
-    """By the field's name below the pool."""
     return {
-        **_capacity(draft),
-        **machine_table(draft),
-        **change_table(draft),
-        "group_per_zone": lambda pool, at: expressed(
-            at, "one group in each zone" if pool.group_per_zone else "one group"
+        "image_family": _image_family,
+        "custom_image": lambda pool, at: _custom_image(pool, at, draft),
+        "public_ip": public_ip,
+        "max_pods": max_pods,
+        "ssh": lambda pool, at: _ssh(pool, at, draft),
+        "efa": _efa,
+        "imds.tokens": _tokens,
+        "imds.hops": _hops,
+    }
+
+
+def _image_family(pool: NodePool, at: str) -> Verdict:
+    if groups.has_family(pool):
+        return expressed(f"{at}.amiFamily")
+    return not_expressible(
+        f"eksctl knows no {pool.image_family} images; written: {groups.AMAZON_LINUX}"
+    )
+
+
+def _custom_image(pool: NodePool, at: str, draft: Draft) -> Verdict:
+    kind = form(pool, draft.design)
+    if not pool.custom_image:
+        return INFORMS
+    if groups.own_image(pool, kind):
+        return expressed(f"{at}.ami")
+    return not_expressible(
+        "eksctl wants its id (ami-...), and beyond Amazon Linux 2023 and Bottlerocket a script "
+        "that makes the machine join (overrideBootstrapCommand)"
+    )
+
+
+def _ssh(pool: NodePool, at: str, draft: Draft) -> Verdict:
+    if not pool.ssh:
+        return INFORMS
+    ranges = "the VPC" if inside(pool, draft.design) else "the whole internet"
+    return approximated(f"{at}.ssh", f"with ~/.ssh/id_rsa.pub; port 22 opens to {ranges}")
+
+
+def _efa(pool: NodePool, at: str) -> Verdict:
+    if not pool.efa:
+        return INFORMS
+    return expressed(f"{at}.efaEnabled")
+
+
+def _tokens(pool: NodePool, at: str) -> Verdict:
+    if pool.imds.hops < groups.DEFAULT_HOPS and pool.imds.tokens != "required":
+        return approximated(f"{at}.disableIMDSv1", "required, for a hop limit of 1 requires them")
+    return expressed(f"{at}.disableIMDSv1")
+
+
+def _hops(pool: NodePool, at: str) -> Verdict:
+    if pool.imds.hops > groups.DEFAULT_HOPS:
+        return approximated(f"{at}.disablePodIMDS", "eksctl writes a hop limit of 1 or 2; here 2")
+    return expressed(f"{at}.disablePodIMDS")
+
+
+def _disk(draft: Draft) -> dict[str, PoolJudge]:
+    def of(name: str, judge: Callable[[Volume, str], Verdict], manifest: str) -> PoolJudge:
+        def verdict(pool: NodePool, at: str) -> Verdict:
+            if form(pool, draft.design) == Form.KARPENTER:
+                return disk(pool.root, name, f"{at}: spec.blockDeviceMappings{manifest}")
+            return judge(pool.root, at)
+
+        return verdict
+
+    catalog = draft.catalog
+    return {
+        "root.type": of("type", _volume_type, "[].ebs.volumeType"),
+        "root.size_gib": of(
+            "size_gib", lambda _, at: expressed(f"{at}.volumeSize"), "[].ebs.volumeSize"
+        ),
+        "root.encrypted": of(
+            "encrypted", lambda _, at: expressed(f"{at}.volumeEncrypted"), "[].ebs.encrypted"
+        ),
+        "root.iops": of(
+            "iops",
+            lambda volume, at: capped(
+                volume.iops, groups.root_iops(volume, catalog), f"{at}.volumeIOPS", "IOPS", "eksctl"
+            ),
+            "[].ebs.iops",
+        ),
+        "root.throughput_mibps": of(
+            "throughput_mibps",
+            lambda volume, at: capped(
+                volume.throughput_mibps,
+                groups.root_throughput(volume, catalog),
+                f"{at}.volumeThroughput",
+                "MiB/s",
+                "eksctl",
+            ),
+            "[].ebs.throughput",
         ),
     }
 
 
-def _capacity(draft: Draft) -> dict[str, PoolJudge]:
+def _volume_type(volume: Volume, at: str) -> Verdict:
+    if volume.type in groups.ROOT_VOLUMES:
+        return expressed(f"{at}.volumeType")
+    return not_expressible(f"eksctl knows no {volume.type} volumes; written: gp3")
+
+
+# What an eksctl config says of how the machines of a node pool are replaced and moved.
+
+
+def _changes(draft: Draft) -> dict[str, PoolJudge]:
+    """Verdicts of what changes the machines of a pool, by the field's name below the pool."""
+
+    def limit(name: str) -> PoolJudge:
+        return lambda pool, at: _unavailable(pool, at, draft, name)
+
     return {
-        "min": lambda _, at: expressed(f"{at}.minSize"),
-        "desired": lambda _, at: expressed(f"{at}.desiredCapacity"),
-        "purchase": lambda pool, _: INFORMS if pool.purchase == Purchase.ON_DEMAND else _COMMITMENT,
-        "spot_percent": lambda pool, at: _spot(pool, at, draft),
-        "on_demand_base": lambda pool, at: _base(pool, at, draft),
+        "rollout.max_unavailable": limit("max_unavailable"),
+        "rollout.max_unavailable_percent": limit("max_unavailable_percent"),
+        "az_rebalance": lambda pool, at: _rebalance(pool, at, draft),
+        "warm_pool": lambda pool, _: (
+            not_expressible("eksctl has no field for it; CloudFormation has")
+            if pool.warm_pool
+            else INFORMS
+        ),
     }
 
 
-def _spot(pool: NodePool, at: str, draft: Draft) -> Verdict:
-    if form(pool, draft.design) == Form.MANAGED:
-        if splits(draft, pool):
-            return approximated(f"{at}.spot", "two groups: one on demand, one on spot")
-        return expressed(f"{at}.spot") if pool.spot_percent else INFORMS
-    if len(pool.instance_types) == 1 and not pool.spot_percent:
-        return INFORMS
-    target = f"{at}.instancesDistribution.onDemandPercentageAboveBaseCapacity"
-    return expressed(target, "rounded in each group")
+def _unavailable(pool: NodePool, at: str, draft: Draft, name: str) -> Verdict:
+    verdict = budget(pool, f"rollout.{name}", at)
+    if verdict.state != State.EXPRESSED:
+        return verdict
+    if form(pool, draft.design) == Form.SELF_MANAGED:
+        return not_expressible("self-managed groups are replaced by new ones, one after the other")
+    if not getattr(pool.rollout, name):
+        return not_expressible("EKS takes one node at least; its own limit of one holds")
+    field = "maxUnavailable" if name == "max_unavailable" else "maxUnavailablePercentage"
+    return expressed(f"{at}.updateConfig.{field}", "in each group")
 
 
-def _base(pool: NodePool, at: str, draft: Draft) -> Verdict:
-    if not pool.on_demand_base or not pool.spot_percent:
+def _rebalance(pool: NodePool, at: str, draft: Draft) -> Verdict:
+    if not spans_zones(pool, draft.design):
         return INFORMS
-    if form(pool, draft.design) == Form.MANAGED:
-        return approximated(f"{at}.minSize", "in the group that is on demand")
-    return expressed(f"{at}.instancesDistribution.onDemandBaseCapacity", "dealt out over zones")
+    target = f"{at}.asgSuspendProcesses"
+    if pool.az_rebalance and stops_rebalancing(draft, pool):
+        return approximated(target, "stopped: it works against the cluster autoscaler")
+    return expressed(target)

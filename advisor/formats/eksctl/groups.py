@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
 from advisor.formats.context import Found, View
 from advisor.formats.drafting import (
     Share,
@@ -18,13 +17,14 @@ from advisor.formats.drafting import (
     spans_zones,
     windows,
 )
-from advisor.formats.eksctl.choices import Form, form, grouped, inside, repaired
+from advisor.formats.eks.features import Form, grouped, repaired
+from advisor.formats.eks.pools import labels, taints
+from advisor.formats.eksctl.choices import form, inside
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.formats.eksctl.network import known
 from advisor.formats.imported import How
 from advisor.formats.pool import Pool
-from advisor.model.infrastructure import NodePool, Taint, Volume
-from advisor.model.labels import is_below, is_key, is_value
+from advisor.model.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     Architecture,
     ContainerRuntime,
@@ -58,23 +58,6 @@ DEFAULT_HOPS: Final = 2
 
 _LEAST_IOPS: Final = 100
 """Of io1 and io2 (MinIO1Iops and MinIO2Iops)."""
-
-_KUBELET_MAY: Final = ("kubelet.kubernetes.io", "node.kubernetes.io")
-_RESERVED: Final = ("kubernetes.io", "k8s.io", "karpenter.sh", "karpenter.k8s.aws")
-
-
-def check(pool: NodePool, catalog: Catalog) -> None:
-    """Raise ``ExportError`` for machines that no image starts: Windows on arm64."""
-    arm = [
-        name
-        for name in pool.instance_types
-        if (known := catalog.instance_type(name)) and known.arch == Architecture.ARM64
-    ]
-    if windows(pool) and arm:
-        raise ExportError(
-            f"The pool {pool.name!r} runs Windows on {arm[0]}; Windows has no images for arm64.",
-            hint=f"Take types with x86 processors in nodes.pools[{pool.name}].instance_types.",
-        )
 
 
 def ami_family(pool: NodePool) -> str:
@@ -141,31 +124,6 @@ def metadata_service(pool: NodePool) -> dict[str, bool]:
     }
 
 
-def labels(pool: NodePool) -> dict[str, str]:
-    """The labels a kubelet may carry; eksctl refuses the others."""
-    return {
-        key: value
-        for key, value in pool.labels.items()
-        if is_key(key) and is_value(value) and not _reserved(key)
-    }
-
-
-def taints(pool: NodePool) -> list[dict[str, str]]:
-    """The taints Kubernetes takes, each once."""
-    found = [_taint(taint) for taint in pool.taints if is_key(taint.key) and is_value(taint.value)]
-    return [taint for i, taint in enumerate(found) if taint not in found[:i]]
-
-
-def _taint(taint: Taint) -> dict[str, str]:
-    value = {"value": taint.value} if taint.value else {}
-    return {"key": taint.key, **value, "effect": str(taint.effect)}
-
-
-def _reserved(key: str) -> bool:
-    domain = key.rpartition("/")[0]
-    return is_below(domain, _RESERVED) and not is_below(domain, _KUBELET_MAY)
-
-
 _SPOT_STRATEGY: Final = "price-capacity-optimized"
 
 
@@ -214,7 +172,7 @@ def _group(draft: Draft, pool: NodePool, kind: Form, share: Share) -> dict[str, 
         "ssh": {"allow": True} if pool.ssh else None,
         "efaEnabled": True if pool.efa else None,
         "updateConfig": update_config(pool, share) if kind == Form.MANAGED else None,
-        "nodeRepairConfig": {"enabled": True} if repaired(pool, draft.design) else None,
+        "nodeRepairConfig": {"enabled": True} if repaired(pool, form(pool, draft.design)) else None,
         "asgSuspendProcesses": _suspended(draft, pool, share),
     }  # fmt: skip
     return compact(tree)

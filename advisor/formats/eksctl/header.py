@@ -8,27 +8,29 @@ from typing import Any, Final
 from advisor.formats import heading
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import cluster_autoscaler, compact, load_balancer_controller
-from advisor.formats.eksctl.addons import network_addons
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
-    OPTIONAL_ENDPOINTS,
-    REQUIRED_ENDPOINTS,
     Form,
     auto_mode,
     existing_subnets,
-    fully_private,
     grouped,
     karpenter,
     kubernetes_minor,
-    pools,
     public_endpoint,
+)
+from advisor.formats.eks.karpenter import AUTO_MODE_CLASS, capacity_types, node_pool, version
+from advisor.formats.eksctl.addons import network_addons
+from advisor.formats.eksctl.choices import (
+    OPTIONAL_ENDPOINTS,
+    REQUIRED_ENDPOINTS,
+    fully_private,
+    pools,
 )
 from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.groups import node_groups
 from advisor.formats.eksctl.network import given
 from advisor.formats.eksctl.nodes import manifests
 from advisor.formats.heading import unsaid
-from advisor.formats.karpenter import AUTO_MODE_CLASS, capacity_types, node_pool, version
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
 from advisor.formats.yaml.comments import Noted

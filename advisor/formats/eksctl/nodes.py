@@ -7,19 +7,14 @@ from typing import Any, Final
 
 from advisor.formats.context import free_name
 from advisor.formats.drafting import compact, private_nodes
+from advisor.formats.eks.features import Form, existing_subnets, karpenter, karpenter_on_fargate
+from advisor.formats.eks.karpenter import DISCOVERY, node_class, node_pools, version
+from advisor.formats.eks.pools import labels, profile_name
 from advisor.formats.eksctl.addons import autoscaler
-from advisor.formats.eksctl.choices import (
-    Form,
-    existing_subnets,
-    karpenter,
-    karpenter_on_fargate,
-    pools,
-)
+from advisor.formats.eksctl.choices import pools
 from advisor.formats.eksctl.draft import Case, Draft
-from advisor.formats.eksctl.groups import labels
 from advisor.formats.eksctl.network import given
 from advisor.formats.folding import folded
-from advisor.formats.karpenter import DISCOVERY, node_class, node_pools, version
 from advisor.formats.pool import Pool, Profile
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import (
@@ -30,10 +25,6 @@ from advisor.model.vocabulary import (
     PoolKind,
 )
 from advisor.plan.layout import pool_zones
-
-# Fargate profiles: which pods run there, for a profile selects pods by namespace and label.
-
-_RESERVED: Final = "eks-"
 
 
 def fargate_profiles(draft: Draft) -> list[dict[str, Any]] | None:
@@ -54,11 +45,6 @@ def fargate_profiles(draft: Draft) -> list[dict[str, Any]] | None:
             }
         )
     return found or None
-
-
-def profile_name(pool: NodePool) -> str:
-    """The profile's name; EKS keeps those that begin with ``eks-`` to itself."""
-    return f"fp-{pool.name}" if pool.name.startswith(_RESERVED) else pool.name
 
 
 def _profile(draft: Draft, pool: NodePool, with_dns: bool) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from collections import Counter
 from typing import Any, Final
 
 from advisor.formats.context import View, addon_values, part
-from advisor.formats.eks_addons import FIELDS, WATCHING
+from advisor.formats.eks.addons import FIELDS, WATCHING
 from advisor.formats.imported import Place
 from advisor.formats.live.context import Case, tag
 from advisor.model.vocabulary import (

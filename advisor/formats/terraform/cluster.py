@@ -6,20 +6,16 @@ from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import Any, Final
 
-from advisor.formats.cloudformation.eks.choices import (
-    hybrid_nodes,
-    own_key,
-    with_entries,
-    with_oidc,
-)
+from advisor.formats.cloudformation.eks.choices import own_key, with_entries, with_oidc
 from advisor.formats.cloudformation.eks.cluster import log_group, service_range
 from advisor.formats.cloudformation.template import document
 from advisor.formats.drafting import Draft, ipv6, windows
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
     TIERS,
     auto_mode,
     grouped,
+    hybrid_nodes,
     kms_key,
     log_retention,
     public_endpoint,

@@ -10,7 +10,7 @@ from advisor.formats.cloudformation.eks.cluster import log_group
 from advisor.formats.cloudformation.eks.header import companions, in_cluster
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import Draft, cluster_autoscaler
-from advisor.formats.eksctl.choices import auto_mode, public_endpoint
+from advisor.formats.eks.features import auto_mode, public_endpoint
 from advisor.formats.shell import word
 
 

@@ -12,7 +12,7 @@ from typing import Final
 
 from advisor.formats.cloudformation.eks.choices import form
 from advisor.formats.cloudformation.eks.coverage import table as of_stack
-from advisor.formats.cloudformation.eks.coverage_machines import where
+from advisor.formats.cloudformation.eks.coverage_nodes import where
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -26,7 +26,7 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import Draft, spans_zones
-from advisor.formats.eksctl.choices import Form
+from advisor.formats.eks.features import Form
 from advisor.formats.terraform.hcl import name_of
 from advisor.formats.terraform.machines import families
 from advisor.formats.terraform.translation import argument_of

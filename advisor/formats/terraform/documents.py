@@ -12,9 +12,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, NoReturn
 
+from advisor.formats import terraform_files
 from advisor.formats.imported import FileMark
 from advisor.formats.sources import InputFile
-from advisor.formats.terraform import marks
 from advisor.formats.terraform.changes import PLAN, SYNTAX, changes_in
 from advisor.formats.terraform.configuration import (
     Instance,
@@ -91,7 +91,9 @@ def _opened(files: Sequence[InputFile], name: str, cluster: str) -> Foreign:
 
 def _told(files: Sequence[InputFile]) -> tuple[Tree | None, Sequence[InputFile]]:
     """The plan or state among the files, and the others where these are configuration."""
-    written = any(each.name.endswith((*marks.SUFFIXES, *marks.VALUES)) for each in files)
+    written = any(
+        each.name.endswith((*terraform_files.SUFFIXES, *terraform_files.VALUES)) for each in files
+    )
     plans = [each for each in files if not written or _is_plan(each)]
     found = next(((each, tree) for each in plans if (tree := _json(each))), None)
     if found is None:
@@ -101,8 +103,10 @@ def _told(files: Sequence[InputFile]) -> tuple[Tree | None, Sequence[InputFile]]
 
 def _is_plan(file: InputFile) -> bool:
     """Whether a file beside configuration is its plan; others are what the configuration reads."""
-    named = file.name.endswith((*marks.SUFFIXES, *marks.VALUES, marks.MODULES))
-    return not named and marks.is_terraform(file.data)
+    named = file.name.endswith(
+        (*terraform_files.SUFFIXES, *terraform_files.VALUES, terraform_files.MODULES)
+    )
+    return not named and terraform_files.is_terraform(file.data)
 
 
 def clusters_in(files: Sequence[InputFile]) -> tuple[str, ...]:
@@ -150,7 +154,7 @@ def _json(file: InputFile) -> Tree | None:
     data, name = file.data, printable(file.name, 200)
     if len(data) > MAX_PLAN_BYTES:
         refuse_size(name, len(data), MAX_PLAN_BYTES)
-    if data.startswith(marks.BINARY):
+    if data.startswith(terraform_files.BINARY):
         refuse(name, "a plan in Terraform's own binary form", f"Run: {_SHOW.format('PLAN')}")
     if not data.removeprefix(b"\xef\xbb\xbf").lstrip().startswith(b"{"):
         return None

@@ -17,7 +17,7 @@ from advisor.formats.cloudformation.eks.header import PARTS, companions
 from advisor.formats.cloudformation.eks.identities import Way, identities, way
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.choices import kubernetes_minor, public_endpoint
+from advisor.formats.eks.features import kubernetes_minor, public_endpoint
 from advisor.formats.heading import title
 from advisor.formats.shell import word
 from advisor.formats.terraform.adoption import FILE, adopted

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from advisor.formats.cloudformation.network import SERVICE, WHY, flow_log_group, statements
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.choices import nearest_retention
+from advisor.formats.eks.features import nearest_retention
 from advisor.formats.terraform.ground import Ground
 from advisor.formats.terraform.hcl import Code, Top, resource
 from advisor.formats.terraform.rights import own_policy, role, trust

@@ -29,15 +29,8 @@ from advisor.formats.drafting import (
     shares,
     windows,
 )
-from advisor.formats.eksctl.choices import (
-    Form,
-    auto_mode,
-    grouped,
-    karpenter_on_fargate,
-    repaired,
-)
-from advisor.formats.eksctl.groups import check, labels, taints
-from advisor.formats.eksctl.nodes import profile_name
+from advisor.formats.eks.features import Form, auto_mode, grouped, karpenter_on_fargate, repaired
+from advisor.formats.eks.pools import check, labels, profile_name, taints
 from advisor.formats.terraform.ground import Ground
 from advisor.formats.terraform.hcl import (
     Block,
@@ -341,7 +334,7 @@ class Machines:
             "update_config": Block(
                 max_unavailable=number, max_unavailable_percentage=percent
             ) if number or percent else None,
-            "node_repair_config": Block(enabled=True) if repaired(pool, design) else None,
+            "node_repair_config": Block(enabled=True) if repaired(pool, Form.MANAGED) else None,
             "taint": [_taint(each) for each in taints(pool)] or None,
             "depends_on": self.draft.noted(
                 [Code("aws_iam_role_policy_attachment.node"), *self.net.ways_out(), *self.before],

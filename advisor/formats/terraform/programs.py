@@ -11,7 +11,7 @@ from advisor.formats.cloudformation.eks.choices import queue
 from advisor.formats.cloudformation.eks.identities import Way, way
 from advisor.formats.cloudformation.template import document
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.choices import karpenter
+from advisor.formats.eks.features import karpenter
 from advisor.formats.terraform.hcl import (
     Block,
     Call,

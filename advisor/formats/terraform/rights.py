@@ -19,7 +19,7 @@ from advisor.formats.cloudformation.eks.choices import (
 from advisor.formats.cloudformation.eks.identities import Identity, Way, network_plugin, way
 from advisor.formats.cloudformation.template import document
 from advisor.formats.drafting import Draft, windows
-from advisor.formats.eksctl.choices import Form, auto_mode, grouped, karpenter
+from advisor.formats.eks.features import Form, auto_mode, grouped, karpenter
 from advisor.formats.terraform.hcl import (
     Call,
     Code,

@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
+from advisor.formats import terraform_files
 from advisor.formats.cloudformation.reading.values import Reference
 from advisor.formats.sources import InputFile
-from advisor.formats.terraform import marks
 from advisor.formats.terraform.configuration import Tree
 from advisor.formats.terraform.expressions import Scope, evaluate
 from advisor.formats.terraform.modules import Known, Made, known
@@ -52,16 +52,22 @@ class Planned:
         found = {}
         for place, spot in self.lines.items():
             # A list that a module makes of one value is decided where that value stands.
-            inner = self.lines.get((*place, 0), spot) if marks.FETCHED in f"/{spot.file}" else spot
+            inner = (
+                self.lines.get((*place, 0), spot)
+                if terraform_files.FETCHED in f"/{spot.file}"
+                else spot
+            )
             found[place] = self._written(str(place[0]), inner)
         return found
 
     def _written(self, address: str, spot: Spot) -> Spot:
-        if marks.FETCHED not in f"/{spot.file}":
+        if terraform_files.FETCHED not in f"/{spot.file}":
             return spot
         around = sorted((each for each in self.calls if address.startswith(each)), key=len)
         calls = (self.calls[each] for each in reversed(around))
-        return next((each for each in calls if marks.FETCHED not in f"/{each.file}"), spot)
+        return next(
+            (each for each in calls if terraform_files.FETCHED not in f"/{each.file}"), spot
+        )
 
     def tree(self, configuration: Tree) -> Tree:
         """The document."""
@@ -108,15 +114,17 @@ class _Sources:
         self.texts: dict[str, bytes] = {}
         self.fetched: dict[str, tuple[str, str]] = {}
         """Version and folder of each module, by the names of the calls that lead to it."""
-        written = [each for each in files if each.name.endswith(marks.SUFFIXES)]
+        written = [each for each in files if each.name.endswith(terraform_files.SUFFIXES)]
         for each in files:
             path = posixpath.normpath(each.name.replace("\\", "/"))
             self.texts[path] = each.data
-            if each in written or (not written and not path.endswith((*marks.VALUES, ".json"))):
+            if each in written or (
+                not written and not path.endswith((*terraform_files.VALUES, ".json"))
+            ):
                 self.folders.setdefault(posixpath.dirname(path), []).append(each)
         self.top = next(iter(self.folders), "")
         for path, data in self.texts.items():
-            if path.endswith(marks.MODULES):
+            if path.endswith(terraform_files.MODULES):
                 self.fetched = dict(_fetched(data, self.top))
 
     def module(self, path: tuple[str, ...], source: str, caller: str) -> tuple[str, str | None]:
@@ -159,7 +167,7 @@ def _assigned(files: Iterable[InputFile]) -> dict[str, Term]:
     """The values of the variables of the root module: those of later files win."""
     found: dict[str, Term] = {}
     for each in files:
-        if not each.name.endswith(marks.VALUES):
+        if not each.name.endswith(terraform_files.VALUES):
             continue
         if each.name.endswith(".json"):
             found |= _of_json(each)

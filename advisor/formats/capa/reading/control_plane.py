@@ -12,7 +12,7 @@ from advisor.formats.capa.reading.case import Case, spec_of
 from advisor.formats.capa.reading.workers import disk, market, read_machine, sure
 from advisor.formats.capa.self_managed import KNOWN_COMMANDS, KNOWN_FILES, MOUNTED
 from advisor.formats.context import Found, View, configuration_values, ip_range
-from advisor.formats.eks_addons import FIELDS, NODE_MONITORING, READ_HERE, Told, read_settings
+from advisor.formats.eks.addons import FIELDS, NODE_MONITORING, READ_HERE, Told, read_settings
 from advisor.formats.imported import How
 from advisor.formats.kubeadm import settings
 from advisor.formats.yaml.documents import parse_foreign

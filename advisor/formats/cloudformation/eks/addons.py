@@ -7,15 +7,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.cloudformation.eks.choices import CLUSTER
+from advisor.formats.cloudformation.eks.choices import CLUSTER, form
 from advisor.formats.cloudformation.eks.groups import alone
 from advisor.formats.cloudformation.eks.identities import Identity, Way, network_plugin, role, way
 from advisor.formats.cloudformation.policies import external_dns as dns_statements
 from advisor.formats.cloudformation.template import Value, att, logical_id, ref, resource
 from advisor.formats.drafting import Draft, windows
-from advisor.formats.eks_addons import NODE_MONITORING
-from advisor.formats.eksctl.addons import cluster_dns, proxy, vpc_cni
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.addons import NODE_MONITORING, cluster_dns, proxy, vpc_cni
+from advisor.formats.eks.features import (
     auto_mode,
     external_dns,
     grouped,
@@ -79,7 +78,7 @@ def after_nodes(draft: Draft) -> tuple[Addon, ...]:
                   "Autoscaling of pods reads CPU and memory from it."),
         ),
         (
-            repairs_nodes(design),
+            repairs_nodes(design, form),
             Addon(NODE_MONITORING, "nodes.pools[].auto_repair",
                   "Finds broken nodes, so that EKS repairs them."),
         ),

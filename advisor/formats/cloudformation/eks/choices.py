@@ -6,8 +6,8 @@ import re
 from typing import Final
 
 from advisor.catalog import Catalog
-from advisor.formats.drafting import ipv6, windows
-from advisor.formats.eksctl.choices import Form, karpenter, karpenter_on_fargate, kms_key
+from advisor.formats.drafting import windows
+from advisor.formats.eks.features import Form, form_of, karpenter, karpenter_on_fargate, kms_key
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import (
@@ -15,7 +15,6 @@ from advisor.model.vocabulary import (
     EksAuthMode,
     ImageFamily,
     Interruption,
-    PoolKind,
     VolumeType,
 )
 
@@ -42,18 +41,8 @@ WINDOWS_TYPE: Final = "WINDOWS_CORE_2022_x86_64"
 
 
 def form(pool: NodePool, design: Design) -> Form:
-    """What the stack makes of a pool; what belongs to other tools becomes a managed group."""
-    match pool.kind:
-        case PoolKind.FARGATE:
-            return Form.FARGATE
-        case PoolKind.AUTO_MODE:
-            return Form.AUTO
-        case PoolKind.KARPENTER if karpenter(design):
-            return Form.KARPENTER
-        case PoolKind.SELF_MANAGED if not windows(pool):
-            return Form.SELF_MANAGED
-        case _:
-            return Form.MANAGED
+    """What the stack makes of a pool; Windows joins by a managed group, without scripts."""
+    return form_of(pool, design, own_group=not windows(pool))
 
 
 def pools(design: Design, *forms: Form) -> tuple[NodePool, ...]:
@@ -64,11 +53,6 @@ def pools(design: Design, *forms: Form) -> tuple[NodePool, ...]:
 def with_entries(design: Design) -> bool:
     """Whether access entries say who may come in."""
     return design.identity.eks_auth_mode != EksAuthMode.CONFIG_MAP
-
-
-def hybrid_nodes(design: Design) -> bool:
-    """Whether machines outside AWS may join; EKS wants IPv4 and access entries for them."""
-    return bool(design.network.remote_networks) and not ipv6(design) and with_entries(design)
 
 
 def with_oidc(design: Design) -> bool:

@@ -16,7 +16,6 @@ from advisor.formats.cloudformation.eks.choices import (
     NODE_ROLE,
     OIDC,
     VERSION,
-    hybrid_nodes,
     own_key,
     with_entries,
     with_oidc,
@@ -35,11 +34,12 @@ from advisor.formats.cloudformation.template import (
     trust,
 )
 from advisor.formats.drafting import Draft, ipv6, windows
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
     TIERS,
     auto_mode,
     grouped,
+    hybrid_nodes,
     kms_key,
     kubernetes_minor,
     log_retention,

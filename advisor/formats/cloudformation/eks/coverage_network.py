@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.cloudformation.eks.addons import addon_path
-from advisor.formats.cloudformation.eks.choices import hybrid_nodes
 from advisor.formats.cloudformation.network import makes_vpc, service_names
 from advisor.formats.coverage import (
     INFORMS,
@@ -19,7 +18,8 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import Draft, ipv6
-from advisor.formats.usual_eks import pod_network_table
+from advisor.formats.eks.coverage import pod_network_table
+from advisor.formats.eks.features import hybrid_nodes
 from advisor.model.design import Design
 from advisor.model.infrastructure import Subnet
 from advisor.model.vocabulary import NatMode, NodeSubnets, SubnetRole

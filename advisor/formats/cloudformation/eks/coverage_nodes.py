@@ -1,41 +1,82 @@
-"""What an EKS stack says of node pools."""
+"""What an EKS stack says of node pools, where it differs from other makers of EKS."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Final
 
-from advisor.formats import usual
-from advisor.formats.cloudformation.eks.choices import form
-from advisor.formats.cloudformation.eks.coverage_changes import change_table
-from advisor.formats.cloudformation.eks.coverage_machines import machine_table, where
-from advisor.formats.cloudformation.eks.groups import group_labels as group_labels
-from advisor.formats.cloudformation.eks.groups import splits
+from advisor.formats.cloudformation.eks import groups
+from advisor.formats.cloudformation.eks.choices import (
+    family,
+    form,
+    image,
+    managed_family,
+    own_image,
+    root_type,
+)
+from advisor.formats.cloudformation.template import logical_id
 from advisor.formats.coverage import (
     INFORMS,
-    Field,
-    Judge,
     PoolJudge,
+    State,
     Table,
     Verdict,
     approximated,
     expressed,
-    for_pool,
     not_expressible,
-    only_when,
-    pool_of,
 )
-from advisor.formats.drafting import Draft
-from advisor.formats.eksctl import groups
-from advisor.formats.eksctl.choices import BUILT_IN_POOLS, Form
-from advisor.formats.eksctl.nodes import profile_name
-from advisor.formats.usual_eks import machines_table
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import is_key, is_value
-from advisor.model.vocabulary import ContainerRuntime, PoolKind, Purchase
+from advisor.formats.drafting import Draft, private_nodes, spans_zones, windows
+from advisor.formats.eks.coverage_karpenter import budget, disk
+from advisor.formats.eks.coverage_nodes import Labels, PoolWords, capped, pool_table
+from advisor.formats.eks.features import BUILT_IN_POOLS, Form
+from advisor.formats.eks.pools import labels
+from advisor.model.infrastructure import NodePool, Volume
 
-_POOL: Final = "nodes.pools[]"
-_COMMITMENT: Final = not_expressible(
-    "buy the Savings Plan in the account; the template stays the same"
+
+def where(pool: NodePool, draft: Draft) -> str:
+    """Where the pool stands in the export; ``*`` is the letter of a zone."""
+    match form(pool, draft.design):
+        case Form.MANAGED | Form.SELF_MANAGED:
+            return logical_id(pool.name) + ("*Group" if pool.group_per_zone else "Group")
+        case Form.FARGATE:
+            return logical_id(pool.name, "profile")
+        case Form.KARPENTER:
+            return draft.file("karpenter")
+        case Form.AUTO:
+            built_in = pool.name in BUILT_IN_POOLS
+            return "Cluster.ComputeConfig.NodePools" if built_in else draft.file("nodepools")
+
+
+def _labels(pool: NodePool, kind: Form) -> Labels:
+    if kind == Form.MANAGED:
+        return Labels(groups.group_labels(pool), ".Labels", "CloudFormation or Kubernetes")
+    keys = {Form.FARGATE: ".Selectors[].Labels", Form.SELF_MANAGED: "Template.UserData"}
+    return Labels(labels(pool), keys.get(kind, ": metadata.labels"))
+
+
+_WORDS: Final = PoolWords(
+    maker="EKS",
+    document="template",
+    selectors="Selectors",
+    profile_name="FargateProfile.FargateProfileName",
+    name_note="the name of resources and machines",
+    labels=_labels,
+    no_own_group="a managed group, for Windows joins by it without scripts",
+    no_docker="images of EKS run containerd",
+    no_own_version="one parameter holds the version of the cluster and its nodes",
+    types=".InstanceTypes",
+    single_type="Template.InstanceType",
+    mixed_types=".MixedInstancesPolicy.LaunchTemplate.Overrides",
+    minimum=".MinSize",
+    desired=".DesiredSize",
+    maximum=".MaxSize",
+    zones=".Subnets",
+    taints=".Taints",
+    spot=".CapacityType",
+    spot_share=".MixedInstancesPolicy.InstancesDistribution",
+    on_demand_base=".MixedInstancesPolicy.InstancesDistribution",
+    system=".AmiType",
+    repair=".NodeRepairConfig",
 )
 
 
@@ -45,166 +86,163 @@ def node_table(draft: Draft) -> Table:
     def place(pool: NodePool) -> tuple[Form, str]:
         return form(pool, draft.design), where(pool, draft)
 
+    return pool_table(draft.design, _WORDS, place, _system(draft) | _disk(draft) | _changes(draft))
+
+
+def _system(draft: Draft) -> dict[str, PoolJudge]:
     return {
-        **usual.pool_table(),
-        **_names(draft),
-        **machines_table(_machines(draft), draft.design, place),
-        f"{_POOL}.runtime": only_when(
-            lambda runtime: runtime != ContainerRuntime.CONTAINERD,
-            not_expressible("images of EKS run containerd"),
+        "image_family": lambda pool, at: _image_family(pool, at, draft),
+        "custom_image": _custom_image,
+        "public_ip": lambda pool, _: _public_ip(pool, draft),
+        "max_pods": _max_pods,
+        "ssh": _ssh,
+        "efa": _efa,
+        "imds.tokens": lambda _, at: expressed(f"{at}Template.MetadataOptions.HttpTokens"),
+        "imds.hops": lambda _, at: expressed(
+            f"{at}Template.MetadataOptions.HttpPutResponseHopLimit"
         ),
     }
 
 
-def _names(draft: Draft) -> Table:
-    """What every kind of pool has."""
+def _image_family(pool: NodePool, at: str, draft: Draft) -> Verdict:
+    if windows(pool):
+        return INFORMS
+    managed = form(pool, draft.design) == Form.MANAGED
+    started = managed_family(pool) if managed else family(pool)
+    kept = started == pool.image_family
+    fallen = managed and not image(pool, draft.catalog).startswith(f"{started}_".upper())
+    if kept and (own_image(pool) or not fallen):
+        return expressed(f"{at}.AmiType")
+    why = "for this accelerator" if fallen else f"of the family {pool.image_family}"
+    return not_expressible(f"EKS has no image {why} that joins by itself; written: al2023")
 
-    def name(pool: NodePool) -> Verdict:
-        if form(pool, draft.design) == Form.FARGATE and profile_name(pool) != pool.name:
-            note = "EKS keeps names from eks- on to itself"
-            return approximated("FargateProfile.FargateProfileName", note)
-        return expressed(where(pool, draft), "the name of resources and machines")
+
+def _custom_image(pool: NodePool, at: str) -> Verdict:
+    if not pool.custom_image:
+        return INFORMS
+    if own_image(pool):
+        return expressed(f"{at}Template.ImageId")
+    return not_expressible(
+        "wanted is its id (ami-...), and a family whose machines join by settings alone: "
+        "Amazon Linux 2023 or Bottlerocket"
+    )
+
+
+def _public_ip(pool: NodePool, draft: Draft) -> Verdict:
+    if private_nodes(draft.design):
+        lost = not_expressible("machines in private subnets get no public address")
+        return lost if pool.public_ip else INFORMS
+    target = "Subnet.MapPublicIpOnLaunch"
+    if pool.public_ip:
+        return expressed(target)
+    return approximated(target, "public subnets of nodes give every machine one")
+
+
+def _max_pods(pool: NodePool, at: str) -> Verdict:
+    if pool.max_pods is None:
+        return INFORMS
+    if windows(pool):
+        return not_expressible("EKS decides it for Windows")
+    return expressed(f"{at}Template.UserData")
+
+
+def _ssh(pool: NodePool, at: str) -> Verdict:
+    if not pool.ssh:
+        return INFORMS
+    return expressed(f"{at}Template.KeyName", "a parameter names the key pair")
+
+
+def _efa(pool: NodePool, at: str) -> Verdict:
+    if not pool.efa:
+        return INFORMS
+    return approximated(
+        f"{at}Template.NetworkInterfaces", "one interface, and no device plugin: install it"
+    )
+
+
+def _disk(draft: Draft) -> dict[str, PoolJudge]:
+    def of(name: str, judge: Callable[[Volume, str], Verdict]) -> PoolJudge:
+        def verdict(pool: NodePool, at: str) -> Verdict:
+            if form(pool, draft.design) == Form.KARPENTER:
+                return disk(pool.root, name, f"{at}: spec.blockDeviceMappings[].ebs")
+            return judge(pool.root, f"{at}Template.BlockDeviceMappings[].Ebs")
+
+        return verdict
 
     return {
-        f"{_POOL}.name": for_pool(name),
-        f"{_POOL}.kind": for_pool(lambda pool: _kind(pool, draft)),
-        f"{_POOL}.instance_types": for_pool(lambda pool: _types(pool, draft)),
-        f"{_POOL}.max": for_pool(lambda pool: _most(pool, draft)),
-        f"{_POOL}.zones": for_pool(lambda pool: _zones(pool, draft)),
-        f"{_POOL}.labels": for_pool(lambda pool: _labels(pool, draft)),
-        **{f"{_POOL}.taints[].{key}": _taint(draft) for key in Taint.model_fields},
-    }
-
-
-def _kind(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design), pool.kind:
-        case Form.FARGATE, _:
-            note = f"pods in the namespace {pool.name}; put your own namespaces into Selectors"
-            return approximated(target, note)
-        case Form.MANAGED, PoolKind.SELF_MANAGED:
-            return approximated(target, "a managed group, for Windows joins by it without scripts")
-        case Form.MANAGED, PoolKind.KARPENTER:
-            return approximated(target, "a managed group: Karpenter is not the cluster's engine")
-        case Form.MANAGED, kind if kind != PoolKind.MANAGED_NODE_GROUP:
-            return approximated(target, f"a managed group, for EKS has no {kind}")
-        case _:
-            return expressed(target)
-
-
-def _types(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return approximated(target, "AWS picks types of the families c, m and r")
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.template.spec.requirements")
-        case Form.SELF_MANAGED if len(pool.instance_types) > 1 or pool.spot_percent:
-            return expressed(f"{target}.MixedInstancesPolicy.LaunchTemplate.Overrides")
-        case Form.SELF_MANAGED:
-            return expressed(f"{target}Template.InstanceType")
-        case Form.MANAGED:
-            return expressed(f"{target}.InstanceTypes")
-
-
-def _most(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return not_expressible("the pools Auto Mode brings have no limit; add a pool with one")
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.limits.nodes")
-        case _:
-            return expressed(f"{target}.MaxSize")
-
-
-def _zones(pool: NodePool, draft: Draft) -> Verdict:
-    target = where(pool, draft)
-    match form(pool, draft.design):
-        case Form.FARGATE:
-            return INFORMS
-        case Form.AUTO if pool.name in BUILT_IN_POOLS:
-            return INFORMS
-        case Form.AUTO | Form.KARPENTER:
-            return expressed(f"{target}: spec.template.spec.requirements")
-        case _:
-            return expressed(f"{target}.Subnets")
-
-
-def _labels(pool: NodePool, draft: Draft) -> Verdict:
-    kind = form(pool, draft.design)
-    kept = group_labels(pool) if kind == Form.MANAGED else groups.labels(pool)
-    targets = {
-        Form.FARGATE: ".Selectors[].Labels", Form.MANAGED: ".Labels",
-        Form.SELF_MANAGED: "Template.UserData",
+        "root.type": of("type", _volume_type),
+        "root.size_gib": of("size_gib", lambda _, at: expressed(f"{at}.VolumeSize")),
+        "root.encrypted": of("encrypted", lambda _, at: expressed(f"{at}.Encrypted")),
+        "root.iops": of(
+            "iops",
+            lambda volume, at: capped(
+                volume.iops, groups.iops(volume, draft), f"{at}.Iops", "IOPS", "EBS"
+            ),
+        ),
+        "root.throughput_mibps": of(
+            "throughput_mibps",
+            lambda volume, at: capped(
+                volume.throughput_mibps, groups.throughput(volume, draft),
+                f"{at}.Throughput", "MiB/s", "EBS",
+            ),
+        ),
     }  # fmt: skip
-    target = f"{where(pool, draft)}{targets.get(kind, ': metadata.labels')}"
-    if not pool.labels:
-        return INFORMS
-    if kind == Form.AUTO and pool.name in BUILT_IN_POOLS:
-        return not_expressible("the pools Auto Mode brings take no labels")
-    if len(kept) < len(pool.labels):
-        lost = ", ".join(sorted(repr(key) for key in pool.labels.keys() - kept.keys()))
-        who = "CloudFormation or Kubernetes" if kind == Form.MANAGED else "Kubernetes"
-        return approximated(target, f"left out, for {who} refuses them: {lost}")
-    if kind == Form.FARGATE:
-        return approximated(target, "pods with these labels run there; nodes have none")
-    return expressed(target)
 
 
-def _taint(draft: Draft) -> Judge:
-    def judge(field: Field) -> Verdict:
-        pool, taint = pool_of(field), field.owners[-1]
-        assert isinstance(taint, Taint)
-        kind = form(pool, draft.design)
-        if kind == Form.FARGATE or (kind == Form.AUTO and pool.name in BUILT_IN_POOLS):
-            return not_expressible(f"{pool.kind} takes no taints of one's own")
-        if is_key(taint.key) and is_value(taint.value):
-            return expressed(f"{where(pool, draft)}.Taints")
-        return not_expressible("Kubernetes refuses such a key or value; left out")
-
-    return judge
+def _volume_type(volume: Volume, at: str) -> Verdict:
+    if root_type(volume.type) == volume.type:
+        return expressed(f"{at}.VolumeType")
+    return not_expressible(f"no machine starts from a volume of type {volume.type}; written: gp3")
 
 
-def _machines(draft: Draft) -> dict[str, PoolJudge]:
-    """By the field's name below the pool."""
+# What an EKS stack says of how the machines of a node pool are replaced and moved.
+
+
+def _changes(draft: Draft) -> dict[str, PoolJudge]:
+    """Verdicts of what changes the machines of a pool, by the field's name below the pool."""
+
+    def limit(name: str) -> PoolJudge:
+        return lambda pool, at: _unavailable(pool, at, draft, name)
+
     return {
-        **_capacity(draft),
-        **machine_table(draft),
-        **change_table(draft),
-        "group_per_zone": lambda pool, at: expressed(
-            at, "one group in each zone" if pool.group_per_zone else "one group"
-        ),
+        "rollout.max_unavailable": limit("max_unavailable"),
+        "rollout.max_unavailable_percent": limit("max_unavailable_percent"),
+        "az_rebalance": lambda pool, _: _rebalance(pool, draft),
+        "warm_pool": lambda pool, at: _warm_pool(pool, at, draft),
     }
 
 
-def _capacity(draft: Draft) -> dict[str, PoolJudge]:
-    return {
-        "min": lambda _, at: expressed(f"{at}.MinSize"),
-        "desired": lambda _, at: expressed(f"{at}.DesiredSize"),
-        "purchase": lambda pool, _: INFORMS if pool.purchase == Purchase.ON_DEMAND else _COMMITMENT,
-        "spot_percent": lambda pool, at: _spot(pool, at, draft),
-        "on_demand_base": lambda pool, at: _base(pool, at, draft),
-    }
+def _unavailable(pool: NodePool, at: str, draft: Draft, name: str) -> Verdict:
+    verdict = budget(pool, f"rollout.{name}", at)
+    if verdict.state != State.EXPRESSED:
+        return verdict
+    if not getattr(pool.rollout, name):
+        return not_expressible("EKS takes one node at least; its own limit of one holds")
+    if form(pool, draft.design) == Form.SELF_MANAGED:
+        if name == "max_unavailable":
+            target = f"{at}.UpdatePolicy.AutoScalingRollingUpdate.MaxBatchSize"
+            return approximated(target, "in each group, and without draining")
+        return not_expressible("groups of one's own take a number, not a percentage")
+    field = "MaxUnavailable" if name == "max_unavailable" else "MaxUnavailablePercentage"
+    return expressed(f"{at}.UpdateConfig.{field}", "in each group")
 
 
-def _spot(pool: NodePool, at: str, draft: Draft) -> Verdict:
-    if form(pool, draft.design) == Form.MANAGED:
-        if splits(draft, pool):
-            return approximated(f"{at}.CapacityType", "two groups: one on demand, one on spot")
-        return expressed(f"{at}.CapacityType") if pool.spot_percent else INFORMS
-    if len(pool.instance_types) == 1 and not pool.spot_percent:
+def _rebalance(pool: NodePool, draft: Draft) -> Verdict:
+    if not spans_zones(pool, draft.design):
         return INFORMS
-    return expressed(f"{at}.MixedInstancesPolicy.InstancesDistribution", "rounded in each group")
-
-
-def _base(pool: NodePool, at: str, draft: Draft) -> Verdict:
-    if not pool.on_demand_base or not pool.spot_percent:
+    if pool.az_rebalance:
         return INFORMS
-    if form(pool, draft.design) == Form.MANAGED:
-        return approximated(f"{at}.MinSize", "in the group that is on demand")
-    return expressed(f"{at}.MixedInstancesPolicy.InstancesDistribution", "dealt out over zones")
+    return not_expressible(
+        "no property of a template stops it: run aws autoscaling suspend-processes "
+        "--scaling-processes AZRebalance, or take one group for each zone"
+    )
+
+
+def _warm_pool(pool: NodePool, at: str, draft: Draft) -> Verdict:
+    if not pool.warm_pool:
+        return INFORMS
+    if form(pool, draft.design) == Form.KARPENTER:
+        return not_expressible("Karpenter keeps no machines waiting")
+    if pool.spot_percent:
+        return not_expressible("machines on spot cannot wait in a warm pool")
+    return approximated(f"{at}: warm pool", "dealt out over the groups, rounded up")

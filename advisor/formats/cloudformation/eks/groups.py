@@ -48,10 +48,9 @@ from advisor.formats.drafting import (
     shares,
     windows,
 )
-from advisor.formats.eksctl.choices import Form, grouped, karpenter_on_fargate, repaired
-from advisor.formats.eksctl.groups import labels, taints
-from advisor.formats.eksctl.groups import labels as kept_labels
-from advisor.formats.eksctl.nodes import profile_name
+from advisor.formats.eks.features import Form, grouped, karpenter_on_fargate, repaired
+from advisor.formats.eks.pools import labels, profile_name, taints
+from advisor.formats.eks.pools import labels as kept_labels
 from advisor.model.design import Design
 from advisor.model.document import emit_yaml
 from advisor.model.infrastructure import NodePool, Volume
@@ -460,7 +459,7 @@ class Groups:
             "Labels": group_labels(pool) or None,
             "Taints": [_taint(taint) for taint in taints(pool)] or None,
             "WarmPoolConfig": _warm_pool(pool, share),
-            "NodeRepairConfig": {"Enabled": True} if repaired(pool, self.draft.design) else None,
+            "NodeRepairConfig": {"Enabled": True} if repaired(pool, Form.MANAGED) else None,
         }  # fmt: skip
         return resource("AWS::EKS::Nodegroup", properties, depends_on=self._before(share))
 

@@ -27,15 +27,8 @@ from advisor.formats.drafting import (
     load_balancer_controller,
     private_nodes,
 )
-from advisor.formats.eksctl.choices import (
-    BUILT_IN_POOLS,
-    Form,
-    auto_mode,
-    karpenter,
-    public_endpoint,
-)
-from advisor.formats.heading import TERMINATION_HANDLER, unsaid
-from advisor.formats.karpenter import (
+from advisor.formats.eks.features import BUILT_IN_POOLS, Form, auto_mode, karpenter, public_endpoint
+from advisor.formats.eks.karpenter import (
     AUTO_MODE_CLASS,
     DISCOVERY,
     capacity_types,
@@ -44,6 +37,7 @@ from advisor.formats.karpenter import (
     node_pools,
     version,
 )
+from advisor.formats.heading import TERMINATION_HANDLER, unsaid
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
 from advisor.formats.yaml.comments import plain

@@ -42,7 +42,7 @@ from advisor.formats.drafting import (
     load_balancer_controller,
     windows,
 )
-from advisor.formats.eksctl.choices import Form, auto_mode, grouped, karpenter, karpenter_on_fargate
+from advisor.formats.eks.features import Form, auto_mode, grouped, karpenter, karpenter_on_fargate
 from advisor.model.design import Design
 from advisor.model.vocabulary import Interruption
 

@@ -18,7 +18,7 @@ from advisor.formats.cloudformation.eks.identities import (
 from advisor.formats.cloudformation.network import Network, network
 from advisor.formats.cloudformation.template import Template, Value, att, ref
 from advisor.formats.drafting import Draft
-from advisor.formats.eksctl.groups import check as check_machines
+from advisor.formats.eks.pools import check as check_machines
 
 
 def stack(draft: Draft) -> Template:

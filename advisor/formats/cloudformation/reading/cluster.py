@@ -19,7 +19,7 @@ from advisor.formats.cloudformation.reading.template import (
     by_eksctl,
 )
 from advisor.formats.context import configuration_values, ip_range, slug
-from advisor.formats.eks_addons import FIELDS, READ_HERE, Told, read_settings
+from advisor.formats.eks.addons import FIELDS, READ_HERE, Told, read_settings
 from advisor.formats.imported import Place
 from advisor.formats.yaml.documents import Tree
 from advisor.model.vocabulary import (

@@ -28,6 +28,7 @@ from advisor.formats.cloudformation.reading.template import (
     Templates,
 )
 from advisor.formats.cloudformation.reading.values import STACK, Resolved
+from advisor.formats.cloudformation.template import MEMBER_TAG
 from advisor.formats.context import Record, part, unseen
 from advisor.formats.imported import How, MisplacedError, Place
 from advisor.formats.yaml.documents import Tree
@@ -35,8 +36,6 @@ from advisor.formats.yaml.documents import Tree
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
 
-MEMBER_TAG: Final = "k8s-advisor/member"
-"""By this tag a machine of our own stacks knows which member it is."""
 _MACHINES: Final = ("AWS::EC2::LaunchTemplate", "AWS::AutoScaling::LaunchConfiguration")
 _PROCESSED: Final = (
     "Import the processed template: aws cloudformation get-template --template-stage Processed."

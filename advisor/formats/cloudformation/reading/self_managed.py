@@ -27,8 +27,8 @@ from advisor.formats.cloudformation.reading.nodes import (
     programs,
     write_pool,
 )
-from advisor.formats.cloudformation.reading.reader import MEMBER_TAG
 from advisor.formats.cloudformation.reading.template import GROUP, Resource, tag_of
+from advisor.formats.cloudformation.template import MEMBER_TAG
 from advisor.formats.context import Found, View, ip_range
 from advisor.formats.folding import folded
 from advisor.formats.imported import How, MisplacedError, Place

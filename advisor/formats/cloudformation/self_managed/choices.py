@@ -87,9 +87,6 @@ WORKER: Final = "Worker"
 API: Final = "Api"
 BUCKET: Final = "BackupBucket"
 KEY_NAME: Final = "KeyName"
-
-MEMBER_TAG: Final = "k8s-advisor/member"
-"""What a machine, its volume and its interface have in common."""
 GROUP_TAG: Final = "k8s-advisor/group"
 """The scaling group of a machine, by the name it has in the template."""
 

@@ -28,7 +28,7 @@ from advisor.formats.coverage import (
     pool_of,
 )
 from advisor.formats.drafting import has_dns_zone, private_nodes, with_load_balancer
-from advisor.formats.eksctl.choices import nearest_retention
+from advisor.formats.eks.features import nearest_retention
 from advisor.formats.kubeadm.coverage import guarded, pool_table, version_verdict
 from advisor.formats.kubeadm.coverage_cluster import cluster_table
 from advisor.formats.kubeadm.coverage_software import software_table

@@ -17,7 +17,6 @@ from advisor.formats.cloudformation.self_managed.choices import (
     CONTROL_PLANE,
     ETCD,
     GROUP_TAG,
-    MEMBER_TAG,
     WORKER,
     cluster_tag,
     groups,
@@ -31,6 +30,7 @@ from advisor.formats.cloudformation.self_managed.machines import (
     worker_template,
 )
 from advisor.formats.cloudformation.template import (
+    MEMBER_TAG,
     Value,
     att,
     free_id,

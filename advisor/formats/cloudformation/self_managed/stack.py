@@ -32,7 +32,7 @@ from advisor.formats.cloudformation.self_managed.groups import (
 from advisor.formats.cloudformation.self_managed.machines import image_parameters, mappings
 from advisor.formats.cloudformation.template import Template, Value, att, ref, resource, tags
 from advisor.formats.drafting import has_dns_zone, with_load_balancer
-from advisor.formats.eksctl.choices import nearest_retention
+from advisor.formats.eks.features import nearest_retention
 from advisor.formats.kubeadm.draft import API_PORT, Draft, control_plane_members
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import zones_in_use

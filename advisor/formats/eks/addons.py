@@ -1,4 +1,4 @@
-"""What add-ons of EKS are told, read as a design: whoever lists them.
+"""What add-ons of EKS are told, written and read: whoever lists them.
 
 A config of eksctl, a template and a control plane of Cluster API give the same add-ons the same
 values. Which of them are there, and who installs the others, is the business of each.
@@ -12,9 +12,15 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.context import Record, part
+from advisor.formats.drafting import ipv6
 from advisor.formats.imported import Place
 from advisor.formats.yaml.documents import Tree
-from advisor.model.vocabulary import KubeProxy, SecurityGroupMode
+from advisor.model.design import Design
+from advisor.model.infrastructure import ClusterDns
+from advisor.model.vocabulary import (
+    KubeProxy,
+    SecurityGroupMode,
+)
 
 FIELDS: Final[Mapping[str, str]] = {
     "storage.ebs_csi": "aws-ebs-csi-driver",
@@ -101,3 +107,40 @@ def _dns(record: Record, addon: Told | None) -> None:
     memory = _MEMORY.fullmatch(str(part(addon.values, "resources", "limits", "memory")))
     if memory:
         record.read("network.dns.memory_mib", int(memory[1]), addon.place)
+
+
+_MOST_DNS_REPLICAS: Final = 10
+
+
+def vpc_cni(design: Design) -> dict[str, Any]:
+    """What the network plugin is told; the keys are those of its add-on."""
+    network = design.network
+    env: dict[str, str] = {}
+    if network.prefix_delegation and not ipv6(design):
+        env |= {"ENABLE_PREFIX_DELEGATION": "true", "WARM_PREFIX_TARGET": "1"}
+    if network.security_groups_for_pods:
+        strict = network.security_group_mode == SecurityGroupMode.STRICT
+        env |= {
+            "ENABLE_POD_ENI": "true",
+            "POD_SECURITY_GROUP_ENFORCING_MODE": "strict" if strict else "standard",
+        }
+    found: dict[str, Any] = {"env": env} if env else {}
+    return found | ({"enableNetworkPolicy": "true"} if network.network_policy_agent else {})
+
+
+def cluster_dns(dns: ClusterDns) -> dict[str, Any]:
+    """What CoreDNS is told; the keys are those of its add-on."""
+    found: dict[str, Any] = {"resources": {"limits": {"memory": f"{dns.memory_mib}Mi"}}}
+    if not dns.autoscale:
+        return found | {"replicaCount": dns.replicas}
+    most = max(dns.replicas, _MOST_DNS_REPLICAS)
+    return found | {
+        "autoScaling": {"enabled": True, "minReplicas": dns.replicas, "maxReplicas": most}
+    }
+
+
+def proxy(design: Design) -> dict[str, Any]:
+    """What kube-proxy is told; iptables without a word."""
+    if design.network.kube_proxy != KubeProxy.IPVS:
+        return {}
+    return {"mode": "ipvs", "ipvs": {"scheduler": "rr"}}

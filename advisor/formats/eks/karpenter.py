@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from advisor.formats.drafting import Draft, compact, windows
-from advisor.formats.eksctl.choices import full_version
-from advisor.formats.eksctl.groups import labels, taints
+from advisor.formats.eks.features import full_version
+from advisor.formats.eks.pools import labels, taints
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, NodeSubnets, VolumeType
 from advisor.plan.layout import pool_zones

@@ -1,0 +1,1 @@
+"""What all makers of EKS clusters share: eksctl, CloudFormation, Terraform and Cluster API."""

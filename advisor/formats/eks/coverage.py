@@ -1,0 +1,235 @@
+"""What every EKS cluster makes of fields, whoever creates it.
+
+Tables of eksctl, CloudFormation and Cluster API start with these, and say anew where they differ.
+``addon`` gives the place of an add-on in the words of the target.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final
+
+from advisor.formats.coverage import (
+    INFORMS,
+    Field,
+    Judge,
+    Table,
+    Verdict,
+    approximated,
+    expressed,
+    not_expressible,
+    only_when,
+)
+from advisor.formats.drafting import ipv6
+from advisor.formats.eks.features import auto_mode, external_dns, own_network
+from advisor.formats.usual import installed_later
+from advisor.model.design import Design
+from advisor.model.infrastructure import ClusterDns
+from advisor.model.vocabulary import (
+    Authorization,
+    Cni,
+    Encryption,
+    IngressController,
+    KarpenterHost,
+    KubeProxy,
+    LoadBalancerController,
+    Logging,
+    Metrics,
+    SecurityGroupMode,
+    ServiceDns,
+    Tls,
+    UserAuthentication,
+)
+
+Addon = Callable[[str], str]
+
+_IN_AUTO_MODE: Final = "Auto Mode runs its own network plugin; set it in a NodeClass"
+
+
+def pod_network_table(design: Design, addon: Addon, values: str, other: str) -> Table:
+    """The Amazon VPC CNI, kube-proxy and DNS, which are add-ons.
+
+    ``values`` is the key of an add-on's settings, ``other`` says why there is no other plugin.
+    """
+    built_in = not own_network(design)
+    cni = addon("vpc-cni")
+    setting = not_expressible(_IN_AUTO_MODE) if built_in else expressed(f"{cni}.{values}")
+    dns = expressed(f"{addon('coredns')}.{values}")
+    names = [name for name in ClusterDns.model_fields if name != "node_local"]
+    return {
+        "network.cni": only_when(
+            lambda cni: cni == Cni.AMAZON_VPC,
+            INFORMS if built_in else expressed(cni),
+            not_expressible(other),
+        ),
+        "network.kube_proxy": _kube_proxy(addon("kube-proxy"), built_in),
+        "network.network_policy_agent": only_when(bool, setting),
+        "network.prefix_delegation": only_when(bool, INFORMS if ipv6(design) else setting),
+        "network.custom_networking": only_when(
+            bool,
+            not_expressible(
+                "needs an ENIConfig for each subnet before nodes join: apply them, then set "
+                "AWS_VPC_K8S_CNI_CUSTOM_NETWORK_CFG on vpc-cni and replace the nodes"
+            ),
+        ),
+        "network.security_groups_for_pods": only_when(bool, setting),
+        "network.security_group_mode": only_when(
+            lambda mode: mode != SecurityGroupMode.STANDARD,
+            setting if design.network.security_groups_for_pods else INFORMS,
+        ),
+        **_of_other_plugins(),
+        **{f"network.dns.{name}": INFORMS if built_in else dns for name in names},
+        "network.dns.node_local": only_when(
+            bool, not_expressible("no add-on of EKS: apply its manifest after the cluster")
+        ),
+    }
+
+
+def _kube_proxy(target: str, built_in: bool) -> Verdict | Judge:
+    def judge(field: Field) -> Verdict:
+        match field.value:
+            case KubeProxy.IPTABLES | KubeProxy.IPVS:
+                return expressed(target)
+            case KubeProxy.OFF:
+                return not_expressible("the Amazon VPC CNI does not replace it; written: iptables")
+            case _:
+                return not_expressible("not known to be a mode of the add-on; written: iptables")
+
+    return INFORMS if built_in else judge
+
+
+def _of_other_plugins() -> Table:
+    cilium = not_expressible("a part of Cilium; the network plugin is the Amazon VPC CNI")
+    return {
+        "network.hubble": only_when(bool, cilium),
+        "network.encryption": only_when(
+            lambda kind: kind != Encryption.NONE,
+            not_expressible("the Amazon VPC CNI encrypts nothing; between Nitro machines AWS does"),
+        ),
+    }
+
+
+def operations_table(design: Design, addon: Addon) -> Table:
+    """Storage, access, observability and what else comes as an add-on, or with EKS."""
+    return {
+        "storage.snapshots": only_when(
+            bool,
+            approximated(addon("snapshot-controller"), "the schedule is a tool of its own")
+            if design.addons.snapshot_controller
+            else not_expressible("taken by AWS Backup or a tool in the cluster"),
+        ),
+        "storage.efs": only_when(
+            bool, approximated(addon("aws-efs-csi-driver"), "make the file system beside it")
+        ),
+        "identity.authorization": only_when(
+            lambda way: way != Authorization.RBAC,
+            not_expressible("EKS authorizes by RBAC and access policies"),
+        ),
+        "identity.creator_admin": only_when(
+            lambda stays: not stays,
+            not_expressible(
+                "the creator sets the cluster up: give a role of your administrators an access "
+                "entry, then take the creator's (aws eks delete-access-entry)"
+            ),
+        ),
+        "security.network_policy": only_when(bool, _network_policy(design, addon)),
+        **_observability(design, addon("amazon-cloudwatch-observability")),
+        "addons.metrics_server": only_when(bool, expressed(addon("metrics-server"))),
+        "addons.metrics_server_insecure": only_when(
+            bool, not_expressible("the add-on checks the certificates of kubelets")
+        ),
+        "addons.cert_manager": only_when(bool, expressed(addon("cert-manager"))),
+        "addons.snapshot_controller": only_when(bool, expressed(addon("snapshot-controller"))),
+    }
+
+
+def _network_policy(design: Design, addon: Addon) -> Verdict:
+    if design.network.network_policy_agent and own_network(design):
+        return approximated(addon("vpc-cni"), "the agent enforces policies; write them yourself")
+    return not_expressible("nothing enforces policies: switch network.network_policy_agent on")
+
+
+def _observability(design: Design, addon: str) -> Table:
+    with_cloudwatch = design.observability.metrics == Metrics.CLOUDWATCH
+    return {
+        "observability.metrics": expressed(addon)
+        if with_cloudwatch
+        else installed_later("collecting metrics"),
+        "observability.logging": only_when(
+            lambda way: way == Logging.CLOUDWATCH and with_cloudwatch,
+            approximated(addon, "the add-on of the metrics ships container logs, too"),
+            not_expressible("log shipping is installed after the cluster, by chart or GitOps"),
+        ),
+    }
+
+
+def load_balancing_table(
+    design: Design,
+    addon: Addon,
+    *,
+    auto_mode_at: str,
+    built_in: Verdict,
+    by_chart: Verdict,
+    cert_manager: Verdict,
+) -> Table:
+    """Verdicts of ``load_balancing``; a controller is ``built_in`` or installed ``by_chart``."""
+    return {
+        "load_balancing.controller": _controller(design, built_in, by_chart),
+        "load_balancing.ingress": only_when(
+            lambda ingress: ingress != IngressController.NONE, _ingress(design, auto_mode_at)
+        ),
+        "load_balancing.dns": only_when(
+            lambda dns: dns == ServiceDns.EXTERNAL_DNS,
+            expressed(addon("external-dns"))
+            if external_dns(design)
+            else not_expressible("its add-on has credentials from pod identity, which is off"),
+        ),
+        "load_balancing.tls": only_when(
+            lambda tls: tls == Tls.CERT_MANAGER,
+            cert_manager
+            if design.addons.cert_manager
+            else not_expressible("cert-manager is switched off (addons.cert_manager)"),
+        ),
+    }
+
+
+def _ingress(design: Design, auto_mode_at: str) -> Verdict:
+    wanted = design.load_balancing.ingress
+    controller = design.load_balancing.controller
+    by_controller = wanted in (IngressController.ALB, IngressController.GATEWAY_API_ALB)
+    if by_controller and auto_mode(design):
+        return approximated(auto_mode_at, "Auto Mode makes ALBs; add an IngressClass")
+    if by_controller and controller == LoadBalancerController.AWS_LBC:
+        return approximated("header", "the command above installs the controller, not the rest")
+    return not_expressible(f"install {wanted} after the cluster, by chart or GitOps")
+
+
+def _controller(design: Design, built_in: Verdict, by_chart: Verdict) -> Verdict:
+    wanted = design.load_balancing.controller
+    if wanted == LoadBalancerController.AUTO_MODE:
+        if auto_mode(design):
+            return built_in
+        return not_expressible("a feature of Auto Mode; the AWS Load Balancer Controller is near")
+    if wanted != LoadBalancerController.AWS_LBC:
+        return INFORMS
+    if auto_mode(design):
+        return approximated(built_in.target, "Auto Mode brings a controller of its own")
+    return by_chart
+
+
+def karpenter_host(profile: str) -> Judge:
+    """Where Karpenter itself runs; ``profile`` is the place of its Fargate profile."""
+    known = {KarpenterHost.FARGATE: expressed(profile), KarpenterHost.NODE_GROUP: INFORMS}
+    return lambda field: known.get(
+        field.value, not_expressible(f"nothing puts it on {field.value}; it runs on any group")
+    )
+
+
+def authentication(issuer: str) -> Judge:
+    """How people sign in; ``issuer`` says how to name one of OIDC."""
+    known = {
+        UserAuthentication.IAM: INFORMS,
+        UserAuthentication.OIDC: not_expressible(f"the issuer is not part of the design: {issuer}"),
+    }
+    other = not_expressible("EKS signs no certificates for people; it knows them by IAM")
+    return lambda field: known.get(field.value, other)

@@ -1,0 +1,265 @@
+"""What an EKS cluster makes of node pools: the cases stand here, their words with each maker."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import Final, NamedTuple
+
+from advisor.catalog.support import minor_version
+from advisor.formats import usual
+from advisor.formats.coverage import (
+    INFORMS,
+    Field,
+    PoolJudge,
+    Table,
+    Verdict,
+    approximated,
+    expressed,
+    for_pool,
+    not_expressible,
+    only_when,
+    pool_of,
+)
+from advisor.formats.drafting import partly_spot
+from advisor.formats.eks.coverage_karpenter import machines_table
+from advisor.formats.eks.features import BUILT_IN_POOLS, Form, repaired
+from advisor.formats.eks.pools import profile_name
+from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool, Taint
+from advisor.model.labels import is_key, is_value
+from advisor.model.vocabulary import ContainerRuntime, OperatingSystem, PoolKind, Purchase
+
+_POOL: Final = "nodes.pools[]"
+_REQUIREMENTS: Final = ": spec.template.spec.requirements"
+
+
+class Labels(NamedTuple):
+    """The labels of a pool that are written, their key, and who refuses the others."""
+
+    kept: dict[str, str]
+    key: str
+    refused_by: str = "Kubernetes"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PoolWords:
+    """How one maker speaks of pools."""
+
+    maker: str
+    document: str
+    selectors: str
+    profile_name: str
+    name_note: str = ""
+    labels: Callable[[NodePool, Form], Labels]
+    # Why it cannot be said
+    no_own_group: str
+    no_docker: str
+    no_own_version: str
+    # Keys, each as it follows the place of the pool
+    name: str = ""
+    types: str
+    single_type: str
+    mixed_types: str
+    minimum: str
+    desired: str
+    maximum: str
+    zones: str
+    taints: str
+    spot: str
+    spot_share: str
+    on_demand_base: str
+    system: str
+    repair: str
+
+
+def pool_table(
+    design: Design,
+    words: PoolWords,
+    place: Callable[[NodePool], tuple[Form, str]],
+    machines: dict[str, PoolJudge],
+) -> Table:
+    """Verdicts of ``nodes``; ``place`` says what a pool becomes, and where it stands.
+
+    ``machines`` are those in which makers differ, by the field's name below the pool.
+    """
+    # Asked for each field of each pool, and the answer depends on all pools.
+    places = {pool.name: place(pool) for pool in design.nodes.pools}
+
+    def placed(pool: NodePool) -> _Placed:
+        return _Placed(pool, *places[pool.name], words)
+
+    def judged(verdict: Callable[[_Placed], Verdict], pool: NodePool, _at: str = "") -> Verdict:
+        return verdict(placed(pool))
+
+    def taint(field: Field) -> Verdict:
+        owner = field.owners[-1]
+        assert isinstance(owner, Taint)
+        return placed(pool_of(field)).taint(owner)
+
+    of_groups = _of_groups(design, words) | machines
+    of_groups |= {name: partial(judged, verdict) for name, verdict in _BY_KIND_OF_GROUP.items()}
+    return {
+        **usual.pool_table(),
+        **{f"{_POOL}.{name}": for_pool(partial(judged, each)) for name, each in _OF_ANY.items()},
+        **{f"{_POOL}.taints[].{key}": taint for key in Taint.model_fields},
+        **machines_table(of_groups, design, lambda pool: places[pool.name]),
+        f"{_POOL}.runtime": only_when(
+            lambda runtime: runtime != ContainerRuntime.CONTAINERD, not_expressible(words.no_docker)
+        ),
+    }
+
+
+def capped(asked: int | None, written: int | None, target: str, unit: str, by: str) -> Verdict:
+    """A figure of a volume, as far as ``by`` takes it."""
+    if asked is None:
+        return INFORMS
+    if written is None:
+        return not_expressible(f"no {unit} that {by} takes for this volume type; left out")
+    if asked == written:
+        return expressed(target)
+    return approximated(target, f"{written} {unit}, the most {by} takes")
+
+
+def _of_groups(design: Design, words: PoolWords) -> dict[str, PoolJudge]:
+    def version(pool: NodePool, _at: str) -> Verdict:
+        of_cluster = design.kubernetes.version
+        same = minor_version(pool.kubernetes_version or of_cluster) == minor_version(of_cluster)
+        return INFORMS if same else not_expressible(words.no_own_version)
+
+    commitment = not_expressible(
+        f"buy the Savings Plan in the account; the {words.document} stays the same"
+    )
+    surge = not_expressible("EKS decides how many machines it adds while it replaces others")
+    return {
+        "min": lambda _, at: expressed(at + words.minimum),
+        "desired": lambda _, at: expressed(at + words.desired),
+        "purchase": lambda pool, _: INFORMS if pool.purchase == Purchase.ON_DEMAND else commitment,
+        "group_per_zone": lambda pool, at: expressed(
+            at, "one group in each zone" if pool.group_per_zone else "one group"
+        ),
+        "os": lambda pool, at: (
+            INFORMS if pool.os == OperatingSystem.LINUX else expressed(at + words.system)
+        ),
+        "architecture": lambda *_: INFORMS,
+        "kubernetes_version": version,
+        "rollout.max_surge": lambda pool, _: surge if pool.rollout.max_surge else INFORMS,
+    }
+
+
+class _Placed(NamedTuple):
+    """A pool, what it becomes, and where: the verdicts that depend on that."""
+
+    pool: NodePool
+    form: Form
+    at: str
+    words: PoolWords
+
+    @property
+    def built_in(self) -> bool:
+        return self.form == Form.AUTO and self.pool.name in BUILT_IN_POOLS
+
+    @property
+    def mixed(self) -> bool:
+        return len(self.pool.instance_types) > 1 or self.pool.spot_percent > 0
+
+    def name(self) -> Verdict:
+        if self.form == Form.FARGATE and profile_name(self.pool) != self.pool.name:
+            return approximated(self.words.profile_name, "EKS keeps names from eks- on to itself")
+        return expressed(self.at + self.words.name, self.words.name_note)
+
+    def kind(self) -> Verdict:
+        pool, form, at, words = self
+        match form, pool.kind:
+            case Form.FARGATE, _:
+                yours = f"put your own namespaces into {words.selectors}"
+                return approximated(at, f"pods in the namespace {pool.name}; {yours}")
+            case Form.MANAGED, PoolKind.SELF_MANAGED:
+                return approximated(at, words.no_own_group)
+            case Form.MANAGED, PoolKind.KARPENTER:
+                return approximated(at, "a managed group: Karpenter is not the cluster's engine")
+            case Form.MANAGED, kind if kind != PoolKind.MANAGED_NODE_GROUP:
+                return approximated(at, f"a managed group, for {words.maker} has no {kind}")
+            case _:
+                return expressed(at)
+
+    def types(self) -> Verdict:
+        if self.built_in:
+            return approximated(self.at, "AWS picks types of the families c, m and r")
+        own = self.words.mixed_types if self.mixed else self.words.single_type
+        return self._at(own if self.form == Form.SELF_MANAGED else self.words.types, _REQUIREMENTS)
+
+    def most(self) -> Verdict:
+        if self.built_in:
+            return not_expressible("the pools Auto Mode brings have no limit; add a pool with one")
+        return self._at(self.words.maximum, ": spec.limits.nodes")
+
+    def zones(self) -> Verdict:
+        return INFORMS if self.built_in else self._at(self.words.zones, _REQUIREMENTS)
+
+    def _at(self, of_group: str, of_node_pool: str) -> Verdict:
+        if self.form == Form.FARGATE:
+            return INFORMS
+        scaled = self.form in (Form.AUTO, Form.KARPENTER)
+        return expressed(self.at + (of_node_pool if scaled else of_group))
+
+    def labels(self) -> Verdict:
+        pool, form, at, words = self
+        if not pool.labels:
+            return INFORMS
+        if self.built_in:
+            return not_expressible("the pools Auto Mode brings take no labels")
+        kept, key, who = words.labels(pool, form)
+        if lost := sorted(map(repr, pool.labels.keys() - kept.keys())):
+            return approximated(at + key, f"left out, for {who} refuses them: {', '.join(lost)}")
+        if form == Form.FARGATE:
+            return approximated(at + key, "pods with these labels run there; nodes have none")
+        return expressed(at + key)
+
+    def taint(self, taint: Taint) -> Verdict:
+        if self.form == Form.FARGATE or self.built_in:
+            return not_expressible(f"{self.pool.kind} takes no taints of one's own")
+        if is_key(taint.key) and is_value(taint.value):
+            return expressed(self.at + self.words.taints)
+        return not_expressible("Kubernetes refuses such a key or value; left out")
+
+    def spot(self) -> Verdict:
+        pool, form, at, words = self
+        if form != Form.MANAGED:
+            share = expressed(at + words.spot_share, "rounded in each group")
+            return share if self.mixed else INFORMS
+        if partly_spot(pool):
+            return approximated(at + words.spot, "two groups: one on demand, one on spot")
+        return expressed(at + words.spot) if pool.spot_percent else INFORMS
+
+    def base(self) -> Verdict:
+        pool, form, at, words = self
+        if not pool.on_demand_base or not pool.spot_percent:
+            return INFORMS
+        if form == Form.MANAGED:
+            return approximated(at + words.minimum, "in the group that is on demand")
+        return expressed(at + words.on_demand_base, "dealt out over zones")
+
+    def repair(self) -> Verdict:
+        if not self.pool.auto_repair:
+            return INFORMS
+        if repaired(self.pool, self.form):
+            note = "in each group, with the agent that finds what is broken"
+            return expressed(self.at + self.words.repair, note)
+        return not_expressible("EKS repairs managed groups on Linux alone")
+
+
+_OF_ANY: Final = {
+    "name": _Placed.name,
+    "kind": _Placed.kind,
+    "instance_types": _Placed.types,
+    "max": _Placed.most,
+    "zones": _Placed.zones,
+    "labels": _Placed.labels,
+}
+_BY_KIND_OF_GROUP: Final = {
+    "spot_percent": _Placed.spot,
+    "on_demand_base": _Placed.base,
+    "auto_repair": _Placed.repair,
+}

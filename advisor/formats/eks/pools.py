@@ -1,0 +1,68 @@
+"""Node pools as EKS and Kubernetes take them: machines, labels, taints, names."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.catalog import Catalog
+from advisor.errors import ExportError
+from advisor.formats.drafting import (
+    windows,
+)
+from advisor.model.infrastructure import NodePool, Taint
+from advisor.model.labels import is_below, is_key, is_value
+from advisor.model.vocabulary import (
+    Architecture,
+)
+
+_KUBELET_MAY: Final = ("kubelet.kubernetes.io", "node.kubernetes.io")
+_RESERVED: Final = ("kubernetes.io", "k8s.io", "karpenter.sh", "karpenter.k8s.aws")
+
+
+def check(pool: NodePool, catalog: Catalog) -> None:
+    """Raise ``ExportError`` for machines that no image starts: Windows on arm64."""
+    arm = [
+        name
+        for name in pool.instance_types
+        if (known := catalog.instance_type(name)) and known.arch == Architecture.ARM64
+    ]
+    if windows(pool) and arm:
+        raise ExportError(
+            f"The pool {pool.name!r} runs Windows on {arm[0]}; Windows has no images for arm64.",
+            hint=f"Take types with x86 processors in nodes.pools[{pool.name}].instance_types.",
+        )
+
+
+def labels(pool: NodePool) -> dict[str, str]:
+    """The labels a kubelet may carry; eksctl refuses the others."""
+    return {
+        key: value
+        for key, value in pool.labels.items()
+        if is_key(key) and is_value(value) and not _reserved(key)
+    }
+
+
+def taints(pool: NodePool) -> list[dict[str, str]]:
+    """The taints Kubernetes takes, each once."""
+    found = [_taint(taint) for taint in pool.taints if is_key(taint.key) and is_value(taint.value)]
+    return [taint for i, taint in enumerate(found) if taint not in found[:i]]
+
+
+def _taint(taint: Taint) -> dict[str, str]:
+    value = {"value": taint.value} if taint.value else {}
+    return {"key": taint.key, **value, "effect": str(taint.effect)}
+
+
+def _reserved(key: str) -> bool:
+    domain = key.rpartition("/")[0]
+    return is_below(domain, _RESERVED) and not is_below(domain, _KUBELET_MAY)
+
+
+# Fargate profiles: which pods run there, for a profile selects pods by namespace and label.
+
+_OF_EKS: Final = "eks-"
+
+
+def profile_name(pool: NodePool) -> str:
+    """The profile's name; EKS keeps those that begin with ``eks-`` to itself."""
+    return f"fp-{pool.name}" if pool.name.startswith(_OF_EKS) else pool.name
