@@ -2,32 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from shlex import quote
 from typing import TYPE_CHECKING, Any
 
 import click
 
+from advisor.actions.advise import ToolFile, repair_file
 from advisor.actions.repair import (
-    Left,
-    Repair,
     Repairs,
     fewest_repairs,
-    made_again,
     remembering,
-    with_repairs,
 )
 from advisor.actions.rewrite import Original
-from advisor.actions.upgrade import beside, lost
+from advisor.actions.upgrade import lost
 from advisor.catalog import Catalog
 from advisor.cli.importing import origin_of
 from advisor.cli.options import Judging
 from advisor.cli.output import json_line, say
 from advisor.cli.workbench import Workbench
-from advisor.errors import AdvisorError, ExitCode, ExportError
-from advisor.evaluate import Evaluation, judge_change
-from advisor.formats.coverage import State
+from advisor.errors import AdvisorError, ExitCode
+from advisor.evaluate import judge_change
 from advisor.formats.imported import FileFinding, Imported
 from advisor.formats.kube_aws.migration import TARGETS, WAYS, migration, successor
 from advisor.formats.reading import read
@@ -36,8 +32,6 @@ from advisor.formats.sources import InputFile
 from advisor.formats.terraform.changes import PLAN
 from advisor.formats.terraform.edits import changed
 from advisor.formats.terraform_files import SUFFIXES, VALUES, is_terraform
-from advisor.formats.writing import coverage_of
-from advisor.formats.yaml.splice import NotMergedError, renamed
 from advisor.model.design import Design
 from advisor.model.paths import differences
 from advisor.model.text import printable
@@ -55,7 +49,6 @@ from advisor.report.repairs import (
 )
 from advisor.report.text import capital, count, wrapped
 from advisor.rules import Finding, Severity
-from advisor.session import Session
 from advisor.store.designs import Store
 from advisor.store.files import shown
 from advisor.store.references import STDIN, Document, find
@@ -142,9 +135,6 @@ def _data(advice: Advice) -> dict[str, Any]:
     }
 
 
-Judge = Callable[[Design], Evaluation]
-
-
 @dataclass(frozen=True, slots=True)
 class Order:
     """What to advise on and where to put the result, as the command line asks for it."""
@@ -161,29 +151,6 @@ class Order:
     """Of a file of a retired tool: the one to move to."""
 
 
-@dataclass(frozen=True, slots=True)
-class _File:
-    """The file to change: its text, whose it is, and what was read from it."""
-
-    name: str
-    original: Original
-    target: str
-    imported: Imported
-    catalog: Catalog
-    _as: dict[str, Imported] = field(default_factory=dict)
-
-    @property
-    def text(self) -> str:
-        return self.original.text
-
-    def read_as(self, text: str) -> Imported:
-        """What would be read from the file if it held ``text``."""
-        if text not in self._as:
-            data = text.encode("utf-8", errors="surrogateescape")
-            self._as[text] = read(data, self.name, catalog=self.catalog, source=self.target)
-        return self._as[text]
-
-
 def carry_out(order: Order) -> int:
     """Repair, show the diff, write the file where asked, and give the exit code."""
     bench = Workbench.open(order.at, judging=order.judging)
@@ -197,43 +164,37 @@ def carry_out(order: Order) -> int:
     if order.target is not None:
         raise click.UsageError("--to is for files of kube-aws; export writes for another tool.")
     if source.imported is not None and is_terraform(document.data, document.name):
-        # others pay for none of it
-
-        repairs, _ = _repairs(design, order, bench, remembering(bench.evaluate))
+        judge = remembering(bench.evaluate)
+        repairs, _ = fewest_repairs(
+            design, bench.rules, judge, named=order.rules, warnings=order.warnings
+        )
         target = Target(bench.store, order.output_format, order.in_place, order.output)
         return advise_on_terraform(document, source.imported, repairs, bench.catalog, target)
     file = _file(design, document, source.imported, bench)
-    before = file
     # Of a design the keys stand in a text that it has changed already.
-    file, keys = _with_keys(file, order, bench) if document.foreign else (file, ())
-    if keys:
-        design = file.imported.design
-    judge = remembering(bench.evaluate)
-    repairs, session = _taken(file, design, *_repairs(design, order, bench, judge), judge)
-    repairs, session = _in_the_file(file, design, repairs, session, bench, judge)
-    text, replaced, unwritten = _written(file, session.design, repairs)
-    left = _left_in_file(text, file, order)
-    on_the_way = judge_change(design, session.evaluation, bench.rules).fired
-    change = diff(file.name, before.text, text)
-    tell(
-        Advice(order.file, change, keys, repairs, left, on_the_way, unwritten), order.output_format
+    keys = document.foreign and not order.rules
+    done = repair_file(
+        file,
+        design,
+        bench.rules,
+        bench.evaluate,
+        named=order.rules,
+        warnings=order.warnings,
+        keys=keys,
     )
-    for line in _to_do(file, design, session.design if change else None, replaced):
+    before, file, text, unwritten = file, done.file, done.text, done.unwritten
+    on_the_way = judge_change(done.before, done.after, bench.rules).fired
+    change = diff(file.name, before.text, text)
+    advice = Advice(order.file, change, done.keys, done.repairs, done.left, on_the_way, unwritten)
+    tell(advice, order.output_format)
+    for line in _to_do(file, done.before, done.after.design if change else None, done.replaced):
         say(line)
     if gone := lost(file.target, file.text, text):
         say(f"Left for you: containerd has no word for {', '.join(gone)}.")
     if change and document.encoding and not order.in_place:
         say(f"{document.name} is in {document.encoding}: save it as UTF-8 before you patch it.")
     _write(order, document, before, text, bench)
-    errors = [f for f in session.evaluation.findings.fired if f.severity is Severity.ERROR]
-    refused = any(map(_is_error, left))
-    return ExitCode.FINDINGS if errors or refused or unwritten or gone else ExitCode.OK
-
-
-def _repairs(
-    design: Design, order: Order, bench: Workbench, judge: Judge
-) -> tuple[Repairs, Session]:
-    return fewest_repairs(design, bench.rules, judge, named=order.rules, warnings=order.warnings)
+    return ExitCode.OK if done.is_clean and not gone else ExitCode.FINDINGS
 
 
 def _document(order: Order, bench: Workbench) -> Document:
@@ -247,7 +208,9 @@ def _document(order: Order, bench: Workbench) -> Document:
     return document
 
 
-def _file(design: Design, document: Document, imported: Imported | None, bench: Workbench) -> _File:
+def _file(
+    design: Design, document: Document, imported: Imported | None, bench: Workbench
+) -> ToolFile:
     found = origin_of(design, document, bench.store)
     if found.text is None:
         raise AdvisorError(
@@ -262,27 +225,11 @@ def _file(design: Design, document: Document, imported: Imported | None, bench: 
     if not document.foreign:
         # What a design has changed already is no advice.
         original = Original(original.saying(design), imported.source, bench.catalog)
-    return _File(name, original, imported.source, imported, bench.catalog)
-
-
-def _written(
-    file: _File, design: Design, repairs: Repairs
-) -> tuple[str, tuple[Replaced, ...], ExportError | NotMergedError | None]:
-    """The file with what the design says, and the groups that it names anew.
-
-    Or the file as it is, and why it cannot say that.
-    """
-    if not repairs.made:
-        return file.text, (), None
-    try:
-        text, replaced = beside(file.target, file.text, file.original.saying(design))
-        return text, replaced, None
-    except (ExportError, NotMergedError) as problem:
-        return file.text, (), problem
+    return ToolFile(name, original, imported.source, imported, bench.catalog)
 
 
 def _to_do(
-    file: _File, design: Design, after: Design | None, replaced: Iterable[Replaced]
+    file: ToolFile, design: Design, after: Design | None, replaced: Iterable[Replaced]
 ) -> Iterator[str]:
     """What a change wants of people beside the file; ``after`` is None where nothing changes."""
     for group in replaced:
@@ -292,7 +239,7 @@ def _to_do(
         yield each.text.rstrip()
 
 
-def _beside(file: _File, design: Design, replaced: Replaced) -> list[str]:
+def _beside(file: ToolFile, design: Design, replaced: Replaced) -> list[str]:
     """What brings a group that cannot change to the cluster that runs."""
     lines = wrapped(
         f"{replaced.old} runs, and cannot become what the file says now: {replaced.new} takes its "
@@ -305,118 +252,7 @@ def _beside(file: _File, design: Design, replaced: Replaced) -> list[str]:
     return lines
 
 
-def _with_keys(
-    file: _File, order: Order, bench: Workbench
-) -> tuple[_File, tuple[FileFinding, ...]]:
-    """The file with misspelt keys as they were meant, and the findings about them.
-
-    A key that is dropped in silence is a warning. It is mended with the other warnings, or where
-    an error goes with it.
-    """
-    if order.rules:
-        return file, ()
-    found = file.imported.findings
-    all_keys = _mended(file, found, bench)
-    if order.warnings:
-        return all_keys
-    few = _mended(file, (each for each in found if _is_error(each)), bench)
-    # What a dropped key would have said may be just what other parts of the file rely on.
-    return all_keys if _count_errors(all_keys[0]) < _count_errors(few[0]) else few
-
-
-def _mended(
-    file: _File, findings: Iterable[FileFinding], bench: Workbench
-) -> tuple[_File, tuple[FileFinding, ...]]:
-    text, keys = renamed(file.text, findings)
-    if not keys:
-        return file, ()
-    imported = file.read_as(text)
-    original = Original(text, file.target, bench.catalog, imported.design)
-    return replace(file, original=original, imported=imported), keys
-
-
-def _is_error(found: FileFinding) -> bool:
-    return found.finding.severity is Severity.ERROR
-
-
-def _count_errors(file: _File) -> int:
-    return sum(map(_is_error, file.imported.findings))
-
-
-def _taken(
-    file: _File, design: Design, repairs: Repairs, session: Session, judge: Judge
-) -> tuple[Repairs, Session]:
-    """The repairs without those that the file cannot take, or the tool would then refuse.
-
-    A file says more than a design has fields for, and not all of it goes with every change.
-    """
-    refused = _refusals(file.imported)
-
-    def problem(made: Sequence[Repair]) -> str:
-        try:
-            text = file.original.saying(with_repairs(design, made))
-        except (ExportError, NotMergedError) as error:
-            return error.message.rstrip(".")
-        found = _refusals(file.read_as(text)) - refused
-        listed = ", ".join(sorted(found))
-        return f"{file.target} would refuse the file then ({listed})" if found else ""
-
-    if not repairs.made or not problem(repairs.made):
-        return repairs, session
-    kept: list[Repair] = []
-    left: list[Left] = []
-    for each in repairs.made:
-        if reason := problem([*kept, each]):
-            left.append(Left(each.finding, reason))
-        else:
-            kept.append(each)
-    if not kept:
-        return repairs, session  # all of them are advice; why is said where the file is written
-    return made_again(design, kept, (*repairs.left, *left), judge)
-
-
-def _refusals(imported: Imported) -> set[str]:
-    return {each.finding.rule for each in imported.findings if each.finding.refused_by}
-
-
-# The report
-
-
-def _left_in_file(text: str, file: _File, order: Order) -> tuple[FileFinding, ...]:
-    """What is still wrong in the changed file: what the tool would refuse, and what was asked."""
-    found = file.read_as(text).findings
-    wanted = {Severity.ERROR, *([Severity.WARNING] if order.warnings else [])}
-    return tuple(each for each in found if each.finding.severity in wanted)
-
-
-def _in_the_file(
-    file: _File, design: Design, repairs: Repairs, session: Session, bench: Workbench, judge: Judge
-) -> tuple[Repairs, Session]:
-    """The repairs without those that no line of the file can hold: they are left for people."""
-    after = with_repairs(design, repairs.made)
-    try:
-        text = file.original.saying(after)
-        states = {each.path: each.state for each in coverage_of(file.target, after, bench.catalog)}
-    except (ExportError, NotMergedError):
-        return repairs, session  # said where the file is written
-    kept: list[Repair] = []
-    left: list[Left] = []
-    for each in repairs.made:
-        others = [other for other in repairs.made if other is not each]
-        expressed = any(states.get(change.path) is State.EXPRESSED for change in each.changes)
-        if expressed or file.original.saying(with_repairs(design, others)) != text:
-            kept.append(each)
-            continue
-        paths = ", ".join(change.path for change in each.changes)
-        mark = file.imported.place_of(each.changes[0].path)
-        where = f" alone (line {mark.line} decides it)" if mark else ""
-        left.append(Left(each.finding, f"no line of the file says {paths}{where}"))
-    if not left:
-        return repairs, session
-    return made_again(design, kept, (*repairs.left, *left), judge)
-
-
-def _write(order: Order, document: Document, file: _File, text: str, bench: Workbench) -> None:
+def _write(order: Order, document: Document, file: ToolFile, text: str, bench: Workbench) -> None:
     if order.in_place:
         if document.reference == STDIN or not document.foreign or document.saved is None:
             raise AdvisorError(

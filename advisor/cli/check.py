@@ -19,7 +19,7 @@ from advisor.cli.options import (
 if TYPE_CHECKING:
     from advisor.cli.workbench import Workbench
     from advisor.evaluate import Evaluation
-    from advisor.formats.imported import Imported, Where
+    from advisor.formats.imported import Imported
 
 _SEVERITIES = ("error", "warning", "advice")
 """As in ``advisor.rules.Severity``, gravest first; a remembered answer does not load the rules."""
@@ -92,7 +92,7 @@ def check(
         at,
         remember=not no_cache,
         judging=judging,
-        render_imported=_render_imported,
+        render_imported=_render,
     )
     shown = "verbose" if verbose and output_format == "text" else output_format
     failed = False
@@ -104,37 +104,19 @@ def check(
     return ExitCode.FINDINGS if failed else ExitCode.OK
 
 
-def _render(evaluation: Evaluation, reference: str, bench: Workbench) -> dict[str, str]:
-    return _rendered(evaluation, reference, bench, None)
-
-
-def _render_imported(
-    evaluation: Evaluation, reference: str, bench: Workbench, imported: Imported
+def _render(
+    evaluation: Evaluation, reference: str, bench: Workbench, imported: Imported | None = None
 ) -> dict[str, str]:
-    from advisor.formats.imported import where, with_file_findings
-    from advisor.report.imported import left_open
-
-    judged = with_file_findings(evaluation, imported)
-    return _rendered(judged, reference, bench, where(imported), left_open(imported))
-
-
-def _rendered(
-    evaluation: Evaluation,
-    reference: str,
-    bench: Workbench,
-    where: Where | None,
-    left_open: str = "",
-) -> dict[str, str]:
+    """All that is remembered of a check."""
+    from advisor.actions.check import outcome_of
     from advisor.cli.output import json_line
-    from advisor.report.findings import findings_data, findings_text
 
-    fired = {finding.severity.value for finding in evaluation.findings.fired}
+    outcome = outcome_of(evaluation, reference, imported)
+    fired = {finding.severity.value for finding in outcome.evaluation.findings.fired}
     return {
-        "text": findings_text(evaluation, reference, where=where, left_open=left_open),
-        "verbose": findings_text(
-            evaluation, reference, verbose=True, where=where, left_open=left_open
-        ),
-        "json": json_line(findings_data(evaluation, reference, where=where)),
+        "text": outcome.text(verbose=False),
+        "verbose": outcome.text(verbose=True),
+        "json": json_line(outcome.data()),
         "gravest": next((severity for severity in _SEVERITIES if severity in fired), ""),
         "fail_on": bench.settings.fail_on,
     }

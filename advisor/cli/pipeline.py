@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
+from advisor.actions.check import Outcome, outcome_of
 from advisor.cli.options import Judging
 from advisor.cli.output import complain, json_line, json_text, say
 from advisor.cli.workbench import Workbench
@@ -40,7 +41,6 @@ from advisor.store.files import is_path, read_file, shown, write_file
 from advisor.store.references import STDIN, Document, Kind, each_cluster, find
 
 if TYPE_CHECKING:
-    from advisor.formats.imported import Imported
     from advisor.model.parse import Mark
     from advisor.rules import Finding
 
@@ -66,10 +66,10 @@ class Request:
 
 @dataclass(frozen=True, slots=True)
 class _Judged:
-    """A design with its evaluation; ``key`` is what the baseline calls it."""
+    """A design with what was found; ``key`` is what the baseline calls it."""
 
     checked: CheckedDesign
-    evaluation: Evaluation
+    outcome: Outcome
     key: str
 
 
@@ -120,12 +120,10 @@ def _judge(
 
 def _judge_document(document: Document, bench: Workbench, baseline: str | None) -> _Judged:
     source = bench.read(document)
-    evaluation = bench.evaluate(source.design)
-    mark = _marks_of_design(document)
-    if source.imported is not None:
-        evaluation, mark = _imported(evaluation, source.imported)
-    checked = _checked_design(evaluation, document, bench, mark)
-    return _Judged(checked, evaluation, _key(document, evaluation, baseline))
+    outcome = outcome_of(bench.evaluate(source.design), document.reference, source.imported)
+    mark = outcome.where or _marks_of_design(document)
+    checked = _checked_design(outcome.evaluation, document, bench, mark)
+    return _Judged(checked, outcome, _key(document, outcome.evaluation, baseline))
 
 
 def _marks_of_design(document: Document) -> Marks:
@@ -134,13 +132,6 @@ def _marks_of_design(document: Document) -> Marks:
         return lambda _: None
     parsed = parse_yaml(document.data, name=document.name)
     return lambda finding: place(parsed, finding.place)
-
-
-def _imported(evaluation: Evaluation, imported: Imported) -> tuple[Evaluation, Marks]:
-    """The evaluation with what is wrong with the file itself, and where in it each stands."""
-    from advisor.formats.imported import where, with_file_findings
-
-    return with_file_findings(evaluation, imported), where(imported)
 
 
 def _checked_design(
@@ -265,17 +256,12 @@ def _report(
 
 def _for_people(judged: _Judged, request: Request) -> str:
     """Text or JSON of one design, without what the baseline knows."""
-    from advisor.report.findings import findings_data, findings_text
-
-    checked = judged.checked
-    known = [r.finding for r in checked.results if r.standing is Standing.KNOWN]
-    fired = tuple(f for f in judged.evaluation.findings.fired if f not in known)
-    findings = replace(judged.evaluation.findings, fired=fired)
-    evaluation = replace(judged.evaluation, findings=findings)
+    known = [r.finding for r in judged.checked.results if r.standing is Standing.KNOWN]
+    outcome = judged.outcome.without(known)
     if request.output_format == "json":
         listed = [{"rule": finding.rule, "path": finding.path} for finding in known]
-        return json_line(findings_data(evaluation, checked.reference) | {"known": listed})
-    text = findings_text(evaluation, checked.reference, verbose=request.verbose)
+        return json_line(outcome.data() | {"known": listed})
+    text = outcome.text(verbose=request.verbose)
     if known:
         text += "\n".join(["", *wrapped(f"Known: {_left_out(known, request)}"), ""])
     return text

@@ -248,6 +248,16 @@ class TestWaivers:
 
 
 class TestBaseline:
+    def test_findings_keep_the_lines_of_a_tools_file(self, check: Check) -> None:
+        manifest = str(min(Path(__file__).parents[1].glob("corpus/manifests/kops*.yaml")))
+        check("dev", "--write-baseline", "known.json")
+        plain = check(manifest).out
+        assert ", line " in plain
+        assert check(manifest, "--baseline", "known.json").out == plain
+        as_json = (manifest, "--format", "json")
+        found = json.loads(check(*as_json, "--baseline", "known.json").out)
+        assert found == json.loads(check(*as_json).out) | {"known": []}
+
     def test_what_is_known_does_not_fail(self, check: Check, old: Path) -> None:
         assert check(str(old)).code == 1
         written = check(str(old), "--write-baseline", "known.json")
