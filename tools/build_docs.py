@@ -26,7 +26,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.errors import AdvisorError
 from advisor.evaluate import evaluate
 from advisor.formats.eksctl.checks.declared import reference as eksctl_checks
-from advisor.formats.kops.checks.reference import reference as kops_checks
+from advisor.formats.kops.checks.catalogue import reference as kops_checks
 from advisor.report.bill import bill_markdown
 from advisor.report.reference import Documented, decision_reference, field_reference, index, page
 from advisor.resources import folder

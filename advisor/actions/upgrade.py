@@ -21,7 +21,7 @@ from advisor.model import paths
 from advisor.model.document import edit_document
 from advisor.model.vocabulary import ImageFamily
 from advisor.upgrade import Met, Sight, Step, UpgradePlan
-from advisor.upgrade.sights import Place, places, present
+from advisor.upgrade.evidence import Place, places, present
 
 _VERSIONS: Final = {
     "kops": "Cluster.spec.kubernetesVersion",

@@ -9,7 +9,13 @@ from __future__ import annotations
 
 from advisor.availability.assess import Availability, assess
 from advisor.availability.contracts import Sla, slas
-from advisor.availability.control_plane import ControlPlane, api_answer, api_minutes
+from advisor.availability.control_plane import (
+    ControlPlane,
+    api_answer,
+    api_minutes,
+    quorum,
+    tolerance,
+)
 from advisor.availability.data_plane import Demand, Nat, Replicas, Serving, Ways
 from advisor.availability.estimate import (
     MINUTES_PER_YEAR,
@@ -25,7 +31,6 @@ from advisor.availability.estimate import (
 )
 from advisor.availability.fleet import Amount, NodeScaling, WorkerGroup
 from advisor.availability.parameters import Override, Parameter, ParameterError, Parameters
-from advisor.availability.quorum import quorum, tolerance
 from advisor.availability.serving import serving_answer
 from advisor.availability.state import VolumeClass, Volumes, state_answer
 from advisor.availability.zone_losses import ZoneLosses, zone_losses

@@ -30,9 +30,8 @@ from advisor.availability.provisioning import (
     replaced_minutes,
 )
 from advisor.availability.scenario import Scenario
-from advisor.availability.ways import way_causes
 from advisor.availability.zone_losses import zone_losses
-from advisor.availability.zones import zone_loss
+from advisor.availability.zones import way_causes, zone_loss
 
 
 @lru_cache(maxsize=512)

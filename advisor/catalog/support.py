@@ -1,7 +1,7 @@
 """Versions of Kubernetes and its tools: when each appears and ends, and what breaks on the way up.
 
 ``data/upgrade_breaks.json`` holds one row for each thing that breaks or changes. Its ``seen`` says
-where a file or a design shows it, in terms of ``advisor.upgrade.sights``; its ``fix`` what a file
+where a file or a design shows it, in terms of ``advisor.upgrade.evidence``; its ``fix`` what a file
 says instead. A row without ``seen`` shows in a running cluster only, by the command ``ask``.
 """
 

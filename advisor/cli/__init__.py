@@ -45,9 +45,9 @@ COMMANDS: dict[str, str] = {
     "designs": "advisor.cli.designs:designs",
     "ask": "advisor.cli.open:ask",
     "serve": "advisor.cli.open:serve",
-    "mcp": "advisor.cli.programs:mcp",
-    "schema": "advisor.cli.programs:schema",
-    "completion": "advisor.cli.programs:completion",
+    "mcp": "advisor.cli.integrations:mcp",
+    "schema": "advisor.cli.integrations:schema",
+    "completion": "advisor.cli.integrations:completion",
 }
 """Name of each command and where it lives, ``module:attribute``, in the order of ``--help``."""
 

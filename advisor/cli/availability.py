@@ -30,7 +30,7 @@ def availability(
     designs: tuple[str, ...], output_format: str, at: str | None, no_cache: bool
 ) -> int:
     """Estimate minutes of outage a year, with range and causes."""
-    from advisor.cli.answering import Question
+    from advisor.cli.cached_results import Question
 
     question = Question("availability", _minutes, at, rules=False, remember=not no_cache)
     return question.print_answers(designs, output_format)

@@ -83,7 +83,7 @@ def check(
         return check_in_pipeline(
             Request(designs, output_format, fail_on, at, verbose, baseline, write_baseline, judging)
         )
-    from advisor.cli.answering import Question, print_answer
+    from advisor.cli.cached_results import Question, print_answer
     from advisor.errors import ExitCode
 
     question = Question(
@@ -108,8 +108,8 @@ def _render(
     evaluation: Evaluation, reference: str, bench: Workbench, imported: Imported | None = None
 ) -> dict[str, str]:
     """All that is remembered of a check."""
-    from advisor.actions.check import outcome_of
     from advisor.cli.output import json_line
+    from advisor.report.outcome import outcome_of
 
     outcome = outcome_of(evaluation, reference, imported)
     fired = {finding.severity.value for finding in outcome.evaluation.findings.fired}

@@ -18,7 +18,7 @@ from advisor.cli.options import (
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from advisor.cli.answering import Question
+    from advisor.cli.cached_results import Question
     from advisor.cli.workbench import Workbench
     from advisor.cost.outlook import Outlook
     from advisor.evaluate import Evaluation
@@ -112,7 +112,7 @@ def cost(
 
     `cost diff A B` shows what B adds to, removes from and changes on the bill of A.
     """
-    from advisor.cli.answering import Question
+    from advisor.cli.cached_results import Question
 
     if output_format == "markdown" and per != "month":
         raise click.UsageError("--format markdown works out a month: leave out --per.")

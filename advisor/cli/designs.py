@@ -235,7 +235,7 @@ def _copy(
 def _loaded(design: Design, workload: str | None, files: tuple[str, ...]) -> Design:
     """``design`` under the load of a profile or of files, with the machines that it takes."""
     from advisor.catalog import bundled
-    from advisor.explore.addresses import with_addresses
+    from advisor.explore.fitted import with_addresses
     from advisor.plan.fitting import fitting
     from advisor.plan.workloads import with_workload
     from advisor.report.bill_outlook import too_few_addresses
@@ -244,7 +244,7 @@ def _loaded(design: Design, workload: str | None, files: tuple[str, ...]) -> Des
     if workload is not None:
         loaded = with_workload(design, workload, bundled())
     else:
-        from advisor.cli.loading import read_load, under
+        from advisor.cli.workload import read_load, under
         from advisor.report.explored import load_sentences
 
         load = read_load(files)

@@ -236,9 +236,9 @@ def propose(
     --load reads what `kubectl get pods,pvc -A -o json` prints, and manifests such as those of `helm
     template`; - is standard input.
     """
-    from advisor.cli.loading import read_load, stated, wishes_for
     from advisor.cli.output import write_json
     from advisor.cli.workbench import Workbench
+    from advisor.cli.workload import read_load, stated, wishes_for
     from advisor.errors import ExitCode
     from advisor.explore import proposals
     from advisor.report.explored import load_data, load_sentences, proposals_data, proposals_text

@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from advisor.actions.check import Outcome, outcome_of
 from advisor.cli.options import Judging
 from advisor.cli.output import complain, json_line, json_text, say
 from advisor.cli.workbench import Workbench
@@ -35,6 +34,7 @@ from advisor.report.checked import (
     reaches,
 )
 from advisor.report.findings import waiver_text
+from advisor.report.outcome import Outcome, outcome_of
 from advisor.report.text import count, wrapped
 from advisor.rules import State
 from advisor.store.files import is_path, read_file, shown, write_file

@@ -149,7 +149,7 @@ def coverage(regions: tuple[str, ...], output_format: str, at: str | None) -> No
     """
     from advisor.catalog.regions import coverage as of_region
     from advisor.cost.charges import TARIFFS
-    from advisor.cost.reach import unpriced
+    from advisor.cost.preset_prices import unpriced
     from advisor.report.prices import Reach, coverage_data, coverage_text
     from advisor.store.prices import price_catalog
 

@@ -13,7 +13,7 @@ from advisor.decisions.consequences import (
     with_irsa,
     without_external_dns,
 )
-from advisor.decisions.places import next_zone
+from advisor.decisions.region_changes import next_zone
 from advisor.decisions.scaling import home_kind, with_home_for_karpenter
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool

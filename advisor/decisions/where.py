@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.decisions.decision import Decision, Input, Option, Step
-from advisor.decisions.places import to_mode, to_region, to_zones
+from advisor.decisions.region_changes import to_mode, to_region, to_zones
 from advisor.model.design import Design
 from advisor.model.vocabulary import RegionMode
 

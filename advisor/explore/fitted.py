@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from typing import Any
 
+from pydantic import ValidationError
+
+from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
-from advisor.explore.addresses import with_addresses
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.vocabulary import IpFamily
+from advisor.plan.addresses import address_room, larger_ranges
 from advisor.plan.fitting import missing_machines
 
 
@@ -22,3 +27,32 @@ def fitted(
         return None
     larger = paths.replace(design, changes)
     return judge(paths.replace(larger, with_addresses(larger, catalog)))
+
+
+# The change that gives a fleet the addresses it may come to need.
+
+
+def with_addresses(design: Design, catalog: Catalog) -> dict[str, Any]:
+    """A larger range for a VPC that is still to be made, or addresses of IPv6 for the pods.
+
+    Nothing where there is room, or where the VPC exists: its subnets are made outside a design.
+    """
+    room = address_room(design, catalog)
+    if room is None or room.enough or design.network.vpc_id or design.network.subnets:
+        return {}
+    for changes in _ways(design):
+        try:
+            found = address_room(paths.replace(design, changes), catalog)
+        except ValidationError:
+            continue
+        if found is not None and found.enough:
+            return changes
+    return {}
+
+
+def _ways(design: Design) -> Iterator[dict[str, Any]]:
+    for cidr in larger_ranges(design):
+        yield {"network.vpc_cidr": cidr}
+    family = decisions.by_id("ip-family")
+    if family is not None and decisions.applies_to(family, design, None):
+        yield decisions.changes(family, IpFamily.IPV6.value, design)

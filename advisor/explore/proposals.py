@@ -17,7 +17,7 @@ from advisor.availability import budget_minutes
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.explore.addresses import with_addresses
+from advisor.explore.fitted import with_addresses
 from advisor.explore.front import Point, best
 from advisor.explore.fronts import Judgement
 from advisor.explore.machines import PoolFleet, fleets

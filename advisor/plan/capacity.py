@@ -20,7 +20,6 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.plan.facts import max_pods, platform
 from advisor.plan.layout import pool_zones, spread
-from advisor.plan.reserved import reserved_memory_gib, reserved_vcpus
 from advisor.plan.sizing import Amounts, Fleet, Group, fleet_for
 from advisor.plan.traffic import worker_zones
 
@@ -296,3 +295,39 @@ def _asked_for(workload: Workload) -> Amounts:
 
 def _total(parts: Iterable[Amounts]) -> Amounts:
     return sum(parts, Amounts(_NOTHING, _NOTHING, _NOTHING))
+
+
+# What a node keeps of its CPU and memory for the kubelet, the container runtime and the system.
+#
+# EKS images compute it from cores and pods (nodeadm, internal/kubelet); kops reserves nothing, so
+# what the system uses there is assumed.
+
+
+def reserved_vcpus(vcpus: int, catalog: Catalog, *, eks: bool) -> Decimal:
+    """EKS: 6 % of the first core, 1 % of the second, 0.5 % of the next two, 0.25 % of each
+    further one. Elsewhere what the system is assumed to use.
+    """
+    if not eks:
+        return catalog.limit("nodes.reserved_cpu_millicores").number / _MILLICORES
+
+    def number(name: str) -> Decimal:
+        return catalog.limit(f"kube_reserved.cpu_{name}_millicores").number
+
+    steps = (
+        (1, number("first_core")),
+        (1, number("second_core")),
+        (2, number("third_and_fourth_core")),
+    )
+    millicores, rest = Decimal(0), vcpus
+    for cores, each in steps:
+        millicores += min(cores, rest) * each
+        rest = max(0, rest - cores)
+    return (millicores + rest * number("further_core")) / _MILLICORES
+
+
+def reserved_memory_gib(pods: int, catalog: Catalog, *, eks: bool) -> Decimal:
+    """EKS: 255 MiB and 11 MiB for each pod the node may run, whether it runs or not."""
+    if not eks:
+        return catalog.limit("nodes.system_memory_mib").number / _MIB
+    each = catalog.limit("kube_reserved.memory_per_pod_mib").number
+    return (catalog.limit("kube_reserved.memory_base_mib").number + each * pods) / _MIB

@@ -7,16 +7,17 @@ it are *not evaluated*, never passed. The names are declared beside the rule eng
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from functools import lru_cache
-from ipaddress import ip_network
+from ipaddress import IPv4Network, ip_network
 from typing import Any, Final
 
 from advisor.catalog import Catalog, eni_max_pods
 from advisor.catalog.limits import InstanceType
 from advisor.model.design import Design
 from advisor.model.infrastructure import Network, NodePool
+from advisor.model.labels import is_key, is_value
 from advisor.model.vocabulary import (
     Cni,
     EtcdTopology,
@@ -45,8 +46,6 @@ from advisor.plan.layout import (
     subnets,
     zones_in_use,
 )
-from advisor.plan.network_facts import node_blocks, whole_prefixes
-from advisor.plan.pool_words import malformed
 from advisor.plan.resources import Meter, ResourceKind, Resources, Role
 from advisor.plan.traffic import worker_zones
 from advisor.plan.volumes import disk
@@ -430,3 +429,37 @@ GROUPS: Final = (
     _ways_out,
 )
 """The facts of a design, in groups that each read few decisions."""
+
+
+# What the rules read of address ranges beyond what the design states.
+
+
+def node_blocks(pod_cidr: str | None, node_mask: int) -> int | None:
+    """How many nodes get a pod block of ``/node_mask`` before an IPv4 pod range is used up.
+
+    None without an overlay range, and for IPv6, where the range is never what ends.
+    """
+    if pod_cidr is None:
+        return None
+    pods = ip_network(pod_cidr)
+    if not isinstance(pods, IPv4Network):
+        return None
+    return int(2 ** (node_mask - pods.prefixlen)) if node_mask >= pods.prefixlen else 0
+
+
+def whole_prefixes(cidr: str) -> int:
+    """Blocks of 16 addresses (/28) in a subnet; AWS keeps addresses in the first and the last."""
+    return int(max(0, ip_network(cidr).num_addresses // 16 - 2))
+
+
+# Labels and taints of a node pool in the form that Kubernetes takes.
+
+
+def malformed(pool: NodePool) -> Iterator[str]:
+    """The labels and taints of ``pool`` that Kubernetes refuses, in words."""
+    for key, value in pool.labels.items():
+        if not (is_key(key) and is_value(value)):
+            yield f"label {key}={value}"
+    for taint in pool.taints:
+        if not (is_key(taint.key) and is_value(taint.value)):
+            yield f"taint {taint.key}={taint.value}"

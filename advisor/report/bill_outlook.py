@@ -8,15 +8,14 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.cost.beside import Unbilled
 from advisor.cost.bill import Bill
 from advisor.cost.charges import Category
 from advisor.cost.commitments import Commitment
 from advisor.cost.control_planes import ControlPlaneCost
-from advisor.cost.endpoints import EndpointCase
 from advisor.cost.lines import dollars as unit_price
 from advisor.cost.lines import plain_number
-from advisor.cost.outlook import Outlook, Sleep, Step
+from advisor.cost.not_in_bill import Unbilled
+from advisor.cost.outlook import EndpointCase, Outlook, Sleep, Step
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.plan.addresses import address_room, further_subnets
@@ -434,7 +433,7 @@ def too_few_addresses(design: Design, catalog: Catalog) -> str:
     room = None if load_is_assumed(design) else address_room(design, catalog)
     if room is None or room.enough:
         return ""
-    from advisor.explore.addresses import with_addresses  # few networks are short of them
+    from advisor.explore.fitted import with_addresses  # few networks are short of them
 
     short = (
         f"Addresses run short: the subnets have {room.times:.1f} times what the largest fleet "

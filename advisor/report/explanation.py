@@ -17,7 +17,7 @@ from advisor.report.findings import headline, waiver_text
 from advisor.report.rules import applies_to, condition_lines, refusal, remedies, source, source_data
 from advisor.report.text import capital, columns, wrapped
 from advisor.rules import Finding, Rule, RuleBook, platform_of
-from advisor.rules.clauses import Clause, clauses_of
+from advisor.rules.explain import Clause, clauses_of
 from advisor.rules.schema import find
 
 _DESIGN: Final = "design."

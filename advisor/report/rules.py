@@ -10,7 +10,7 @@ from typing import Any, Final
 from advisor.actions.rule_tests import Trial
 from advisor.report.text import count, table, wrapped
 from advisor.rules import Refusal, Rule, RuleBook, Severity, Source, Status
-from advisor.rules.clauses import conjuncts
+from advisor.rules.explain import conjuncts
 
 ANYWHERE: Final = "any"
 

@@ -7,10 +7,10 @@ and a day. The steps' files are made by ``advisor.actions.upgrade``.
 from __future__ import annotations
 
 from advisor.upgrade.deadlines import Deadline, deadlines
+from advisor.upgrade.evidence import Sight
 from advisor.upgrade.ladder import Rung
 from advisor.upgrade.manifests import OldApi, old_apis
 from advisor.upgrade.planning import Effort, Met, Standing, Step, UpgradePlan, plan_upgrade
-from advisor.upgrade.sights import Sight
 
 __all__ = [
     "Deadline",

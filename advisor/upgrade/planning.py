@@ -17,8 +17,8 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.text import printable
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind, Tool
+from advisor.upgrade.evidence import Documents, Scene, Sight
 from advisor.upgrade.ladder import Rung, kops_ladder, plain_ladder
-from advisor.upgrade.sights import Documents, Scene, Sight
 
 _ADDONS: Final[Mapping[str, Callable[[Design], bool]]] = {
     "karpenter": lambda d: d.autoscaling.engine == NodeAutoscaler.KARPENTER,

@@ -12,7 +12,7 @@ import jsonschema
 import pytest
 
 from advisor.cli.assistant.answers import ANSWERS, schemas
-from advisor.cli.assistant.desk import Desk
+from advisor.cli.assistant.tools import Desk
 from advisor.cli.workbench import Workbench
 from advisor.errors import AdvisorError
 from tests.cli.conftest import DESIGN, Run

@@ -14,7 +14,7 @@ from advisor.model import paths
 from advisor.model.vocabulary import RuleProfile
 from advisor.rules import BROKEN_RULE, Findings, Problem, RuleBook, Severity, State
 from advisor.rules.packs import Bundle
-from advisor.rules.selection import profiles
+from advisor.rules.profiles import profiles
 from tests.rules.rule_file import TODAY, catalog, whole_book
 
 BAD = "2018-kops"

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from advisor.formats.cloudformation.eks.choices import own_key
+from advisor.formats.cloudformation.eks.capabilities import own_key
 from advisor.formats.eks.features import grouped
 from advisor.model.design import Design
 from advisor.model.vocabulary import ControlPlaneTier

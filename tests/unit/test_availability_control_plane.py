@@ -6,10 +6,16 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from advisor.availability.control_plane import ControlPlane, api_answer
+from advisor.availability.control_plane import (
+    ControlPlane,
+    Layout,
+    api_answer,
+    downtime,
+    quorum,
+    tolerance,
+)
 from advisor.availability.estimate import FactKind
 from advisor.availability.parameters import Parameters
-from advisor.availability.quorum import Layout, downtime, quorum, tolerance
 from advisor.errors import AdvisorError
 
 # What the table leaves out, and its 12 rolls x 6 min in both columns.

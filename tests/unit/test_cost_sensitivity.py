@@ -10,7 +10,7 @@ import pytest
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.cost.control_planes import ControlPlaneCost, control_planes, elsewhere
-from advisor.cost.endpoints import EndpointCase, endpoint_cases
+from advisor.cost.outlook import EndpointCase, endpoint_cases
 from advisor.cost.sensitivity import Assumption, assumptions
 from advisor.model.design import Workload
 from advisor.plan.workloads import SIZES, with_workload

@@ -13,9 +13,9 @@ from pydantic import ValidationError
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.capa import WRITTEN_FOR, documents
-from advisor.formats.capa.companions import companions
 from advisor.formats.capa.coverage import table
 from advisor.formats.capa.draft import Draft
+from advisor.formats.capa.extra_files import companions
 from advisor.formats.capa.header import commands, prepare
 from advisor.formats.coverage import Coverage, State, fields, patterns
 from advisor.formats.writing import coverage_of, export

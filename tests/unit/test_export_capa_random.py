@@ -14,8 +14,8 @@ from pydantic import ValidationError
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
 from advisor.formats.capa import WRITTEN_FOR, documents
-from advisor.formats.capa.companions import companions
 from advisor.formats.capa.draft import Draft, Form, form
+from advisor.formats.capa.extra_files import companions
 from advisor.formats.writing import export
 from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design

@@ -15,8 +15,8 @@ from advisor.errors import DocumentError
 from advisor.formats.imported import How, Imported
 from advisor.formats.reading import read, read_files
 from advisor.formats.sources import InputFile
+from advisor.formats.terraform.cost_change import difference
 from advisor.formats.terraform.documents import opened
-from advisor.formats.terraform.spending import difference
 from advisor.formats.writing import export
 from advisor.model.vocabulary import NatMode, SubnetRole, Tool
 from advisor.presets import load

@@ -9,7 +9,7 @@ import pytest
 
 from advisor import presets
 from advisor.catalog import bundled
-from advisor.explore.addresses import with_addresses
+from advisor.explore.fitted import with_addresses
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.addresses import address_room, further_subnets

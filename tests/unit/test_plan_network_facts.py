@@ -12,7 +12,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.plan import build
-from advisor.plan.network_facts import node_blocks
+from advisor.plan.facts import node_blocks
 
 
 @given(prefix=st.integers(8, 28), mask=st.integers(16, 28))

@@ -11,7 +11,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.catalog.regions import coverage
 from advisor.cost.charges import TARIFFS
-from advisor.cost.reach import preset_bill, preset_in, unpriced
+from advisor.cost.preset_prices import preset_bill, preset_in, unpriced
 from advisor.report.bill import bill_data
 from advisor.report.prices import Reach, coverage_data, coverage_text
 from tests.unit.judged import TODAY, judged

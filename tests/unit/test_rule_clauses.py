@@ -10,7 +10,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.evaluate import evaluate, facts_of
 from advisor.rules import RuleBook
-from advisor.rules.clauses import clauses_of, comparison, conjuncts
+from advisor.rules.explain import clauses_of, comparison, conjuncts
 
 TODAY = date(2026, 11, 22)
 

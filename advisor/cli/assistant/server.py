@@ -14,7 +14,7 @@ from mcp.types import CallToolResult, TextContent, ToolAnnotations
 
 from advisor import __version__
 from advisor.cli.assistant.answers import ANSWERS, Answer
-from advisor.cli.assistant.desk import Desk
+from advisor.cli.assistant.tools import Desk
 from advisor.errors import AdvisorError
 
 _INSTRUCTIONS: Final = """\

@@ -12,10 +12,10 @@ from typing import Any, Final
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.capa import network
-from advisor.formats.capa.companions import companions
 from advisor.formats.capa.coverage import table, without_addons
 from advisor.formats.capa.draft import Draft, eks
 from advisor.formats.capa.eks_plane import managed
+from advisor.formats.capa.extra_files import companions
 from advisor.formats.capa.header import header, title
 from advisor.formats.capa.self_managed import self_managed
 from advisor.formats.capa.workers import workers

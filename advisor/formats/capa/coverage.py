@@ -8,11 +8,11 @@ from typing import Final
 from advisor.catalog.support import minor_version
 from advisor.formats import usual
 from advisor.formats.capa import self_managed as kubeadm
-from advisor.formats.capa.companions import uses_karpenter, with_credentials
 from advisor.formats.capa.coverage_cluster import network_table, plane_table
 from advisor.formats.capa.coverage_nodes import node_table
 from advisor.formats.capa.draft import Draft, Form, eks, kubernetes_version, pools
 from advisor.formats.capa.eks_plane import takes_addons
+from advisor.formats.capa.extra_files import uses_karpenter, with_credentials
 from advisor.formats.coverage import (
     INFORMS,
     Coverage,

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from advisor.formats.capa.draft import INFRASTRUCTURE, shortened
-from advisor.formats.capa.reading.case import Case
+from advisor.formats.capa.reading.context import Case
 from advisor.formats.capa.reading.objects import name_of
 from advisor.formats.context import View, elements, part
 from advisor.formats.imported import Place

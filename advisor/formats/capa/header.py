@@ -9,7 +9,6 @@ from typing import Final
 
 from advisor.formats import heading
 from advisor.formats.capa import self_managed as kubeadm
-from advisor.formats.capa.companions import backup_bucket, companions, uses_karpenter
 from advisor.formats.capa.draft import (
     NODE_ROLE,
     Draft,
@@ -21,6 +20,7 @@ from advisor.formats.capa.draft import (
     without_kube_proxy,
 )
 from advisor.formats.capa.eks_plane import VERSION_OF, addon_names, known_version, takes_addons
+from advisor.formats.capa.extra_files import backup_bucket, companions, uses_karpenter
 from advisor.formats.capa.network import key_name
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import cluster_autoscaler, load_balancer_controller, private_nodes

@@ -27,8 +27,8 @@ from advisor.formats.capa.edits import (
     whole,
 )
 from advisor.formats.capa.eks_plane import managed
-from advisor.formats.capa.reading.case import Case, spec_of
 from advisor.formats.capa.reading.cluster import read_case
+from advisor.formats.capa.reading.context import Case, spec_of
 from advisor.formats.capa.reading.control_plane import machines_of
 from advisor.formats.capa.reading.objects import name_of, variable
 from advisor.formats.capa.reading.workers import Group

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.errors import AdvisorError
-from advisor.formats.cloudformation.reading.case import Case
+from advisor.formats.cloudformation.reading.context import Case
 from advisor.formats.cloudformation.reading.functions import Functions, WorkedOut
 from advisor.formats.cloudformation.reading.groups import group_name, machines_of, own_groups
 from advisor.formats.cloudformation.reading.template import (

@@ -18,7 +18,7 @@ from advisor.formats.eks.addons import (
     vpc_cni,
 )
 from advisor.formats.eks.features import auto_mode, external_dns, repairs_nodes
-from advisor.formats.eksctl.choices import form
+from advisor.formats.eksctl.capabilities import form
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.formats.imported import Place
 from advisor.formats.yaml.comments import Noted

@@ -21,7 +21,7 @@ from advisor.formats.eks.features import (
 from advisor.formats.eks.pools import check as check_machines
 from advisor.formats.eksctl import network
 from advisor.formats.eksctl.addons import addons, addons_config, read_addons
-from advisor.formats.eksctl.choices import withoidc
+from advisor.formats.eksctl.capabilities import withoidc
 from advisor.formats.eksctl.draft import Case, Draft, default_kubernetes
 from advisor.formats.eksctl.groups import node_groups, read_groups
 from advisor.formats.eksctl.network import read_network

@@ -31,7 +31,7 @@ from advisor.formats.eks.features import (
 )
 from advisor.formats.eks.karpenter import version
 from advisor.formats.eksctl.addons import addon_path
-from advisor.formats.eksctl.choices import fully_private, pools, withoidc
+from advisor.formats.eksctl.capabilities import fully_private, pools, withoidc
 from advisor.formats.eksctl.coverage_network import network_table
 from advisor.formats.eksctl.coverage_nodes import node_table
 from advisor.formats.eksctl.draft import Draft

@@ -19,7 +19,7 @@ from advisor.formats.drafting import ipv6
 from advisor.formats.eks.coverage import pod_network_table
 from advisor.formats.eks.features import existing_subnets, hybrid_nodes
 from advisor.formats.eksctl.addons import addon_path
-from advisor.formats.eksctl.choices import fully_private, needed_endpoints
+from advisor.formats.eksctl.capabilities import fully_private, needed_endpoints
 from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.header import own_endpoints, own_gateways
 from advisor.formats.eksctl.network import nat_mode

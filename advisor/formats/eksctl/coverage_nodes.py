@@ -21,7 +21,7 @@ from advisor.formats.eks.coverage_nodes import Labels, PoolWords, capped, pool_t
 from advisor.formats.eks.features import BUILT_IN_POOLS, Form, auto_mode
 from advisor.formats.eks.pools import labels
 from advisor.formats.eksctl import groups
-from advisor.formats.eksctl.choices import form, inside
+from advisor.formats.eksctl.capabilities import form, inside
 from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.groups import stops_rebalancing
 from advisor.model.infrastructure import NodePool, Volume

@@ -19,7 +19,7 @@ from advisor.formats.drafting import (
 )
 from advisor.formats.eks.features import Form, grouped, repaired
 from advisor.formats.eks.pools import labels, taints
-from advisor.formats.eksctl.choices import form, inside
+from advisor.formats.eksctl.capabilities import form, inside
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.formats.eksctl.network import known
 from advisor.formats.imported import How

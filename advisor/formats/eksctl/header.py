@@ -20,7 +20,7 @@ from advisor.formats.eks.features import (
 )
 from advisor.formats.eks.karpenter import AUTO_MODE_CLASS, capacity_types, node_pool, version
 from advisor.formats.eksctl.addons import network_addons
-from advisor.formats.eksctl.choices import (
+from advisor.formats.eksctl.capabilities import (
     OPTIONAL_ENDPOINTS,
     REQUIRED_ENDPOINTS,
     fully_private,

@@ -14,7 +14,7 @@ from advisor.errors import ExportError
 from advisor.formats.context import View, around, ip_range, stand_ins
 from advisor.formats.drafting import compact, ipv6, private_nodes
 from advisor.formats.eks.features import Form, existing_subnets, hybrid_nodes, public_endpoint
-from advisor.formats.eksctl.choices import OPTIONAL_ENDPOINTS, fully_private, inside, pools
+from advisor.formats.eksctl.capabilities import OPTIONAL_ENDPOINTS, fully_private, inside, pools
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.model.design import Design
 from advisor.model.infrastructure import Subnet

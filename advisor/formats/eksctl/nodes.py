@@ -11,7 +11,7 @@ from advisor.formats.eks.features import Form, existing_subnets, karpenter, karp
 from advisor.formats.eks.karpenter import DISCOVERY, node_class, node_pools, version
 from advisor.formats.eks.pools import labels, profile_name
 from advisor.formats.eksctl.addons import autoscaler
-from advisor.formats.eksctl.choices import pools
+from advisor.formats.eksctl.capabilities import pools
 from advisor.formats.eksctl.draft import Case, Draft
 from advisor.formats.eksctl.network import given
 from advisor.formats.folding import folded

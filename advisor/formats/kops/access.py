@@ -111,7 +111,7 @@ def file_assets(draft: Draft) -> list[dict[str, Any]] | None:
 
 def api_roles(draft: Draft) -> list[str]:
     """The roles of machines that run an API server."""
-    from advisor.formats.kops.choices import apiserver_nodes
+    from advisor.formats.kops.capabilities import apiserver_nodes
 
     return ["ControlPlane", "APIServer"] if apiserver_nodes(draft.design) else ["ControlPlane"]
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from advisor.formats.context import View
 from advisor.formats.drafting import load_balancer_controller
-from advisor.formats.kops.choices import EXPANDERS, external_dns, karpenter
+from advisor.formats.kops.capabilities import EXPANDERS, external_dns, karpenter
 from advisor.formats.kops.draft import Draft, compact
 from advisor.formats.kops.manifest import Case, dns_type
 from advisor.model.vocabulary import (

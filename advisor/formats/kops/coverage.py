@@ -1,7 +1,11 @@
-"""What kops manifests say of each field: the whole table, and the parts about cluster and goals."""
+"""What kops manifests say of each field: the whole table, but for machines and network."""
 
 from __future__ import annotations
 
+from typing import Final
+
+from advisor.catalog.support import minor_version
+from advisor.formats import usual
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -12,15 +16,25 @@ from advisor.formats.coverage import (
     not_expressible,
     only_when,
 )
-from advisor.formats.kops.coverage_autoscaling import autoscaling_table
+from advisor.formats.drafting import irsa
+from advisor.formats.kops.capabilities import EXPANDERS, bastion, cni, karpenter
 from advisor.formats.kops.coverage_network import network_table
 from advisor.formats.kops.coverage_nodes import node_table
-from advisor.formats.kops.coverage_operations import operations_table
 from advisor.formats.kops.coverage_plane import plane_table
 from advisor.formats.kops.draft import Draft, kubernetes_version, state_store
+from advisor.formats.kops.pod_network import enforces_policy
 from advisor.formats.usual import design_table, regions_table
 from advisor.model.design import Design
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import (
+    BindingMode,
+    Interruption,
+    KarpenterHost,
+    NodeAutoscaler,
+    NodeUpgrade,
+    Tool,
+    UserAuthentication,
+    VolumeType,
+)
 
 
 def table(draft: Draft) -> Table:
@@ -69,3 +83,224 @@ def _tool_version(field: Field, written_for: str) -> Verdict:
     if str(field.value).split(".")[:2] == written_for.split("."):
         return INFORMS
     return approximated("", f"written for kops {written_for}, asked for {field.value}")
+
+
+# What kops manifests say of autoscaling and of machines that EC2 takes back.
+
+_AUTOSCALER: Final = "Cluster.spec.clusterAutoscaler"
+
+
+def autoscaling_table(draft: Draft) -> Table:
+    """Verdicts of ``autoscaling``."""
+    with_karpenter = karpenter(draft.design)
+    return {
+        **usual.autoscaling_table(),
+        "autoscaling.engine": _engine,
+        "autoscaling.interruption": lambda field: _interruption(field, with_karpenter),
+        **_cluster_autoscaler(draft),
+        **_karpenter(draft),
+    }
+
+
+def _engine(field: Field) -> Verdict:
+    match field.value:
+        case NodeAutoscaler.CLUSTER_AUTOSCALER:
+            return expressed(_AUTOSCALER)
+        case NodeAutoscaler.KARPENTER:
+            return expressed("Cluster.spec.karpenter")
+        case NodeAutoscaler.AUTO_MODE:
+            return not_expressible("a feature of EKS; nothing scales the nodes")
+        case _:
+            return INFORMS
+
+
+def _interruption(field: Field, with_karpenter: bool) -> Verdict:
+    target = "Cluster.spec.nodeTerminationHandler"
+    match field.value:
+        case Interruption.NODE_TERMINATION_HANDLER if with_karpenter:
+            return not_expressible("kops refuses the handler beside Karpenter; written: off")
+        case Interruption.NODE_TERMINATION_HANDLER | Interruption.NONE:
+            return expressed(target)
+        case Interruption.KARPENTER:
+            return not_expressible("kops makes no interruption queue for Karpenter; written: off")
+        case _:
+            return not_expressible("managed node groups and Auto Mode do this; written: off")
+
+
+def _cluster_autoscaler(draft: Draft) -> Table:
+    prefix = "autoscaling.cluster_autoscaler"
+    if draft.design.autoscaling.engine != NodeAutoscaler.CLUSTER_AUTOSCALER:
+        return {}
+    kubernetes = minor_version(draft.design.kubernetes.version)
+    return {
+        f"{prefix}.version": only_when(
+            lambda version: version is not None and minor_version(version) != kubernetes,
+            not_expressible("kops picks the image that matches Kubernetes"),
+        ),
+        f"{prefix}.balance_similar": expressed(f"{_AUTOSCALER}.balanceSimilarNodeGroups"),
+        f"{prefix}.expander": only_when(
+            lambda expander: expander in EXPANDERS,
+            expressed(f"{_AUTOSCALER}.expander"),
+            not_expressible(f"kops takes {', '.join(EXPANDERS)}; it will be random"),
+        ),
+    }
+
+
+def _karpenter(draft: Draft) -> Table:
+    prefix = "autoscaling.karpenter"
+    if not karpenter(draft.design):
+        return {}
+    anywhere = "kops places it on any node, control plane too"
+    return {
+        f"{prefix}.version": lambda field: _karpenter_version(field, draft),
+        f"{prefix}.runs_on": only_when(
+            lambda host: host in (KarpenterHost.NODE_GROUP, KarpenterHost.CONTROL_PLANE),
+            approximated("Cluster.spec.karpenter", anywhere),
+            not_expressible(anywhere),
+        ),
+        f"{prefix}.zonal_shift": only_when(
+            bool, not_expressible("kops does not pass the setting on")
+        ),
+    }
+
+
+def _karpenter_version(field: Field, draft: Draft) -> Verdict:
+    known = draft.catalog.limits.find("kops.karpenter", draft.kops)
+    if field.value is None:
+        return INFORMS
+    if known and minor_version(known.text) == minor_version(field.value):
+        return INFORMS
+    return not_expressible(f"kops installs {known.text if known else 'its own release'}")
+
+
+# What kops manifests say of storage, access, observability and what runs on top.
+
+_CLASS: Final = "Cluster.spec.cloudConfig.manageStorageClasses"
+_KOPS_CLASS: Final = "kops-csi-1-21"
+
+
+def operations_table(draft: Draft) -> Table:
+    """Verdicts of everything from ``storage`` to ``platform`` but quotas."""
+    return {
+        **usual.operations_table(),
+        **_storage(draft),
+        **_identity(draft),
+        **_security(draft),
+        **_addons(draft),
+        **_upgrades(),
+    }
+
+
+def _storage(draft: Draft) -> Table:
+    own = not_expressible(f"make a StorageClass of your own beside kops' {_KOPS_CLASS}")
+    snapshots = draft.design.addons.snapshot_controller
+    return {
+        "storage.ebs_csi": only_when(
+            bool,
+            expressed("Cluster.spec.cloudConfig.awsEBSCSIDriver"),
+            not_expressible("kops refuses to leave the EBS driver out"),
+        ),
+        "storage.default_class": only_when(
+            lambda name: name is None,
+            expressed(_CLASS),
+            approximated(_CLASS, f"the default class of kops is named {_KOPS_CLASS} (gp3)"),
+        ),
+        "storage.volume_type": only_when(lambda kind: kind != VolumeType.GP3, own),
+        "storage.iops_per_volume": only_when(lambda iops: iops is not None, own),
+        "storage.throughput_mibps_per_volume": only_when(lambda rate: rate is not None, own),
+        "storage.binding_mode": only_when(
+            lambda mode: mode != BindingMode.WAIT_FOR_FIRST_CONSUMER, own
+        ),
+        "storage.encrypted": only_when(lambda on: not on, own),
+        "storage.snapshots": only_when(
+            bool,
+            approximated("Cluster.spec.snapshotController", "the schedule is a tool of its own")
+            if snapshots
+            else not_expressible("taken by AWS Backup or a tool in the cluster"),
+        ),
+        "storage.efs": only_when(
+            bool, not_expressible("make the file system, and install the EFS CSI driver by chart")
+        ),
+    }
+
+
+def _identity(draft: Draft) -> Table:
+    without_store = not_expressible("IRSA on kops needs a bucket: state identity.discovery_store")
+    oidc = not_expressible(
+        "the issuer is not part of the design: set kubeAPIServer.oidcIssuerURL and oidcClientID"
+    )
+    return {
+        "identity.authentication": lambda field: _authentication(field, oidc),
+        "identity.authorization": expressed("Cluster.spec.authorization"),
+        "identity.irsa": only_when(
+            bool,
+            expressed("Cluster.spec.serviceAccountIssuerDiscovery")
+            if irsa(draft.design)
+            else without_store,
+        ),
+        "identity.pod_identity": only_when(
+            bool,
+            not_expressible("EKS Pod Identity needs EKS; IAM roles for service accounts do it"),
+        ),
+        "identity.discovery_store": only_when(
+            lambda store: store and draft.design.identity.irsa,
+            expressed("Cluster.spec.serviceAccountIssuerDiscovery.discoveryStore"),
+        ),
+    }
+
+
+def _authentication(field: Field, oidc: Verdict) -> Verdict:
+    if field.value == UserAuthentication.IAM:
+        return expressed("Cluster.spec.authentication.aws")
+    return oidc if field.value == UserAuthentication.OIDC else INFORMS
+
+
+def _security(draft: Draft) -> Table:
+    chosen = cni(draft.design)
+    return {
+        "security.network_policy": only_when(
+            bool,
+            expressed("Cluster.spec.networking", f"{chosen} enforces it")
+            if enforces_policy(chosen)
+            else not_expressible(f"{chosen} on kops enforces none; Cilium and Calico do"),
+        ),
+        "security.secrets_encryption": only_when(bool, expressed("Cluster.spec.encryptionConfig")),
+        "security.kms_key": only_when(
+            bool,
+            not_expressible(
+                "kops has no KMS provider for Secrets; name a provider of yours in encryption.yaml"
+            ),
+        ),
+        "security.audit_log": only_when(bool, expressed("Cluster.spec.kubeAPIServer.auditLogPath")),
+        "security.ssh_cidrs": expressed("Cluster.spec.sshAccess"),
+        "security.bastion": only_when(
+            bool,
+            expressed("InstanceGroup[bastions]")
+            if bastion(draft.design)
+            else not_expressible("kops makes bastions for private machines; these are public"),
+        ),
+    }
+
+
+def _addons(draft: Draft) -> Table:
+    metrics = draft.design.addons.metrics_server
+    return {
+        "addons.metrics_server": only_when(bool, expressed("Cluster.spec.metricsServer")),
+        "addons.metrics_server_insecure": expressed("Cluster.spec.metricsServer.insecure")
+        if metrics
+        else INFORMS,
+        "addons.cert_manager": only_when(bool, expressed("Cluster.spec.certManager")),
+        "addons.snapshot_controller": only_when(bool, expressed("Cluster.spec.snapshotController")),
+        "addons.pod_identity_webhook": only_when(
+            bool, expressed("Cluster.spec.podIdentityWebhook")
+        ),
+    }
+
+
+def _upgrades() -> Table:
+    return {
+        "upgrades.nodes": only_when(
+            lambda way: way in (NodeUpgrade.MANAGED, NodeUpgrade.DRIFT),
+            not_expressible("kops rolling-update replaces nodes"),
+        ),
+    }

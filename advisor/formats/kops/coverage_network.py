@@ -15,7 +15,7 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import ipv6, private_nodes
-from advisor.formats.kops.choices import (
+from advisor.formats.kops.capabilities import (
     RETIRED_CNI,
     cilium_gateway,
     cni,

@@ -18,7 +18,7 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import private_nodes, spans_zones
-from advisor.formats.kops.choices import by_karpenter, nodes_never_leave, stops_rebalancing
+from advisor.formats.kops.capabilities import by_karpenter, nodes_never_leave, stops_rebalancing
 from advisor.formats.kops.coverage_plane import purchase, root_table
 from advisor.formats.kops.draft import Draft
 from advisor.formats.kops.machines import image, pinned_runc

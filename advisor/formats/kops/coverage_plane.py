@@ -15,7 +15,12 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import with_load_balancer
-from advisor.formats.kops.choices import ROOT_VOLUMES, WITH_IOPS, apiserver_nodes, etcd_version_fits
+from advisor.formats.kops.capabilities import (
+    ROOT_VOLUMES,
+    WITH_IOPS,
+    apiserver_nodes,
+    etcd_version_fits,
+)
 from advisor.formats.kops.draft import Draft
 from advisor.formats.usual import throughput
 from advisor.model.infrastructure import Etcd, Volume

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.formats.context import View
 from advisor.formats.drafting import has_dns_zone, with_load_balancer
-from advisor.formats.kops.choices import bastion
+from advisor.formats.kops.capabilities import bastion
 from advisor.formats.kops.draft import Draft, compact
 from advisor.formats.kops.manifest import Case, dns_type
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, PrivatePath, Scheme

@@ -6,7 +6,7 @@ import re
 from typing import Any, Final
 
 from advisor.formats.context import View, slug
-from advisor.formats.kops.choices import WITH_IOPS, etcd_version_fits, members
+from advisor.formats.kops.capabilities import WITH_IOPS, etcd_version_fits, members
 from advisor.formats.kops.draft import Draft, compact
 from advisor.formats.kops.manifest import Case, minutes
 from advisor.model.infrastructure import EtcdCluster

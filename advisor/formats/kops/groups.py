@@ -11,7 +11,7 @@ from advisor.errors import ExportError
 from advisor.formats.context import Found, View, free_name, slug
 from advisor.formats.drafting import can_run, private_nodes
 from advisor.formats.imported import How
-from advisor.formats.kops.choices import (
+from advisor.formats.kops.capabilities import (
     Member,
     apiserver_nodes,
     bastion,

@@ -9,7 +9,7 @@ from advisor.formats import heading
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import irsa
 from advisor.formats.heading import unsaid
-from advisor.formats.kops.choices import apiserver_nodes
+from advisor.formats.kops.capabilities import apiserver_nodes
 from advisor.formats.kops.draft import Draft, state_bucket, state_store
 from advisor.formats.kops.pod_network import uses_cilium_password
 from advisor.formats.shell import word

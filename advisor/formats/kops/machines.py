@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.formats.context import Found, View
 from advisor.formats.imported import How, Place
-from advisor.formats.kops.choices import ROOT_VOLUMES, WITH_IOPS, by_karpenter
+from advisor.formats.kops.capabilities import ROOT_VOLUMES, WITH_IOPS, by_karpenter
 from advisor.formats.kops.draft import Draft, compact
 from advisor.formats.kops.manifest import Case, Group
 from advisor.formats.yaml.comments import Noted

@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from advisor.formats.context import View
 from advisor.formats.drafting import without_kube_proxy
-from advisor.formats.kops.choices import (
+from advisor.formats.kops.capabilities import (
     RETIRED_CNI,
     cilium_gateway,
     cni,

@@ -15,7 +15,7 @@ from advisor.formats.checks import Check, Kind, checks, kind_of
 from advisor.formats.context import Record
 from advisor.formats.imported import Objection, Place
 from advisor.formats.kubeadm.configurations import Configurations, own
-from advisor.formats.kubeadm.ground import read_ground
+from advisor.formats.kubeadm.placement import read_ground
 from advisor.formats.kubeadm.settings import Case, release, word
 from advisor.formats.schema import Fields, Schema
 from advisor.formats.yaml.documents import Foreign, Tree

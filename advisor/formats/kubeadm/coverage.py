@@ -19,9 +19,8 @@ from advisor.formats.coverage import (
     only_when,
     pool_of,
 )
-from advisor.formats.drafting import can_run
-from advisor.formats.kubeadm.coverage_cluster import cluster_table
-from advisor.formats.kubeadm.coverage_software import software_table
+from advisor.formats.drafting import can_run, cluster_autoscaler
+from advisor.formats.kubeadm.coverage_cluster import HELM, cluster_table
 from advisor.formats.kubeadm.draft import (
     Draft,
     dedicated_etcd,
@@ -29,10 +28,20 @@ from advisor.formats.kubeadm.draft import (
     supported_version,
     taint_fits,
 )
+from advisor.formats.storage_class import class_table
 from advisor.formats.usual import design_table, regions_table, unless_left_out
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Rollout, Taint
-from advisor.model.vocabulary import ContainerRuntime, OperatingSystem, Tool
+from advisor.model.vocabulary import (
+    ContainerRuntime,
+    Interruption,
+    LoadBalancerController,
+    NodeAutoscaler,
+    NodeUpgrade,
+    OperatingSystem,
+    ServiceDns,
+    Tool,
+)
 
 _POOL: Final = "nodes.pools[]"
 
@@ -194,3 +203,113 @@ def _taint(field: Field, written: Verdict) -> Verdict:
     if taint_fits(taint):
         return written
     return not_expressible("the API takes no such taint: a machine could not join with it")
+
+
+def software_table(draft: Draft) -> Table:
+    """Verdicts of what runs in the cluster; the same for whatever made its machines."""
+    return {
+        **usual.operations_table(),
+        **_storage(draft),
+        **_load_balancing(),
+        **_autoscaling(draft),
+        **_addons(draft),
+        **_upgrades(),
+    }
+
+
+def _storage(draft: Draft) -> Table:
+    return {
+        **class_table(draft, built_in=False),
+        "storage.ebs_csi": only_when(bool, expressed(HELM)),
+        "storage.efs": only_when(bool, approximated(HELM, "make the file system beside it")),
+    }
+
+
+def _load_balancing() -> Table:
+    return {
+        "load_balancing.controller": _controller,
+        "load_balancing.ingress": usual.installed_later("the ingress controller"),
+        "load_balancing.dns": only_when(lambda dns: dns == ServiceDns.EXTERNAL_DNS, usual.BY_CHART),
+    }
+
+
+def _controller(field: Field) -> Verdict:
+    match field.value:
+        case LoadBalancerController.AWS_LBC:
+            return expressed(HELM)
+        case LoadBalancerController.AUTO_MODE:
+            return not_expressible("a feature of EKS Auto Mode")
+        case _:
+            return INFORMS
+
+
+def _autoscaling(draft: Draft) -> Table:
+    prefix = "autoscaling.cluster_autoscaler"
+    chosen = cluster_autoscaler(draft.design)
+    kubernetes = minor_version(draft.kubernetes)
+    return {
+        **usual.autoscaling_table(),
+        "autoscaling.engine": _engine,
+        "autoscaling.interruption": _interruption,
+        f"{prefix}.version": only_when(
+            lambda version: version is not None and minor_version(version) != kubernetes,
+            not_expressible("take the chart whose image matches Kubernetes"),
+        )
+        if chosen
+        else INFORMS,
+        f"{prefix}.balance_similar": expressed(HELM) if chosen else INFORMS,
+        f"{prefix}.expander": expressed(HELM) if chosen else INFORMS,
+        "autoscaling.vpa": only_when(bool, expressed(HELM)),
+        "autoscaling.keda": only_when(bool, expressed(HELM)),
+    }
+
+
+def _engine(field: Field) -> Verdict:
+    match field.value:
+        case NodeAutoscaler.CLUSTER_AUTOSCALER:
+            return expressed(HELM)
+        case NodeAutoscaler.KARPENTER:
+            return not_expressible(
+                "Karpenter wants node classes whose user data joins by kubeadm; write them, "
+                "or use kops or EKS"
+            )
+        case NodeAutoscaler.AUTO_MODE:
+            return not_expressible("a feature of EKS; nothing scales the nodes")
+        case _:
+            return INFORMS
+
+
+def _interruption(field: Field) -> Verdict:
+    match field.value:
+        case Interruption.NODE_TERMINATION_HANDLER:
+            return expressed(HELM, "reads each machine's own notices, without a queue")
+        case Interruption.NONE:
+            return INFORMS
+        case Interruption.KARPENTER:
+            return not_expressible("goes with Karpenter")
+        case _:
+            return not_expressible("a feature of EKS")
+
+
+def _addons(draft: Draft) -> Table:
+    return {
+        "addons.metrics_server": only_when(bool, expressed(HELM)),
+        "addons.metrics_server_insecure": only_when(
+            lambda insecure: not insecure,
+            approximated(HELM, "insecure: kubelets of kubeadm sign their own certificates"),
+        )
+        if draft.design.addons.metrics_server
+        else INFORMS,
+        "addons.cert_manager": only_when(bool, expressed(HELM)),
+        "addons.snapshot_controller": only_when(bool, usual.BY_CHART),
+        "addons.pod_identity_webhook": only_when(bool, expressed(HELM)),
+    }
+
+
+def _upgrades() -> Table:
+    return {
+        "upgrades.nodes": only_when(
+            lambda way: way != NodeUpgrade.NONE,
+            not_expressible("kubeadm upgrade, one machine at a time: drain, upgrade, uncordon"),
+        ),
+    }

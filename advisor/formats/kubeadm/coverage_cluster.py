@@ -16,10 +16,13 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.drafting import irsa
-from advisor.formats.kubeadm.afterwards import installable
+from advisor.formats.kubeadm.after_join import installable
 from advisor.formats.kubeadm.cluster import image_tag
-from advisor.formats.kubeadm.coverage_software import HELM
-from advisor.formats.kubeadm.draft import Draft, dedicated_etcd, ranges
+from advisor.formats.kubeadm.draft import (
+    Draft,
+    dedicated_etcd,
+    ranges,
+)
 from advisor.model.infrastructure import ClusterDns, Etcd
 from advisor.model.vocabulary import (
     ApiDns,
@@ -293,3 +296,8 @@ def _security(draft: Draft) -> Table:
         ),
         "security.audit_log": only_when(bool, expressed(f"{flags}[audit-policy-file]")),
     }
+
+
+# What becomes of the software on top: everything that is installed once the machines joined.
+
+HELM: Final = "header: helm"

@@ -8,7 +8,7 @@ from advisor.formats import heading
 from advisor.formats.coverage import Coverage
 from advisor.formats.heading import unsaid
 from advisor.formats.kubeadm import cluster as etcd
-from advisor.formats.kubeadm.afterwards import VPC, afterwards, remarks
+from advisor.formats.kubeadm.after_join import VPC, afterwards, remarks
 from advisor.formats.kubeadm.cluster import AUDIT_POLICY, ENCRYPTION
 from advisor.formats.kubeadm.draft import (
     API_PORT,

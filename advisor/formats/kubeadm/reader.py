@@ -15,7 +15,7 @@ from advisor.formats.kubeadm.configurations import (
     own,
     pool_names,
 )
-from advisor.formats.kubeadm.ground import read_balancer, read_ground
+from advisor.formats.kubeadm.placement import read_balancer, read_ground
 from advisor.formats.kubeadm.registration import pool_fields
 from advisor.formats.kubeadm.settings import Case
 from advisor.formats.yaml.documents import Tree

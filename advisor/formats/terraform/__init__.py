@@ -31,7 +31,7 @@ def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objectio
         found = list(changes.objections([each for tree in documents for each in tree["changes"]]))
         for tree in documents:
             if tree.get("before"):
-                from advisor.formats.terraform.spending import difference
+                from advisor.formats.terraform.cost_change import difference
 
                 spent = difference(tree, tree["before"], catalog)
                 found = [*found, *([spent] if spent else [])]

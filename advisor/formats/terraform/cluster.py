@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import Any, Final
 
-from advisor.formats.cloudformation.eks.choices import own_key, with_entries, with_oidc
+from advisor.formats.cloudformation.eks.capabilities import own_key, with_entries, with_oidc
 from advisor.formats.cloudformation.eks.cluster import log_group, service_range
 from advisor.formats.cloudformation.template import document
 from advisor.formats.drafting import Draft, ipv6, windows
@@ -20,9 +20,9 @@ from advisor.formats.eks.features import (
     log_retention,
     public_endpoint,
 )
-from advisor.formats.terraform.ground import Ground
 from advisor.formats.terraform.hcl import Block, Call, Code, Top, resource, template
-from advisor.formats.terraform.rights import attachments, partition, role, trust
+from advisor.formats.terraform.iam import attachments, partition, role, trust
+from advisor.formats.terraform.vpc import Ground
 from advisor.model.vocabulary import EksAuthMode, SupportType
 
 _ACCOUNT: Final = Code("data.aws_caller_identity.current.account_id")

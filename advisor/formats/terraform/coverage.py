@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.cloudformation.eks.choices import form
+from advisor.formats.cloudformation.eks.capabilities import form
 from advisor.formats.cloudformation.eks.coverage import table as of_stack
 from advisor.formats.cloudformation.eks.coverage_nodes import where
 from advisor.formats.coverage import (

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
-from advisor.formats.cloudformation.eks.choices import queue, with_entries, with_oidc
+from advisor.formats.cloudformation.eks.capabilities import queue, with_entries, with_oidc
 from advisor.formats.cloudformation.eks.header import PARTS, companions
 from advisor.formats.cloudformation.eks.identities import Way, identities, way
 from advisor.formats.coverage import Coverage, assess
@@ -20,22 +20,22 @@ from advisor.formats.drafting import Draft
 from advisor.formats.eks.features import kubernetes_minor, public_endpoint
 from advisor.formats.heading import title
 from advisor.formats.shell import word
-from advisor.formats.terraform.adoption import FILE, adopted
+from advisor.formats.terraform.addons import Addons, interruptions
 from advisor.formats.terraform.cluster import cluster
 from advisor.formats.terraform.commands import header
 from advisor.formats.terraform.coverage import table
 from advisor.formats.terraform.flow_logs import flow_logs
-from advisor.formats.terraform.ground import Ground, ground
 from advisor.formats.terraform.hcl import Block, Call, Code, Top, noted_fields, written
-from advisor.formats.terraform.machines import Machines
-from advisor.formats.terraform.programs import Addons, interruptions
-from advisor.formats.terraform.rights import (
+from advisor.formats.terraform.iam import (
     Policy,
     controller_rights,
     karpenter_nodes,
     pod_identity,
     program_name,
 )
+from advisor.formats.terraform.import_blocks import FILE, adopted
+from advisor.formats.terraform.machines import Machines
+from advisor.formats.terraform.vpc import Ground, ground
 from advisor.formats.writing import Export, ExportFile
 from advisor.formats.yaml.comments import noted_paths, stream
 from advisor.model.design import Design

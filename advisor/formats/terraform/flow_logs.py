@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from advisor.formats.cloudformation.network import SERVICE, WHY, flow_log_group, statements
 from advisor.formats.drafting import Draft
 from advisor.formats.eks.features import nearest_retention
-from advisor.formats.terraform.ground import Ground
 from advisor.formats.terraform.hcl import Code, Top, resource
-from advisor.formats.terraform.rights import own_policy, role, trust
+from advisor.formats.terraform.iam import own_policy, role, trust
+from advisor.formats.terraform.vpc import Ground
 
 
 def flow_logs(draft: Draft, net: Ground) -> Iterator[Top]:

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from advisor.errors import ExportError
 from advisor.formats.cloudformation.eks import groups
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     family,
     form,
     image,
@@ -31,7 +31,6 @@ from advisor.formats.drafting import (
 )
 from advisor.formats.eks.features import Form, auto_mode, grouped, karpenter_on_fargate, repaired
 from advisor.formats.eks.pools import check, labels, profile_name, taints
-from advisor.formats.terraform.ground import Ground
 from advisor.formats.terraform.hcl import (
     Block,
     Call,
@@ -42,7 +41,7 @@ from advisor.formats.terraform.hcl import (
     resource,
     template,
 )
-from advisor.formats.terraform.rights import (
+from advisor.formats.terraform.iam import (
     attachments,
     entry,
     interpolated,
@@ -50,6 +49,7 @@ from advisor.formats.terraform.rights import (
     role,
     trust,
 )
+from advisor.formats.terraform.vpc import Ground
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, SubnetRole, TaintEffect
 from advisor.plan.layout import unique

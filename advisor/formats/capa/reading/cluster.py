@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog.support import minor_version
 from advisor.formats.capa.draft import CONTROL_PLANE_ROLE, EKS_ROLE, NODE_ROLE
-from advisor.formats.capa.reading.case import Case, spec_of
+from advisor.formats.capa.reading.context import Case, spec_of
 from advisor.formats.capa.reading.control_plane import read_beside, read_eks, read_self_run
 from advisor.formats.capa.reading.network import read_bastion, read_network, read_places
 from advisor.formats.capa.reading.objects import (

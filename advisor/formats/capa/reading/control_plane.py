@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor.errors import DocumentError
 from advisor.formats.capa.eks_plane import LOGS
-from advisor.formats.capa.reading.case import Case, spec_of
+from advisor.formats.capa.reading.context import Case, spec_of
 from advisor.formats.capa.reading.workers import disk, market, read_machine, sure
 from advisor.formats.capa.self_managed import KNOWN_COMMANDS, KNOWN_FILES, MOUNTED
 from advisor.formats.context import Found, View, configuration_values, ip_range

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import cycle
 from typing import Any, Final
 
-from advisor.formats.capa.reading.case import Case, Ground
+from advisor.formats.capa.reading.context import Case, Ground
 from advisor.formats.context import View, around, as_planned, ip_range, stand_ins
 from advisor.model.infrastructure import Placement
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole

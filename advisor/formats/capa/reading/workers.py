@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.catalog.support import minor_version
-from advisor.formats.capa.reading.case import Case, spec_of
+from advisor.formats.capa.reading.context import Case, spec_of
 from advisor.formats.context import Found, View
 from advisor.formats.folding import families
 from advisor.formats.imported import How, Place

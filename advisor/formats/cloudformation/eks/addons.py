@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.cloudformation.eks.choices import CLUSTER, form
+from advisor.formats.cloudformation.eks.capabilities import CLUSTER, form
 from advisor.formats.cloudformation.eks.groups import alone
 from advisor.formats.cloudformation.eks.identities import Identity, Way, network_plugin, role, way
 from advisor.formats.cloudformation.policies import external_dns as dns_statements

@@ -5,7 +5,7 @@ from __future__ import annotations
 from ipaddress import ip_network
 from typing import Any, Final
 
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     ADMIN,
     API_CIDRS,
     CLUSTER,

@@ -6,7 +6,7 @@ from typing import Final
 
 from advisor.formats import usual
 from advisor.formats.cloudformation.eks.addons import addon_path
-from advisor.formats.cloudformation.eks.choices import API_CIDRS, VERSION, with_oidc
+from advisor.formats.cloudformation.eks.capabilities import API_CIDRS, VERSION, with_oidc
 from advisor.formats.cloudformation.eks.coverage_network import network_table
 from advisor.formats.cloudformation.eks.coverage_nodes import node_table
 from advisor.formats.cloudformation.network import GROUP

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Final
 
 from advisor.formats.cloudformation.eks import groups
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     family,
     form,
     image,

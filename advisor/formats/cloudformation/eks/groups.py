@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     CLUSTER,
     KEY_NAME,
     NODE_ROLE,

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from advisor.formats import heading
-from advisor.formats.cloudformation.eks.choices import ADMIN, pools, queue, with_entries
+from advisor.formats.cloudformation.eks.capabilities import ADMIN, pools, queue, with_entries
 from advisor.formats.cloudformation.eks.identities import (
     Way,
     identities,

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from typing import Any, Final
 
 from advisor.formats.cloudformation import policies
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     CLUSTER,
     KARPENTER_NODE_ROLE,
     NODE_ROLE,

@@ -3,7 +3,13 @@
 from __future__ import annotations
 
 from advisor.formats.cloudformation.eks import addons, cluster
-from advisor.formats.cloudformation.eks.choices import CLUSTER, OIDC, QUEUE, with_entries, with_oidc
+from advisor.formats.cloudformation.eks.capabilities import (
+    CLUSTER,
+    OIDC,
+    QUEUE,
+    with_entries,
+    with_oidc,
+)
 from advisor.formats.cloudformation.eks.cluster import admin_entry
 from advisor.formats.cloudformation.eks.groups import Groups, efa, profiles, ssh
 from advisor.formats.cloudformation.eks.identities import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from advisor.formats.cloudformation.reading.case import Case, unread, words_of
+from advisor.formats.cloudformation.reading.context import Case, unread, words_of
 from advisor.formats.cloudformation.reading.nodes import (
     EXTERNAL_DNS,
     LOAD_BALANCER_CONTROLLER,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.cloudformation.reading.case import Case, keys_of, words_of
+from advisor.formats.cloudformation.reading.context import Case, keys_of, words_of
 from advisor.formats.cloudformation.reading.template import (
     GROUP,
     JOINING,

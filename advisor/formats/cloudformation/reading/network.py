@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from advisor.formats.cloudformation.reading.case import (
+from advisor.formats.cloudformation.reading.context import (
     SUBNET_ID,
     Case,
     FoundSubnet,

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any, Final
 
-from advisor.formats.cloudformation.reading.case import Case
+from advisor.formats.cloudformation.reading.context import Case
 from advisor.formats.cloudformation.reading.template import Resource, Templates
 from advisor.formats.cloudformation.reading.values import loose_text, texts_in
 from advisor.formats.context import Found, free_name, slug

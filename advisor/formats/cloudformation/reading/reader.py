@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NoReturn
 
-from advisor.formats.cloudformation.reading.case import Case
 from advisor.formats.cloudformation.reading.cluster import Addons, read_addons, read_cluster
+from advisor.formats.cloudformation.reading.context import Case
 from advisor.formats.cloudformation.reading.groups import machines_of, own_groups, read_groups
 from advisor.formats.cloudformation.reading.network import (
     Routes,

@@ -9,7 +9,7 @@ from shlex import split
 from typing import Final
 
 from advisor.errors import DocumentError
-from advisor.formats.cloudformation.reading.case import Case, keys_of, words_of
+from advisor.formats.cloudformation.reading.context import Case, keys_of, words_of
 from advisor.formats.cloudformation.reading.groups import machines_of, own_pool, put, read_machines
 from advisor.formats.cloudformation.reading.network import (
     Routes,

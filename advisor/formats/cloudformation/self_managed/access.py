@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from advisor.formats.cloudformation import policies
 from advisor.formats.cloudformation.network import Network
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     API,
     BUCKET,
     CONTROL_PLANE,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.cloudformation.network import makes_vpc, service_names
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     ROOT_VOLUMES,
     backups,
     log_group,
@@ -29,9 +29,8 @@ from advisor.formats.coverage import (
 )
 from advisor.formats.drafting import has_dns_zone, private_nodes, with_load_balancer
 from advisor.formats.eks.features import nearest_retention
-from advisor.formats.kubeadm.coverage import guarded, pool_table, version_verdict
+from advisor.formats.kubeadm.coverage import guarded, pool_table, software_table, version_verdict
 from advisor.formats.kubeadm.coverage_cluster import cluster_table
-from advisor.formats.kubeadm.coverage_software import software_table
 from advisor.formats.kubeadm.draft import Draft, dual_stack
 from advisor.formats.usual import design_table, regions_table
 from advisor.model.infrastructure import NodePool, Volume

@@ -13,7 +13,7 @@ from advisor.errors import ExportError
 from advisor.formats.cloudformation.network import Network
 from advisor.formats.cloudformation.self_managed import machines
 from advisor.formats.cloudformation.self_managed.access import group
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     CONTROL_PLANE,
     ETCD,
     GROUP_TAG,

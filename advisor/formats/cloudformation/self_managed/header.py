@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from advisor.formats import heading
 from advisor.formats.cloudformation.network import GATEWAY_PARAMETER, VPC_PARAMETER
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     KEY_NAME,
     known_host,
     parameter_path,
@@ -16,7 +16,7 @@ from advisor.formats.cloudformation.template import Template, deploy_command, st
 from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import with_load_balancer
 from advisor.formats.heading import unsaid
-from advisor.formats.kubeadm.afterwards import afterwards, remarks
+from advisor.formats.kubeadm.after_join import afterwards, remarks
 from advisor.formats.kubeadm.draft import Draft
 from advisor.formats.shell import word
 from advisor.formats.storage_class import has_class

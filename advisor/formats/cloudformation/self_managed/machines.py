@@ -18,7 +18,7 @@ from typing import Any, Final
 from advisor.errors import ExportError
 from advisor.formats.cloudformation.network import Network
 from advisor.formats.cloudformation.self_managed.access import group, profile
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     API,
     BUCKET,
     CONTROL_PLANE,

@@ -7,7 +7,7 @@ from typing import Any
 from advisor.errors import ExportError
 from advisor.formats.cloudformation.network import Network, network
 from advisor.formats.cloudformation.self_managed.access import group, roles, security_groups
-from advisor.formats.cloudformation.self_managed.choices import (
+from advisor.formats.cloudformation.self_managed.capabilities import (
     API,
     BUCKET,
     CONTROL_PLANE,

@@ -310,7 +310,7 @@ class Desk:
         at: str | None = None,
     ) -> answers.Proposals:
         """Designs that carry a load within a budget: the cheapest, the safest, the least work."""
-        from advisor.cli.loading import stated, wishes_for
+        from advisor.cli.workload import stated, wishes_for
         from advisor.explore import proposals
         from advisor.report.explored import proposals_data
 

@@ -70,7 +70,7 @@ def mcp(root: str) -> None:
             "The library of the Model Context Protocol is not installed.",
             hint="pip install 'k8s-advisor[mcp]'",
         ) from None
-    from advisor.cli.assistant.desk import Desk
+    from advisor.cli.assistant.tools import Desk
     from advisor.cli.workbench import Workbench
 
     bench = Workbench.open()

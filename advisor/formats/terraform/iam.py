@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.cloudformation.eks import identities
-from advisor.formats.cloudformation.eks.choices import (
+from advisor.formats.cloudformation.eks.capabilities import (
     CLUSTER,
     KARPENTER_NODE_ROLE,
     OIDC,

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.formats.cloudformation.eks import addons as shared
 from advisor.formats.cloudformation.eks.addons import Addon
-from advisor.formats.cloudformation.eks.choices import queue
+from advisor.formats.cloudformation.eks.capabilities import queue
 from advisor.formats.cloudformation.eks.identities import Way, way
 from advisor.formats.cloudformation.template import document
 from advisor.formats.drafting import Draft
@@ -22,7 +22,7 @@ from advisor.formats.terraform.hcl import (
     resource,
     template,
 )
-from advisor.formats.terraform.rights import program, program_name, rights
+from advisor.formats.terraform.iam import program, program_name, rights
 from advisor.model.vocabulary import Interruption
 
 _CLUSTER: Final = Code("aws_eks_cluster.this.name")
