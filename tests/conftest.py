@@ -47,14 +47,19 @@ def pytest_collection_finish() -> None:
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """By day a slow test runs with its first parameter; one without parameters waits."""
+    """By day a slow test runs with its first parameter; one without parameters waits.
+
+    So does one that is slow with ``every_parameter``.
+    """
     if config.getoption("thorough"):
         return
     seen: set[str] = set()
     kept, waiting = [], []
     for item in items:
         function, with_parameters, _ = item.nodeid.partition("[")
-        waits = item.get_closest_marker("slow") and (not with_parameters or function in seen)
+        slow = item.get_closest_marker("slow")
+        is_first = with_parameters and function not in seen
+        waits = slow and (slow.kwargs.get("every_parameter") or not is_first)
         (waiting if waits else kept).append(item)
         seen.add(function)
     items[:] = kept

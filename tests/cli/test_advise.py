@@ -321,6 +321,7 @@ OWN_NODES = """\
 """
 
 
+@pytest.mark.slow
 def test_advice_that_the_file_cannot_take_is_given_all_the_same(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(TEMPLATE + OWN_NODES)
     done = run("advise", "shop.yaml")

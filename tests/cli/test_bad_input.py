@@ -337,6 +337,7 @@ def test_an_output_that_is_full(words: list[str], home: Path) -> None:
     assert "Traceback" not in done.stderr
 
 
+@pytest.mark.slow
 def test_a_reader_that_leaves_early(home: Path) -> None:
     # The reader is gone before the first byte: the write end of a pipe nobody holds open.
     reader, writer = os.pipe()

@@ -42,6 +42,7 @@ def answer(run: Run, *words: str, code: int = 0) -> dict[str, Any]:
     return document
 
 
+@pytest.mark.slow
 def test_a_design_that_gives_money_away_is_changed_by_number(run: Run) -> None:
     assert run("new", "shop", "--preset", "eks-standard").code == 0
     found = answer(run, "explore", "shop", "--take", "1")
@@ -98,6 +99,7 @@ def test_bad_input(run: Run, words: tuple[str, ...], said: str) -> None:
     assert done.out == ""
 
 
+@pytest.mark.slow
 def test_three_answers_that_can_be_saved_and_compared(run: Run) -> None:
     found = answer(run, "propose", "--pods", "200", "--budget", "3000", "--save", "shop")
     assert found["wishes"]["pods_guessed"] == {"vcpus": 200, "memory": 200}
@@ -147,6 +149,7 @@ spec:
         assert "- name: web\n      replicas: 60\n      autoscaled: true\n" in each["design"]
 
 
+@pytest.mark.slow
 def test_a_budget_that_nothing_meets(run: Run) -> None:
     wishes = ("--pods", "50", "--budget", "20", "--tool", "kops", "--no-survive-zone")
     done = run("propose", *wishes, "--availability", "90")

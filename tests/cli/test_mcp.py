@@ -94,7 +94,7 @@ SEARCHED = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize("questions", [ANSWERED, SEARCHED], ids=["answered", "searched"])
 async def test_an_assistant_asks(
     root: Path, home: Path, questions: dict[str, dict[str, Any]]

@@ -42,6 +42,7 @@ async def served(folder: Path, *options: str) -> AsyncIterator[str]:
         await program.wait()
 
 
+@pytest.mark.slow
 async def test_the_page_needs_its_key_and_no_other_host(home: Path, tmp_path: Path) -> None:
     async with served(tmp_path) as address, aiohttp.ClientSession() as session:
         parts = urlsplit(address)

@@ -23,7 +23,7 @@ CASES: Final[Mapping[int, tuple[str, Edits, Edits]]] = {
 
 def edited(name: str, edit: Edits) -> dict[str, Any]:
     """The shape ``name`` with an edit made."""
-    config: dict[str, Any] = with_edits(yaml.safe_load(shape(name)), edit, _dotted)
+    config: dict[str, Any] = with_edits(yaml.load(shape(name), yaml.CSafeLoader), edit, _dotted)
     return config
 
 

@@ -76,6 +76,7 @@ def test_the_head_of_the_bill_is_never_cut(preset: str, width: int) -> None:
     assert ("older than" in drawn) == (stale(bill, today) > 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("preset", presets.names())
 @pytest.mark.parametrize("width", [36, 54, 96])
 def test_no_line_of_a_question_is_wider_than_its_card(preset: str, width: int) -> None:
@@ -156,6 +157,7 @@ def test_ranges_are_separated_by_commas_or_spaces() -> None:
     ]
 
 
+@pytest.mark.slow
 @given(st.text(max_size=20))
 def test_any_text_is_a_number_in_range_or_refused(text: str) -> None:
     try:

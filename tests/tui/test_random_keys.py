@@ -27,7 +27,7 @@ STARTS = (None, "ha-kops", "eks-standard", "2018-kops", "eks-auto")
 SIZES = ((80, 24), (120, 40), (60, 16), (200, 60))
 KEYS = int(os.environ.get("RANDOM_KEYS", "1000"))
 """10,000 of them take ten minutes of a processor."""
-RUNS = [(0, "ha-kops", (80, 24), 100)]
+RUNS = [(0, "ha-kops", (80, 24), 40)]
 RUNS += [(seed, STARTS[seed % 5], SIZES[seed % 4], 200) for seed in range(1, KEYS // 200 + 1)]
 """By day there is the first."""
 

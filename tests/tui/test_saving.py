@@ -31,6 +31,7 @@ async def change(pilot: Pilot[RunResult]) -> None:
     await pilot.press("down", "enter")
 
 
+@pytest.mark.slow
 async def test_a_preset_is_saved_under_a_name_of_its_own(wizard: Wizard, store: Store) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -46,6 +47,7 @@ async def test_a_preset_is_saved_under_a_name_of_its_own(wizard: Wizard, store: 
     assert Recoveries(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_a_saved_design_is_saved_again_without_a_question(
     wizard: Wizard, store: Store
 ) -> None:
@@ -67,6 +69,7 @@ async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) ->
         assert "Try my-prod." in screen_text(app)
 
 
+@pytest.mark.slow
 async def test_another_design_is_not_overwritten_unasked(wizard: Wizard, store: Store) -> None:
     store.save("taken", presets.load("dev"))
     app = wizard()
@@ -85,6 +88,7 @@ async def test_another_design_is_not_overwritten_unasked(wizard: Wizard, store: 
     assert store.load("taken").design.name == "taken"
 
 
+@pytest.mark.slow
 async def test_somebody_elses_change_is_not_lost(wizard: Wizard, store: Store) -> None:
     store.save("shared", presets.load("dev"))
     app = wizard(source=open_design("shared", store))
@@ -104,6 +108,7 @@ async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     assert app.return_value == RunResult()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "left", "kept"), [("d", True, False), ("c", False, True), ("escape", False, True)]
 )
@@ -124,6 +129,7 @@ async def test_leaving_unsaved_work_asks(
     assert Recoveries(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_saving_on_leaving(wizard: Wizard, store: Store) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -145,6 +151,7 @@ async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: Sto
     assert recovery.design().goals.environment == "staging"
 
 
+@pytest.mark.slow
 async def test_unsaved_work_is_offered_first_and_recovered(wizard: Wizard, store: Store) -> None:
     left = Recoveries(store.root).begin()
     left.write(presets.load("dev"), origin="mine")
@@ -188,6 +195,7 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: Store) -> 
     assert Recoveries(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_a_broken_design_is_listed_with_its_problem(wizard: Wizard, store: Store) -> None:
     store.save("good", presets.load("dev"))
     (store.root / "designs" / "bad.yaml").write_text("name: bad\nnods: {}\n")
@@ -202,6 +210,7 @@ async def test_a_broken_design_is_listed_with_its_problem(wizard: Wizard, store:
         assert isinstance(app.screen, StartScreen)
 
 
+@pytest.mark.slow
 async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> None:
     path = tmp_path / "x.yaml"
     path.write_text(presets.text("dev"))
@@ -217,6 +226,7 @@ async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> N
         assert isinstance(app.screen, StartScreen)
 
 
+@pytest.mark.slow
 async def test_the_file_of_another_tool_is_opened_by_its_path(
     wizard: Wizard, tmp_path: Path
 ) -> None:

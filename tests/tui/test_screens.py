@@ -29,6 +29,7 @@ def _still(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("advisor.tui.previews.AnswerPreviews.start", lambda *_: None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_every_step(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard("2016-true-ha")
@@ -48,6 +49,7 @@ async def test_every_view(wizard: Wizard, screens: SnapshotAssertion, size: Size
             assert await settled(pilot) == screens(name=view), view
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_start_screen(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard(None)
@@ -82,6 +84,7 @@ async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
         assert "● Development" in await settled(pilot)
 
 
+@pytest.mark.slow
 async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -97,6 +100,7 @@ async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> No
         assert await settled(pilot) == shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [(59, 40), (120, 15)], ids="{0[0]}x{0[1]}".format)
 async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size) -> None:
     app = wizard()
@@ -109,6 +113,7 @@ async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size)
         assert app.return_value is not None
 
 
+@pytest.mark.slow
 async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
     wizard: Wizard,
 ) -> None:

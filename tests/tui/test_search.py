@@ -86,6 +86,7 @@ async def test_a_variant_is_looked_at_and_taken(
         assert app.work.design.network.nat.mode == "per-zone"
 
 
+@pytest.mark.slow
 async def test_a_line_of_the_bill_sets_the_answer_behind_it_free(
     wizard: Wizard, rules: RuleBook, found: Found, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -148,6 +149,7 @@ async def test_a_load_leads_to_a_design(
     assert [each.pods for each in asked] == [250]
 
 
+@pytest.mark.slow
 async def test_a_search_says_how_long_it_takes_and_is_stopped_with_the_form_kept(
     wizard: Wizard, rules: RuleBook, monkeypatch: pytest.MonkeyPatch
 ) -> None:

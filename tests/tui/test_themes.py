@@ -73,6 +73,7 @@ def lines_of_the_cursor(found: list[tuple[int, str, Style]]) -> Iterator[str]:
     return (text for _, text, style in found if style.reverse)
 
 
+@pytest.mark.slow
 async def test_sixteen_colours_are_those_of_the_terminal(
     wizard: Callable[..., AdvisorApp],
 ) -> None:
@@ -84,6 +85,7 @@ async def test_sixteen_colours_are_those_of_the_terminal(
     assert any("No backup of etcd" in text for text in lines_of_the_cursor(found))
 
 
+@pytest.mark.slow
 async def test_without_colours_signs_and_reversed_lines_remain(
     wizard: Callable[..., AdvisorApp], monkeypatch: pytest.MonkeyPatch
 ) -> None:

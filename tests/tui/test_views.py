@@ -51,6 +51,7 @@ async def test_a_finding_leads_to_its_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
+@pytest.mark.slow
 async def test_the_mouse_reads_a_finding_before_it_leaves_it(wizard: Wizard) -> None:
     app = wizard("2016-single-master")
     async with app.run_test(size=WIDE) as pilot:
@@ -66,6 +67,7 @@ async def test_the_mouse_reads_a_finding_before_it_leaves_it(wizard: Wizard) -> 
         assert app.screen.look.view == "decide"
 
 
+@pytest.mark.slow
 async def test_a_finding_on_pools_opens_the_question_of_a_pool(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -98,6 +100,7 @@ async def test_a_line_of_the_bill_leads_to_the_question_behind_it(wizard: Wizard
         assert question.key == "pool-types@workers", "the dearest section comes first"
 
 
+@pytest.mark.slow
 async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -116,6 +119,7 @@ async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
         assert question.key == "nat"
 
 
+@pytest.mark.slow
 async def test_a_zone_is_lost_on_purpose_and_comes_back(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -129,6 +133,7 @@ async def test_a_zone_is_lost_on_purpose_and_comes_back(wizard: Wizard) -> None:
         assert "z loses a zone" in text
 
 
+@pytest.mark.slow
 async def test_the_availability_view_lists_causes_and_contracts(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -175,6 +180,7 @@ async def test_the_export_is_previewed_with_its_gaps_and_written(
         assert (tmp_path / "2016-true-ha-kops.yaml").read_text() == renamed
 
 
+@pytest.mark.slow
 async def test_an_export_of_several_files_is_written_to_a_folder(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -213,6 +219,7 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(
         assert "name: mine" in ready.export.text
 
 
+@pytest.mark.slow
 async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_that_file(
     opening: Callable[..., Opening], catalog: Catalog, store: Store
 ) -> None:
@@ -244,6 +251,7 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
         assert kept(left.design(), None, store.folder).text is not None
 
 
+@pytest.mark.slow
 async def test_a_file_is_replaced_only_when_told_so(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -261,6 +269,7 @@ async def test_a_file_is_replaced_only_when_told_so(
         assert mine.read_text().startswith("#")
 
 
+@pytest.mark.slow
 async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -270,6 +279,7 @@ async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None
         assert "There is no folder /no." in screen_text(app)
 
 
+@pytest.mark.slow
 async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -285,6 +295,7 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.slow
 async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -294,6 +305,7 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
         assert "eks-auto" in text
 
 
+@pytest.mark.slow
 async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizard) -> None:
     async with wizard().run_test(size=WIDE) as pilot:
         await pilot.press("c")
@@ -304,6 +316,7 @@ async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizar
         assert "Type to filter" in text
 
 
+@pytest.mark.slow
 async def test_a_comparison_opens_the_better_design(wizard: Wizard) -> None:
     app = wizard("2016-true-ha")
     async with app.run_test(size=WIDE) as pilot:
@@ -329,6 +342,7 @@ async def test_the_api_is_lost_on_purpose(wizard: Wizard) -> None:
         assert "✓ Works: Way in" in text
 
 
+@pytest.mark.slow
 async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
     opening: Callable[..., Opening], catalog: Catalog
 ) -> None:
@@ -355,6 +369,7 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.slow
 async def test_the_design_in_work_is_not_offered_as_its_own_match(
     wizard: Wizard, store: Store
 ) -> None:
@@ -367,6 +382,7 @@ async def test_the_design_in_work_is_not_offered_as_its_own_match(
         assert "[ ] ha-kops " in await settled(pilot), "what has been changed since the preset?"
 
 
+@pytest.mark.slow
 async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
     opening: Callable[..., Opening], store: Store
 ) -> None:
@@ -391,6 +407,7 @@ async def test_what_was_read_from_another_tool_is_called_so(
         assert "preset" not in title
 
 
+@pytest.mark.slow
 async def test_a_tool_that_cannot_make_the_design_says_why_and_what_would_change(
     opening: Callable[..., Opening], catalog: Catalog
 ) -> None:
@@ -415,6 +432,7 @@ async def test_a_tool_that_cannot_make_the_design_says_why_and_what_would_change
         )
 
 
+@pytest.mark.slow
 async def test_the_text_of_an_export_is_copied(
     wizard: Wizard, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -428,6 +446,7 @@ async def test_the_text_of_an_export_is_copied(
         assert copied[0].startswith("# Cluster ha-kops for kops")
 
 
+@pytest.mark.slow
 async def test_a_report_is_shown_and_written(
     opening: Callable[..., Opening],
     catalog: Catalog,
@@ -449,6 +468,7 @@ async def test_a_report_is_shown_and_written(
         assert (tmp_path / "ha-kops.html").read_text().lower().startswith("<!doctype html>")
 
 
+@pytest.mark.slow
 async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -462,6 +482,7 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
+@pytest.mark.slow
 async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -475,6 +496,7 @@ async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> 
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.slow
 async def test_machines_bought_in_several_ways_read_as_one_answer(
     opening: Callable[..., Opening],
 ) -> None:
@@ -492,6 +514,7 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
         assert app.work
 
 
+@pytest.mark.slow
 async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:

@@ -138,6 +138,7 @@ def test_no_change_of_one_knob_saves_more(preset: str) -> None:
                 assert each[0] >= one.figures[0] or each[1] > tenths or each[2] > parts
 
 
+@pytest.mark.slow
 def test_every_platform_has_its_front_and_keeps_what_a_person_decided() -> None:
     now = by().evaluate(presets.load("eks-standard"))
     found = {front.platform: front for front in fronts(now, by())}

@@ -113,7 +113,7 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     assert found == [field.path for field in fields(design)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize("number", NUMBERS)
 def test_verdicts_are_true(number: int) -> None:
     """What is expressed changes the export when it changes; what only informs does not."""

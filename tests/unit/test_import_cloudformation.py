@@ -213,6 +213,7 @@ def test_an_unchanged_design_gives_the_template_byte_for_byte(name: str) -> None
     assert back(SAMPLE, {}) == SAMPLE
 
 
+@pytest.mark.slow
 def test_a_size_of_ours_changes_in_one_line() -> None:
     text = exported(presets.load("eks-standard"))
     assert difference(text, back(text, {"nodes.pools[workers].max": 18})) == [
@@ -221,6 +222,7 @@ def test_a_size_of_ours_changes_in_one_line() -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "lines"),
     [

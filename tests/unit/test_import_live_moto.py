@@ -173,6 +173,7 @@ def test_what_moto_keeps_is_read(shop: Imported) -> None:
     assert pools["jobs"].kind == "fargate"
 
 
+@pytest.mark.slow
 def test_the_network_of_moto_is_read(shop: Imported) -> None:
     network, placement = shop.design.network, shop.design.placement
     assert network.vpc_cidr == "10.7.0.0/16"

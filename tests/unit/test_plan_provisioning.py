@@ -180,7 +180,7 @@ def capa_writes(found: list[Document]) -> Iterator[tuple[Any, ...]]:
             yield from [("NAT gateway",)] * len(sides[0] & sides[1])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize("managed", [False, True])
 def test_the_plan_is_what_cluster_api_makes(managed: bool) -> None:
     differing = {}
@@ -197,6 +197,7 @@ def test_the_plan_is_what_cluster_api_makes(managed: bool) -> None:
 # --- eksctl --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_plan_is_what_eksctl_makes() -> None:
     differing = {}
     for design, found in drawn("eksctl", 5, managed=True):

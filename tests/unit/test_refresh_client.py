@@ -111,6 +111,7 @@ def test_distance(region: str, nearest: str) -> None:
 # --- faults ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -131,6 +132,7 @@ def test_a_passing_fault_is_retried(
     assert {call.endpoint for call in server.calls} == {"eu-central-1"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -214,6 +216,7 @@ def test_no_network(
     assert caught.value.exit_code == ExitCode.AWS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [aws.no_json, aws.truncated, aws.slow], ids=["html", "cut", "slow"]
 )
