@@ -6,7 +6,6 @@ What is sent to make them is traffic; see `advisor.plan.replication`.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from advisor.catalog.regions import zone_id_prefix
@@ -21,7 +20,7 @@ def copies(design: Design, here: Iterable[Resource]) -> list[Resource]:
     """The snapshots and the etcd backups among ``here``, once more in each backup region."""
     backups = [*_backups(design, here)]
     return [
-        replace(each, name=f"{each.name}/{region}", region=region, depends_on=(each.name,))
+        each._replace(name=f"{each.name}/{region}", region=region, depends_on=(each.name,))
         for region in backup_regions(design)
         for each in backups
     ]
@@ -53,7 +52,7 @@ def clusters(design: Design, own: Sequence[Resource]) -> tuple[Resource, ...]:
             elif name == each.name:
                 name = f"{name}/{region}"
             zone = each.zone and _there(each.zone, home, region)
-            found.append(replace(each, name=name, region=region, zone=zone, depends_on=()))
+            found.append(each._replace(name=name, region=region, zone=zone, depends_on=()))
     return tuple(found)
 
 

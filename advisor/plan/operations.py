@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 from typing import Final
 
@@ -85,7 +84,7 @@ def _logs(design: Design, catalog: Catalog) -> list[Resource]:
         nodes = sum(pool.desired for pool in design.nodes.pools if pool.kind != PoolKind.FARGATE)
         how = f"{nodes} nodes x {each} GB"
         flows = _log_group("logs-flow", nodes * each, how, design, catalog)
-        found.append(replace(flows, role=Role.SECURITY))
+        found.append(flows._replace(role=Role.SECURITY))
     return found
 
 

@@ -100,8 +100,7 @@ class Usage(NamedTuple):
     how: str
 
 
-@dataclass(frozen=True, slots=True)
-class InstanceSize:
+class InstanceSize(NamedTuple):
     """One EC2 machine. ``spot`` machines ignore ``purchases``."""
 
     instance_type: str
@@ -115,16 +114,14 @@ class InstanceSize:
     """Whether it runs Windows Server, whose licence AWS adds to the price of the machine."""
 
 
-@dataclass(frozen=True, slots=True)
-class PodSize:
+class PodSize(NamedTuple):
     """One Fargate pod as billed."""
 
     vcpus: Decimal
     memory_gib: Decimal
 
 
-@dataclass(frozen=True, slots=True)
-class DiskSize:
+class DiskSize(NamedTuple):
     """One EBS volume with effective IOPS and throughput (``None``: the type has none)."""
 
     type: VolumeType
@@ -134,8 +131,7 @@ class DiskSize:
     encrypted: bool = True
 
 
-@dataclass(frozen=True, slots=True)
-class BalancerSize:
+class BalancerSize(NamedTuple):
     """A load balancer and the zones it has an address in."""
 
     kind: LoadBalancerKind
@@ -143,16 +139,14 @@ class BalancerSize:
     public: bool
 
 
-@dataclass(frozen=True, slots=True)
-class EndpointSize:
+class EndpointSize(NamedTuple):
     """A VPC endpoint: gateway (free, one for all zones) or interface (paid per zone)."""
 
     service: str
     gateway: bool
 
 
-@dataclass(frozen=True, slots=True)
-class ClusterSize:
+class ClusterSize(NamedTuple):
     """An EKS cluster; the fee depends on its version's support on the day."""
 
     version: str
@@ -163,8 +157,7 @@ class ClusterSize:
 Size = InstanceSize | PodSize | DiskSize | BalancerSize | EndpointSize | ClusterSize | None
 
 
-@dataclass(frozen=True, slots=True)
-class Resource:
+class Resource(NamedTuple):
     """``quantity`` identical things in one zone, or zoneless when ``zone`` is ``None``."""
 
     kind: ResourceKind

@@ -12,7 +12,7 @@ from advisor.rules import Finding
 from advisor.tui.questions import Question
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Answered(Message):
     """Somebody gave ``value`` as the answer to ``question``."""
 
@@ -20,7 +20,7 @@ class Answered(Message):
     value: Any
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class TextEntered(Message):
     """Somebody typed the answer to ``question``; whether it is one is not decided yet.
 
@@ -32,7 +32,7 @@ class TextEntered(Message):
     finished: bool = False
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Typing(Message):
     """``text`` stands in the input of ``question`` now, and is no answer yet."""
 
@@ -40,7 +40,7 @@ class Typing(Message):
     text: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class CardPressed(Message):
     """Somebody pressed the mouse on the card of ``question``; ``choice`` is -1 for none."""
 
@@ -48,26 +48,26 @@ class CardPressed(Message):
     choice: int
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class PickerWanted(Message):
     """Somebody wants to choose from the long list of ``question``."""
 
     question: Question
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class Focused(Message):
     """``question`` is the one being read now; None when none is."""
 
     question: Question | None
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class MoreWanted(Message):
     """Somebody wants to see, or no longer see, the less important questions."""
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class StepChosen(Message):
     """Somebody goes to a step; ``enter`` moves the focus to its questions as well."""
 
@@ -75,74 +75,74 @@ class StepChosen(Message):
     enter: bool = False
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class StepLeft(Message):
     """Somebody went beyond the last (1) or the first (-1) question of a step."""
 
     direction: int
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class JumpWanted(Message):
     """Somebody wants the question that decides the field ``path``."""
 
     path: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class DesignWanted(Message):
     """Somebody wants to go on with another design; ``reference`` is empty for the open one."""
 
     reference: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class ViewChosen(Message):
     """Somebody wants another view of the design."""
 
     view: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class WriteWanted(Message):
     """Somebody wants on disk what is shown of the export."""
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class ProductShown(Message):
     """Somebody wants to see another of the things that can be written."""
 
     product: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class FindingShown(Message):
     """``finding`` is the one being read now."""
 
     finding: Finding
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class FixWanted(Message):
     """Somebody wants the fix of ``finding`` made."""
 
     finding: Finding
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class WaiverWanted(Message):
     """Somebody wants to accept what ``rule`` finds, or no longer accept it."""
 
     rule: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class LossWanted(Message):
     """Somebody wants to see the design without its next ``zone``, ``node`` and so on."""
 
     kind: str
 
 
-@dataclass
+@dataclass(eq=False, repr=False)
 class LossFixWanted(Message):
     """Somebody wants the change made that would have helped."""

@@ -94,7 +94,7 @@ def test_lines_are_those_of_the_resources(design: Design) -> None:
 @given(designs())
 def test_twice_as_many_cost_twice_as_much_up_to_a_cent_a_line(design: Design) -> None:
     once = resources_of(design)
-    twice = Resources(tuple(replace(each, quantity=2 * each.quantity) for each in once))
+    twice = Resources(tuple(each._replace(quantity=2 * each.quantity) for each in once))
     for before, after in zip(priced(once).lines, priced(twice).lines, strict=True):
         if before.charge in HOURLY and before.amount is not None:
             assert after.quantity == 2 * before.quantity
@@ -107,8 +107,7 @@ def test_more_use_never_costs_less(design: Design, more: int) -> None:
     before = resources_of(design)
     after = Resources(
         tuple(
-            replace(
-                each,
+            each._replace(
                 usage=tuple(use._replace(amount=use.amount + more) for use in each.usage),
             )
             for each in before

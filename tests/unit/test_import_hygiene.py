@@ -6,6 +6,7 @@ The import contracts see every import statement; only a process shows which of t
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -62,11 +63,11 @@ def compiled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def used_before(compiled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """A home of its own with compiled rules, and without answers to remember."""
     cache = tmp_path / "home" / "cache"
-    shutil.copytree(compiled, cache)
+    shutil.copytree(compiled, cache, copy_function=os.link)  # a copy would not be trusted
     monkeypatch.setenv("K8S_ADVISOR_HOME", str(cache.parent))
     yield
     for file in cache.glob("rules*"):
-        shutil.copy2(file, compiled)
+        file.replace(compiled / file.name)
 
 
 @pytest.mark.usefixtures("used_before")
