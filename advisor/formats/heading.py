@@ -139,10 +139,15 @@ _FIELDS: Final = (
 )
 
 
-def folder(export: Export) -> tuple[ExportFile, ...]:
-    """Every file of ``export``, the one to start from first, and the README last."""
+def files_of(export: Export) -> tuple[ExportFile, ...]:
+    """Every file of ``export``, the one to start from first."""
     whole = (ExportFile(export.file, export.text, "Where to start"),)
-    files = (*(export.apart or whole), *export.files)
+    return (*(export.apart or whole), *export.files)
+
+
+def folder(export: Export) -> tuple[ExportFile, ...]:
+    """The same, and the README last."""
+    files = files_of(export)
     return (*files, ExportFile(README, _readme(export, files), "What to run, in order"))
 
 

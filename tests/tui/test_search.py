@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import threading
 from collections.abc import Callable
 from dataclasses import replace
@@ -176,3 +177,28 @@ async def test_a_search_says_how_long_it_takes_and_is_stopped_with_the_form_kept
         assert steps == [0, 1]
         assert "Enter: find designs" in await settled(pilot)
         assert app.screen.query_one("#wish-pods", Input).value == "250"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("field", "text"), [("access", "8.8"), ("name", "My Shop")])
+async def test_what_is_mistyped_after_the_search_is_refused_in_words(
+    wizard: Wizard, rules: RuleBook, found: Found, monkeypatch: pytest.MonkeyPatch, field, text
+) -> None:
+    fitting = Proposals((Proposal(("cheapest",), "kops", found),), (), "medium", (0.2, 0.4), True)
+    monkeypatch.setattr("advisor.tui.screens.propose.propose", lambda *_: fitting)
+    app = wizard(None, rules=rules)
+    async with app.run_test(size=WIDE) as pilot:
+        await pilot.press("enter")
+        await settled(pilot)
+        await pilot.press("enter")
+        await until(pilot, lambda shown: "These fit" in shown)
+        app.screen.query_one(f"#wish-{field}", Input).value = text
+        await pilot.press("enter")
+        assert re.search(f"✖ .*{text}", await settled(pilot))
+        assert app.work is None
+
+        app.screen.query_one(f"#wish-{field}", Input).value = "" if field == "access" else "shop"
+        lines = (await settled(pilot)).splitlines()
+        y = next(i for i, line in enumerate(lines) if "Cheapest" in line)
+        await pilot.click(offset=(lines[y].index("Cheapest"), y))
+        assert "not saved" in await settled(pilot), "once it is mended, a click opens the design"

@@ -527,3 +527,14 @@ async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
         assert all(
             line[:100] in text for line in app.screen.exports.ready.export.text.splitlines()[-20:]
         )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("tab", ["Export", "Findings", "Bill", "Availability", "Topology"])
+async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wizard, tab) -> None:
+    app = wizard()
+    async with app.run_test(size=WIDE) as pilot:
+        tabs = (await settled(pilot)).splitlines()[1]
+        await pilot.click(offset=(tabs.index(tab), 1))
+        await settled(pilot)
+        assert app.screen.query_one(f"#{tab.lower()}") in app.focused.ancestors_with_self

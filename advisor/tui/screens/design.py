@@ -323,7 +323,7 @@ class DesignScreen(Screen[None]):
             if not switcher.query(f"#{name}"):
                 view = views.build(name)
                 view.display = False
-                switcher.mount(view)
+                self.call_next(switcher.mount(view))  # waits: what is not mounted takes no focus
             view = switcher.get_child_by_id(name)
             if name == _EXPORT:
                 from advisor.tui.screens.export import Exports

@@ -27,7 +27,7 @@ from advisor.errors import AdvisorError, StorageError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import elsewhere
 from advisor.formats.coverage import State
-from advisor.formats.heading import README
+from advisor.formats.heading import README, files_of
 from advisor.formats.writing import export, targets
 from advisor.formats.yaml.comments import COMMAND
 from advisor.report.repairs import diff
@@ -216,9 +216,9 @@ class Exports:
             return
         try:
             found = export(target, design, self._opening.catalog)
-            self._about[target] = True, count(len(found.files) + 1, "file")
+            self._about[target] = True, count(len(files_of(found)), "file")
         except AdvisorError:
-            only = "makes no EKS" if design.control_plane.managed else "makes only EKS"
+            only = "no EKS" if design.control_plane.managed else "only EKS"
             self._about[target] = False, f"✖ {only}"
         view.list_products(tuple(self._products()))
         self._screen.set_timer(_REST_SECONDS, partial(self._look_at_next, view, design))

@@ -14,7 +14,7 @@ from textual.binding import Binding, BindingType
 from textual.containers import Container, Horizontal, Vertical
 from textual.content import Content
 from textual.screen import Screen
-from textual.widgets import Input, Static
+from textual.widgets import Input, OptionList, Static
 
 from advisor.errors import AdvisorError
 from advisor.explore import figures
@@ -24,6 +24,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.report.explored import narrated, why_none_fits
 from advisor.report.text import capital
+from advisor.session import changed
 from advisor.store.files import check_name
 from advisor.tui.background import Finished, Progressed, Result, Search
 from advisor.tui.base_app import TooSmall
@@ -79,6 +80,8 @@ class ProposeScreen(Screen[Design | None]):
         self._by = by
         self._found: dict[str, Proposal] = {}
         self._search: Search | None = None
+        self._own: dict[str, object] = {}
+        """What the form says beside the wishes, as it was when it was last found valid."""
 
     def compose(self) -> ComposeResult:
         """Form and proposals."""
@@ -108,17 +111,20 @@ class ProposeScreen(Screen[Design | None]):
         """Look for designs."""
         event.stop()
         try:
-            wishes = self._wishes()
+            self._own, wishes = self._own_fields(), self._wishes()
         except AdvisorError as problem:
-            self._say(f"✖ {problem.message} {problem.hint}".rstrip(), "$text-error")
-            wrong = (each for each in _FIELDS if problem.message.startswith(f"{each.label}:"))
-            for field in wrong:
-                self.query_one(f"#wish-{field.name}", Input).focus()
+            self._refuse(problem)
             return
         if self._search is not None:
             self._search.stop()
         self._say("Looking for designs that fit ...   Esc: stop")
         self._search = Search(self.post_message, lambda: _proposals(wishes, self._by))
+
+    def _refuse(self, problem: AdvisorError) -> None:
+        self._say(f"✖ {problem.message} {problem.hint}".rstrip(), "$text-error")
+        for field in _FIELDS:
+            if problem.message.startswith(f"{field.label}:"):
+                self.query_one(f"#wish-{field.name}", Input).focus()
 
     def on_progressed(self, event: Progressed) -> None:
         """Say how far the search is."""
@@ -159,10 +165,18 @@ class ProposeScreen(Screen[Design | None]):
         except ValueError as problem:
             raise AdvisorError(f"API open to: {problem}.") from None
 
+    def _own_fields(self) -> dict[str, object]:
+        """Name and access, by which nothing is searched. Raises ``AdvisorError``."""
+        name = self._text("name")
+        check_name(name)
+        fields: dict[str, object] = {"name": name, "title": "", "story": "", "sources": []}
+        if access := self._access():
+            fields["control_plane.endpoint.public_cidrs"] = access
+        changed(Design(name=name), fields)  # raises what no design takes
+        return fields
+
     def _wishes(self) -> Wishes:
         """What the form says. Raises ``AdvisorError`` for a field that says nothing of use."""
-        check_name(self._text("name"))
-        self._access()
         pods = int(self._number("pods", 1, 150_000) or 100)
         vcpus, memory = (pods * each for each in per_pod(self._by.catalog))
         budget = self._number("budget", 1, 1_000_000_000)
@@ -206,7 +220,7 @@ class ProposeScreen(Screen[Design | None]):
         event.stop()
         self._search = None
         if event.problem is not None:
-            self._say(f"✖ {event.problem.message} {event.problem.hint}".rstrip(), "$text-error")
+            self._refuse(event.problem)
 
     def _row(self, title: str, proposal: Proposal) -> Row:
         row_id = f"proposal-{len(self._found)}"
@@ -222,7 +236,9 @@ class ProposeScreen(Screen[Design | None]):
             text = f"  {title} {usd:>8} {tenths / 10:>6,.1f} min/yr  "
             return Content.assemble(text, (cut(words, width - len(text)), _MUTED))
 
-        findings = tally(proposal.found.evaluation.findings.fired) or Content("no findings")
+        findings = tally(
+            self._by.evaluate(paths.replace(design, self._own)).findings.fired
+        ) or Content("no findings")
         detail = Content.assemble(
             (f"{words}\n", "bold"),
             f"{usd} a month at list price, {parts} parts to run yourself   ",
@@ -233,11 +249,11 @@ class ProposeScreen(Screen[Design | None]):
     def open(self, row: Row | None) -> None:
         """This is the design, under the name of the form."""
         proposal = self._found.get(row.id) if row else None
-        if proposal is not None:
-            named = {"name": self._text("name"), "title": "", "story": "", "sources": []}
-            if access := self._access():
-                named["control_plane.endpoint.public_cidrs"] = access
-            self.dismiss(paths.replace(proposal.found.evaluation.design, named))
+        if proposal is not None and self.is_active:  # a double click opens it once
+            try:
+                self.dismiss(changed(proposal.found.evaluation.design, self._own_fields()))
+            except AdvisorError as problem:  # typed after the search
+                self._refuse(problem)
 
     def _say(self, text: str, style: str = _MUTED) -> None:
         self.query_one(KeyHints).say(text, style)
@@ -249,6 +265,10 @@ class ProposalList(Detailed):
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("enter", "open", "Open it", priority=True, id="propose.open"),
     ]
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        """A click on the line of the cursor does what Enter does."""
+        self.action_open()
 
     def action_open(self) -> None:
         """Open the design below the cursor."""

@@ -12,7 +12,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.content import Content
 from textual.screen import Screen
-from textual.widgets import Static
+from textual.widgets import OptionList, Static
 
 from advisor.explore import Exploration, Found, Front
 from advisor.report.explored import narrated
@@ -148,7 +148,7 @@ class VariantsScreen(Screen[Found | None]):
         row_id = f"variant-{len(self._found)}"
         self._found[row_id] = (sign, found)
         usd, minutes, parts = _figures(found.evaluation)
-        words = ", ".join(turn.short for turn in found.turned)
+        words = ", ".join(turn.short for turn in found.turned) or "your answers as they are"
 
         def draw(width: int) -> Content:
             figures = f"  {usd:>10} {minutes:>8} {parts:>6}   "
@@ -186,7 +186,7 @@ class VariantsScreen(Screen[Found | None]):
 
     def action_take(self) -> None:
         """This is the design from now on; undo brings the other back."""
-        if self._current is not None:
+        if self._current is not None and self.is_active:  # a double click takes it once
             self.dismiss(self._current)
 
     @work
@@ -212,6 +212,11 @@ class VariantsScreen(Screen[Found | None]):
 
 class VariantList(Detailed):
     """The rows; the scatter follows the cursor."""
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        """A click on the line of the cursor does what Enter does."""
+        if isinstance(self.screen, VariantsScreen):
+            self.screen.action_take()
 
     def row_changed(self) -> None:
         """Another variant is looked at."""

@@ -22,7 +22,7 @@ from advisor.tui.widgets.source_view import SourceView
 
 _MUTED: Final = "$foreground-muted"
 _NOTHING: Final = Content("")
-_LONGEST: Final = 20
+_LONGEST: Final = 14
 """Columns of a title, where there is room for what is said about it."""
 
 
@@ -225,7 +225,7 @@ def _id(row: Product | Remark) -> str:
 def _line(row: Product | Remark, width: int) -> Content:
     if isinstance(row, Remark):
         return Content.assemble((f"{row.mark} ", row.style), (cut(row.text, width - 2), _MUTED))
-    title = fit(row.title, min(_LONGEST, max(len(row.title), width // 2)))
+    title = fit(row.title, max(_LONGEST, len(row.title)))
     style = "" if row.possible else "$foreground-disabled"
     about = cut(row.about, max(0, width - len(title) - 3))
     return Content.assemble((f"  {title} ", style), (about, _MUTED if row.possible else style))
