@@ -92,11 +92,31 @@ class Look:
     """What the last answer did, in words."""
 
 
+# Their children cover these, and the screen: unless BLANK, each would be drawn line by line.
+class Body(Horizontal):
+    """Steps, views and figures side by side."""
+
+    BLANK = True
+
+
+class Views(ContentSwitcher):
+    """One view at a time."""
+
+    BLANK = True
+
+
+class DecideView(Vertical):
+    """The head of a step above its questions."""
+
+    BLANK = True
+
+
 class DesignScreen(Screen[None]):
     """One design: every question, and what the answers come to."""
 
     CSS_PATH = "design.tcss"
     AUTO_FOCUS = "#questions"
+    BLANK = True
 
     BINDINGS: ClassVar[list[BindingType]] = [
         *(
@@ -156,9 +176,9 @@ class DesignScreen(Screen[None]):
         yield TitleBar()
         yield ViewBar()
         yield SummaryBar(id="summary")
-        with Horizontal(id="body"):
+        with Body(id="body"):
             yield Rail()
-            with ContentSwitcher(initial=_DECIDE, id="views"), Vertical(id=_DECIDE):
+            with Views(initial=_DECIDE, id="views"), DecideView(id=_DECIDE):
                 yield Fluid(id="step-head")
                 yield QuestionPane(self._questions())
             yield Panel()
