@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -120,7 +119,7 @@ def test_more_use_never_costs_less(design: Design, more: int) -> None:
 def test_one_thing_more_never_costs_less(design: Design, data: st.DataObject) -> None:
     items = resources_of(design).items
     chosen = data.draw(st.integers(0, len(items) - 1))
-    more = replace(items[chosen], quantity=items[chosen].quantity + 1)
+    more = items[chosen]._replace(quantity=items[chosen].quantity + 1)
     grown = Resources((*items[:chosen], more, *items[chosen + 1 :]))
     assert priced(grown).total >= priced(Resources(items)).total
 

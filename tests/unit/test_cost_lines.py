@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -423,7 +422,7 @@ def test_metered_use(kind: ResourceKind, meter: Meter, amount: str, formula: str
 
 def test_an_account_has_its_first_logs_free_once() -> None:
     logs = metered(K.LOG_GROUP, Meter.LOG_INGEST_GB, "4")
-    elsewhere = replace(logs, region="eu-west-1")
+    elsewhere = logs._replace(region="eu-west-1")
     found = bill(Resources((logs, logs), (elsewhere,)), REGION, bundled(), TODAY)
     assert [line.formula for line in found.lines] == [
         "4 GB x $0.00", "1 GB x $0.00", "3 GB x $0.50", "4 GB x $0.57",
@@ -433,7 +432,7 @@ def test_an_account_has_its_first_logs_free_once() -> None:
 def test_neighbours_have_a_price_of_their_own_between_them() -> None:
     def sent(target: str) -> Decimal | None:
         name = f"backups-to-region/{target}"
-        copied = replace(metered(K.DATA_TRANSFER, Meter.INTER_REGION_GB, "90"), name=name)
+        copied = metered(K.DATA_TRANSFER, Meter.INTER_REGION_GB, "90")._replace(name=name)
         book = bundled().region("us-east-1")
         return only_line(bill_of(copied, prices=book)).amount
 
