@@ -13,7 +13,7 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.evaluate import Evaluation
-from advisor.formats.heading import folder
+from advisor.formats.folder import folder
 from advisor.formats.shell import word
 from advisor.formats.writing import Export, export, versions
 from advisor.model import paths
@@ -107,7 +107,8 @@ def named(export: Export, name: str) -> Export:
         whole.sub(lambda _: new, line) if line.startswith("#") else line
         for line in export.text.splitlines(keepends=True)
     )
-    return replace(export, text="".join(lines))
+    header = tuple(type(line)(whole.sub(lambda _: new, line)) for line in export.header)
+    return replace(export, text="".join(lines), header=header)
 
 
 def refuses(refusals: Sequence[Refusal], tool: str, version: str) -> bool:

@@ -11,7 +11,7 @@ from advisor.cli.output import say, write_text
 from advisor.cli.workbench import Workbench
 from advisor.errors import ExitCode
 from advisor.formats.coverage import Coverage, State
-from advisor.formats.heading import README
+from advisor.formats.folder import README
 from advisor.formats.writing import Export
 from advisor.model.design import Design
 from advisor.model.text import printable

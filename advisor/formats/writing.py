@@ -14,8 +14,6 @@ if TYPE_CHECKING:
     from advisor.formats.coverage import Coverage
     from advisor.model.design import Design
 
-__all__ = ["Export", "ExportFile", "check_target", "coverage_of", "export", "targets", "versions"]
-
 ENTRY_POINT: Final = "k8s_advisor.formats"
 """Group of Python entry points: the name of a target, and the module that writes it.
 
@@ -23,7 +21,8 @@ Such a module has what the bundled ones have: ``export`` and ``coverage``, and `
 the target has releases. It is imported when its target is asked for, never before.
 """
 
-# A table, not entry points of our own: reading those takes longer than most commands.
+# A table, not entry points of our own: it keeps their order, and a checkout exports whether or not
+# the metadata of its installation is fresh.
 _BUNDLED: Final = {
     "kops": "advisor.formats.kops",
     "eksctl": "advisor.formats.eksctl",
@@ -32,6 +31,18 @@ _BUNDLED: Final = {
     "kubeadm": "advisor.formats.kubeadm",
     "capa": "advisor.formats.capa",
 }
+
+
+class Command(str):
+    """A line of a header that is to be run: never wrapped or escaped, so that it can be copied."""
+
+    __slots__ = ()
+
+
+class Detail(str):
+    """A line of a header that belongs to the one above it: an item of a list."""
+
+    __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,10 +70,12 @@ class Export:
     apart: tuple[ExportFile, ...] = ()
     """The files that ``text`` is written as in a folder; empty where it stays one."""
     header: tuple[str, ...] = ()
-    """What it is, what was checked, the commands in order, and what the target cannot say.
+    """What it is, what was checked, and what to do in order: prose, commands and details."""
 
-    A line that starts with two blanks belongs to the heading above it; ``$`` marks a command.
-    """
+    @property
+    def commands(self) -> list[Command]:
+        """What to run, in order."""
+        return [line for line in self.header if isinstance(line, Command)]
 
 
 def targets() -> tuple[str, ...]:
@@ -133,9 +146,11 @@ def _module(target: str) -> ModuleType:
     check_target(target)
     module = _modules()[target]
     try:
-        return import_module(module)
-    except ImportError as problem:
+        loaded = import_module(module)
+        _ = loaded.export, loaded.coverage
+    except (ImportError, AttributeError) as problem:
         raise AdvisorError(
             f"The target {target!r} cannot be loaded: {problem}.",
             hint=f"It comes with another package, as {module}: install that anew, or remove it.",
         ) from None
+    return loaded

@@ -25,7 +25,7 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
     assert {path.name for path in (tmp_path / "out").iterdir()} == names
     assert (tmp_path / "out" / export.file).read_text() == export.text
     readme = (tmp_path / "out" / "README.md").read_text()
-    commands = [line.removeprefix("  $ ") for line in export.header if line.startswith("  $ ")]
+    commands = export.commands
     assert commands
     assert "```sh\n" + "\n".join(commands) + "\n```" in readme
     for file in export.files:

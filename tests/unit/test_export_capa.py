@@ -15,7 +15,7 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
-from advisor.formats.heading import folder
+from advisor.formats.folder import folder
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
@@ -68,7 +68,7 @@ def further(part: str, name: str, changes: dict[str, Any] | None = None) -> list
 
 
 def commands(name: str, changes: dict[str, Any] | None = None) -> list[str]:
-    return [line[4:] for line in exported(name, changes).header if line.startswith("  $ ")]
+    return exported(name, changes).commands
 
 
 def test_an_update_of_the_cluster_waits_for_the_one_before() -> None:

@@ -18,7 +18,7 @@ from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
 from advisor.formats.cloudformation.template import MOST_INLINE_BYTES, literal, sub
-from advisor.formats.writing import Export, export
+from advisor.formats.writing import Command, Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load
@@ -586,7 +586,7 @@ def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     assert len(found.text.encode()) > MOST_INLINE_BYTES
     assert (
         "--s3-bucket BUCKET"
-        in found.header[next(i for i, line in enumerate(found.header) if line.startswith("  $ "))]
+        in found.header[next(i for i, line in enumerate(found.header) if isinstance(line, Command))]
     )
 
 

@@ -20,10 +20,10 @@ from yaml import CSafeLoader
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.coverage import fields
-from advisor.formats.heading import README, folder
+from advisor.formats.folder import README, folder
 from advisor.formats.shell import word
 from advisor.formats.writing import Export, export
-from advisor.formats.yaml.comments import COMMAND, one_line
+from advisor.formats.yaml.comments import one_line
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load
@@ -65,7 +65,7 @@ def live(command: str) -> str:
 
 
 def commands(found: Export) -> list[str]:
-    return [line.removeprefix(COMMAND) for line in found.header if line.startswith(COMMAND)]
+    return found.commands
 
 
 def runs_nothing_of_it(found: Export) -> None:

@@ -14,7 +14,7 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
-from advisor.formats.heading import folder
+from advisor.formats.folder import folder
 from advisor.formats.writing import Export, export
 from advisor.model.paths import replace
 from advisor.presets import load
@@ -59,7 +59,7 @@ def server_flags(changes: dict[str, Any] | None = None) -> dict[str, str]:
 
 
 def commands(found: Export) -> list[str]:
-    return [line.removeprefix("  $ ") for line in found.header if line.startswith("  $ ")]
+    return found.commands
 
 
 # --- whole files ---------------------------------------------------------------------------------
@@ -309,7 +309,7 @@ def test_a_label_no_kubelet_may_set_is_left_out_and_said_so(labels: dict[str, st
     (join,) = further("join-workers", found)
     arguments = {e["name"]: e["value"] for e in join["nodeRegistration"]["kubeletExtraArgs"]}
     assert arguments["node-labels"] == "ok=y"
-    assert any("nodes.pools[workers].labels" in line for line in found.header)
+    assert "nodes.pools[workers].labels" in found.text
 
 
 def test_pods_per_node_are_a_patch_of_the_pool() -> None:

@@ -9,7 +9,7 @@ import pytest
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.heading import no_way_out
-from advisor.formats.writing import export
+from advisor.formats.writing import Command, export
 from advisor.model import paths
 
 CATALOG = bundled()
@@ -37,7 +37,7 @@ def test_what_to_bring_inside_is_said_before_the_first_command(
     lines = header(target, preset, **{"network.nat.mode": "none"})
     said = next(i for i, line in enumerate(lines) if SAID in line)
     assert where in lines[said]
-    assert said < next(i for i, line in enumerate(lines) if line.startswith("  $ "))
+    assert said < next(i for i, line in enumerate(lines) if isinstance(line, Command))
     assert not any(
         SAID in line for line in header(target, preset, **{"network.nat.mode": "per-zone"})
     )

@@ -11,6 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from ruamel.yaml import YAML
 
+from advisor.formats.writing import Command
 from advisor.formats.yaml.comments import Noted, comment, noted_paths, plain, stream
 
 # A lone surrogate cannot stand in any YAML file; a design file cannot bring one in.
@@ -90,7 +91,7 @@ def test_no_marker_before_the_first_document() -> None:
 
 
 def test_comments_are_wrapped_but_commands_are_not() -> None:
-    lines = comment(["word " * 60, "  $ run " + "--flag " * 40])
+    lines = comment(["word " * 60, Command("run " + "--flag " * 40)])
     assert max(map(len, lines[:-1])) <= 100
     assert lines[-1].startswith("#   $ run --flag")
 

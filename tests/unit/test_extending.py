@@ -115,11 +115,16 @@ def test_a_small_exporter_is_one_file_of_a_package(
     site.mkdir()
     (site / "METADATA").write_text("Metadata-Version: 2.1\nName: wall\nVersion: 1.0\n")
     (site / "entry_points.txt").write_text(
-        "[k8s_advisor.formats]\nwall = wall\nbroken = not_there\n"
+        "[k8s_advisor.formats]\nwall = wall\nbroken = not_there\nempty = json\n"
     )
 
     assert _run(tmp_path, "export", "wall", "ha-kops") == "ha-kops in eu-central-1\n"
+    _run(tmp_path, "export", "wall", "ha-kops", "-o", "out/")
+    assert (tmp_path / "out/wall.txt").read_text() == "ha-kops in eu-central-1\n"
+    assert "| `name` | Expressed | `the first line` |" in (tmp_path / "out/README.md").read_text()
     monkeypatch.syspath_prepend(tmp_path)
-    assert targets()[-2:] == ("broken", "wall")
+    assert targets()[-3:] == ("broken", "empty", "wall")
     with pytest.raises(AdvisorError, match="The target 'broken' cannot be loaded"):
         versions("broken")
+    with pytest.raises(AdvisorError, match="has no attribute 'export'"):
+        versions("empty")

@@ -11,7 +11,7 @@ from advisor.catalog import bundled
 from advisor.errors import DocumentError
 from advisor.evaluate import Evaluation, evaluate
 from advisor.formats.coverage import State
-from advisor.formats.heading import folder
+from advisor.formats.folder import folder
 from advisor.formats.imported import How, Imported
 from advisor.formats.reading import read, read_files
 from advisor.formats.sources import InputFile

@@ -10,7 +10,7 @@ import pytest
 from advisor import presets
 from advisor.actions.rewrite import Original, rewritten
 from advisor.catalog import bundled
-from advisor.formats.heading import folder
+from advisor.formats.folder import folder
 from advisor.formats.reading import read
 from advisor.formats.writing import export
 from advisor.formats.yaml.splice import NotMergedError

@@ -21,8 +21,8 @@ from advisor.formats.capa.self_managed import self_managed
 from advisor.formats.capa.workers import workers
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.eks.features import auto_mode
-from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.manifests import Companion, as_export
+from advisor.formats.writing import Export
 from advisor.model.design import Design
 
 WRITTEN_FOR: Final = "2.13"
@@ -48,20 +48,17 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     manifests = documents(design, catalog)
     draft = Draft(design, catalog, WRITTEN_FOR)
-    further = companions(draft)
-    covered = coverage(design, catalog)
-    written = set(noted_paths([manifests, *further.values()]))
-    lines = header(draft, covered, written)
-    return Export(
+    beside = [
+        Companion(part, _PARTS[part], title(draft, _PARTS[part]), found)
+        for part, found in companions(draft).items()
+    ]
+    return as_export(
         "capa",
-        stream(manifests, lines),
-        covered,
-        tuple(
-            ExportFile(draft.file(part), stream(found, title(draft, _PARTS[part])), _PARTS[part])
-            for part, found in further.items()
-        ),
-        file=draft.file(),
-        header=tuple(lines),
+        draft,
+        manifests,
+        header=header(draft),
+        coverage=coverage(design, catalog),
+        companions=beside,
     )
 
 

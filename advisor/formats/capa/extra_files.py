@@ -16,7 +16,7 @@ from advisor.formats.eksctl.network import given
 from advisor.formats.eksctl.nodes import fargate_profiles
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
-from advisor.formats.yaml.comments import Noted
+from advisor.formats.yaml.comments import Documents, Noted
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ServiceDns
 from advisor.plan.layout import pool_zones
@@ -106,7 +106,6 @@ def _association(draft: Draft, name: str, title: str) -> dict[str, Any]:
 
 # Objects for the cluster itself, and the roles.
 
-Documents = Sequence[Mapping[str, Any]]
 
 ETCD_IMAGE: Final = "quay.io/coreos/etcd"
 _COPY_IMAGE: Final = "public.ecr.aws/aws-cli/aws-cli:latest"

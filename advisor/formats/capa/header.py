@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import Final
 
@@ -22,7 +22,7 @@ from advisor.formats.capa.draft import (
 from advisor.formats.capa.eks_plane import VERSION_OF, addon_names, known_version, takes_addons
 from advisor.formats.capa.extra_files import backup_bucket, companions, uses_karpenter
 from advisor.formats.capa.network import key_name
-from advisor.formats.coverage import Coverage
+from advisor.formats.charts import KARPENTER, autoscaler_values, on_control_plane
 from advisor.formats.drafting import cluster_autoscaler, load_balancer_controller, private_nodes
 from advisor.formats.eks.features import (
     TIERS,
@@ -33,8 +33,8 @@ from advisor.formats.eks.features import (
     public_endpoint,
 )
 from advisor.formats.eks.karpenter import version as karpenter_version
-from advisor.formats.heading import on_control_plane, unsaid
 from advisor.formats.shell import word
+from advisor.formats.writing import Command
 from advisor.model.vocabulary import Cni, EksAuthMode, Encryption, Interruption, Scheme, ServiceDns
 from advisor.plan.network import GATEWAY_ENDPOINTS
 from advisor.rules.functions import minor as minor_number
@@ -166,19 +166,15 @@ def controllers(draft: Draft) -> Iterator[str]:
 
 def _autoscaler(draft: Draft) -> str:
     """Next to Cluster API, for it moves MachineDeployments, and looks into the cluster."""
-    wanted = draft.design.autoscaling.cluster_autoscaler
-    exact = wanted.version if wanted.version and wanted.version.count(".") == 2 else None
     values = (
         "cloudProvider=clusterapi,clusterAPIMode=kubeconfig-incluster,"
         f"clusterAPIKubeconfigSecret={word(draft.cluster)}-kubeconfig,"
         f"autoDiscovery.clusterName={word(draft.cluster)},"
-        f"extraArgs.expander={word(wanted.expander)},"
-        f"extraArgs.balance-similar-node-groups={str(wanted.balance_similar).lower()}"
+        f"{autoscaler_values(draft.design)}"
     )
-    image = f",image.tag=v{exact}" if exact else ""
     return (
         f"helm upgrade --install {word(draft.name('autoscaler'))} cluster-autoscaler "
-        f"--repo https://kubernetes.github.io/autoscaler --set {values}{image}"
+        f"--repo https://kubernetes.github.io/autoscaler --set {values}"
     )
 
 
@@ -390,7 +386,7 @@ def _karpenter(draft: Draft) -> Iterator[str]:
     if draft.design.autoscaling.karpenter.zonal_shift:
         settings.append("settings.enableZonalShift=true")
     yield (
-        "helm upgrade --install karpenter oci://public.ecr.aws/karpenter/karpenter --version "
+        f"helm upgrade --install karpenter {KARPENTER} --version "
         f"{karpenter_version(draft.eks)} --namespace karpenter --create-namespace "
         f"--kubeconfig {word(draft.cluster)}.kubeconfig --set {','.join(settings)}"
     )
@@ -447,8 +443,8 @@ _FIRST: Final = (
 )
 
 
-def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -> list[str]:
-    """The lines of the header; ``written`` are the fields that stand beside a line below."""
+def header(draft: Draft) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     return [
         *title(draft, f"Cluster {draft.cluster}"),
         "",
@@ -458,11 +454,10 @@ def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -
         *_reach(draft),
         *_tested(draft),
         _FIRST,
-        *(f"  $ {command}" for command in prepare(draft)),
+        *map(Command, prepare(draft)),
         "Apply, in this order:",
-        *(f"  $ {command}" for command in commands(draft)),
+        *map(Command, commands(draft)),
         *_remarks(draft),
-        *unsaid(coverage, draft.notes, set(written)),
     ]
 
 

@@ -14,8 +14,13 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from advisor.errors import ExportError
+from advisor.formats.coverage import Coverage
+from advisor.formats.drafting import Draft
+from advisor.formats.heading import losses, other_notes
+from advisor.formats.manifests import Companion, companion_files
 from advisor.formats.shell import word
-from advisor.formats.yaml.comments import Noted, comment, plain, stream
+from advisor.formats.writing import Export
+from advisor.formats.yaml.comments import Noted, comment, noted_paths, plain, stream
 
 MOST_INLINE_BYTES: Final = 51_200
 """A larger template goes through a bucket (CloudFormation quotas: template body in a request)."""
@@ -211,20 +216,6 @@ class Template:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class Written:
-    """A template as text, and how it must travel."""
-
-    text: str
-    size_bytes: int
-    header: tuple[str, ...]
-
-    @property
-    def inline(self) -> bool:
-        """Whether it fits into a request; a larger one goes through a bucket."""
-        return self.size_bytes <= MOST_INLINE_BYTES
-
-
 def _names(tree: Any) -> Iterator[str]:
     """What ``Ref`` and ``Fn::Sub`` name in ``tree``."""
     if isinstance(tree, Noted):
@@ -248,7 +239,13 @@ Header = Callable[[bool, bool], Sequence[str]]
 """
 
 
-def written(template: Template, header: Header) -> Written:
+def written(
+    draft: Draft,
+    template: Template,
+    header: Header,
+    coverage: tuple[Coverage, ...],
+    companions: Sequence[Companion],
+) -> Export:
     """``template`` as YAML below its header, with the reason beside each decision.
 
     Where the reasons make it too large for a request, it is written without them; where that is
@@ -259,16 +256,26 @@ def written(template: Template, header: Header) -> Written:
     """
     _check(template)
     tree = template.tree()
+    files = companion_files(draft, companions)
+
+    def below_header(body: str, *, inline: bool, reasons: bool) -> Export:
+        lines = header(inline, reasons)
+        notes = other_notes(draft.notes, noted_paths([tree, companions]) if reasons else ())
+        text = "\n".join((*comment([*lines, *losses(coverage), *notes]), body))
+        return Export(
+            "cloudformation", text, coverage, files, draft.file(), header=(*lines, *notes)
+        )
+
     body = stream([tree], ())
-    fits = _text(body, header(True, True))
-    if not fits.inline and _without_comments(body) <= MOST_INLINE_BYTES:
-        fits = _text(stream([plain(tree)], ()), header(True, False))
-    if fits.inline:
+    fits = below_header(body, inline=True, reasons=True)
+    if _bytes(fits) > MOST_INLINE_BYTES >= _without_comments(body):
+        fits = below_header(stream([plain(tree)], ()), inline=True, reasons=False)
+    if _bytes(fits) <= MOST_INLINE_BYTES:
         return fits
-    large = _text(body, header(False, True))
-    if large.size_bytes > MOST_BYTES:
+    large = below_header(body, inline=False, reasons=True)
+    if _bytes(large) > MOST_BYTES:
         raise ExportError(
-            f"The template has {large.size_bytes:,} bytes; CloudFormation takes {MOST_BYTES:,}.",
+            f"The template has {_bytes(large):,} bytes; CloudFormation takes {MOST_BYTES:,}.",
             hint="Use fewer node pools, or split the design.",
         )
     return large
@@ -280,9 +287,8 @@ def _without_comments(body: str) -> int:
     return sum(len(line.encode()) for line in lines if not line.lstrip().startswith("#"))
 
 
-def _text(body: str, header: Sequence[str]) -> Written:
-    text = "\n".join((*comment(header), body))
-    return Written(text, len(text.encode()), tuple(header))
+def _bytes(export: Export) -> int:
+    return len(export.text.encode())
 
 
 def _check(template: Template) -> None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
 from advisor.formats.drafting import Draft, compact, windows
-from advisor.formats.eks.features import full_version
+from advisor.formats.eks.features import BUILT_IN_POOLS, full_version
 from advisor.formats.eks.pools import labels, taints
+from advisor.formats.yaml.comments import Documents
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, NodeSubnets, VolumeType
 from advisor.plan.layout import pool_zones
@@ -206,3 +207,14 @@ def _disks(pool: NodePool) -> list[dict[str, Any]]:
     }
     device = {"bottlerocket": "/dev/xvdb", "windows2022": "/dev/sda1"}.get(alias(pool), "/dev/xvda")
     return [{"deviceName": device, "ebs": compact(ebs)}]
+
+
+def auto_pools(draft: Draft, pools: Iterable[NodePool]) -> Documents:
+    """NodePools of Auto Mode beside those it brings."""
+    return tuple(
+        node_pool(
+            draft, pool, pool.name, pool.max, capacity_types(pool), node_class=AUTO_MODE_CLASS
+        )
+        for pool in pools
+        if pool.name not in BUILT_IN_POOLS and pool.max
+    )

@@ -8,7 +8,7 @@ loader, validation and template code.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -18,11 +18,12 @@ from advisor.formats.coverage import Coverage, assess
 from advisor.formats.eksctl.cluster import cluster_config
 from advisor.formats.eksctl.coverage import table
 from advisor.formats.eksctl.draft import Draft
-from advisor.formats.eksctl.header import Documents, companions, header, title
+from advisor.formats.eksctl.header import companions, header, title
 from advisor.formats.imported import Objection, Reading
+from advisor.formats.manifests import Companion, as_export
 from advisor.formats.releases import release_for
-from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.writing import Export
+from advisor.formats.yaml.comments import Documents
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
@@ -53,19 +54,17 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     config, further = documents(design, catalog)
     draft = Draft(design, catalog, _release(design))
-    covered = coverage(design, catalog)
-    written = set(_written(config, further))
-    lines = header(draft, covered, written)
-    return Export(
+    beside = [
+        Companion(part, _PARTS[part], title(draft, _PARTS[part]), found)
+        for part, found in further.items()
+    ]
+    return as_export(
         "eksctl",
-        stream([config], lines),
-        covered,
-        tuple(
-            ExportFile(draft.file(part), stream(found, title(draft, _PARTS[part])), _PARTS[part])
-            for part, found in further.items()
-        ),
-        file=draft.file(),
-        header=tuple(lines),
+        draft,
+        [config],
+        header=header(draft),
+        coverage=coverage(design, catalog),
+        companions=beside,
     )
 
 
@@ -92,12 +91,6 @@ def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
 
 def _release(design: Design) -> str:
     return release_for(design, Tool.EKSCTL, VERSIONS)
-
-
-def _written(config: Mapping[str, Any], further: Mapping[str, Documents]) -> Iterator[str]:
-    yield from noted_paths(config)
-    for found in further.values():
-        yield from noted_paths(found)
 
 
 @dataclass(frozen=True, slots=True)

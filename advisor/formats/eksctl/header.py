@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Final
+from collections.abc import Iterator
+from typing import Final
 
 from advisor.formats import heading
-from advisor.formats.coverage import Coverage
+from advisor.formats.charts import KARPENTER, autoscaler_values
 from advisor.formats.drafting import cluster_autoscaler, compact, load_balancer_controller
 from advisor.formats.eks.features import (
-    BUILT_IN_POOLS,
     Form,
     auto_mode,
     existing_subnets,
@@ -18,7 +17,10 @@ from advisor.formats.eks.features import (
     kubernetes_minor,
     public_endpoint,
 )
-from advisor.formats.eks.karpenter import AUTO_MODE_CLASS, capacity_types, node_pool, version
+from advisor.formats.eks.karpenter import (
+    auto_pools,
+    version,
+)
 from advisor.formats.eksctl.addons import network_addons
 from advisor.formats.eksctl.capabilities import (
     OPTIONAL_ENDPOINTS,
@@ -30,24 +32,22 @@ from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.groups import node_groups
 from advisor.formats.eksctl.network import given
 from advisor.formats.eksctl.nodes import manifests
-from advisor.formats.heading import unsaid
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
-from advisor.formats.yaml.comments import Noted
+from advisor.formats.writing import Command
+from advisor.formats.yaml.comments import Documents, Noted
 from advisor.model.design import Design
 from advisor.model.vocabulary import EksAuthMode, Interruption
 
 GATEWAYS: Final = ("s3", "dynamodb")
 """Endpoints that are routes."""
 
-Documents = Sequence[Mapping[str, Any]]
-
 
 def companions(draft: Draft) -> dict[str, Documents]:
     """The documents of each further file, by the part of its name."""
     found: dict[str, Documents] = {
         "karpenter": manifests(draft),
-        "nodepools": auto_pools(draft),
+        "nodepools": auto_pools(draft, pools(draft.design, Form.AUTO)),
         "nodegroups": second_config(draft),
         "storage": storage_class(draft, built_in=auto_mode(draft.design)),
         "endpoints": endpoints(draft),
@@ -72,19 +72,6 @@ def second_config(draft: Draft) -> Documents:
             **compact(node_groups(draft)),
         },
     )
-
-
-def auto_pools(draft: Draft) -> Documents:
-    """NodePools of Auto Mode beside those it brings."""
-    return tuple(
-        node_pool(
-            draft, pool, pool.name, pool.max,
-            capacity_types(pool),
-            node_class=AUTO_MODE_CLASS,
-        )
-        for pool in pools(draft.design, Form.AUTO)
-        if pool.name not in BUILT_IN_POOLS and pool.max
-    )  # fmt: skip
 
 
 def own_endpoints(design: Design) -> tuple[str, ...]:
@@ -157,9 +144,6 @@ def _resource_name(service: str, number: int) -> str:
     """A name CloudFormation takes: letters and digits, no two alike."""
     letters = "".join(char for char in service.title() if char.isascii() and char.isalnum())
     return f"Endpoint{number + 1}{letters}"[:255]
-
-
-_KARPENTER_CHART: Final = "oci://public.ecr.aws/karpenter/karpenter"
 
 
 # The comment at the top of the file.
@@ -249,7 +233,7 @@ def _karpenter(draft: Draft) -> Iterator[str]:
         settings.append("settings.enableZonalShift=true")
     if settings:
         yield (
-            f"helm upgrade karpenter {_KARPENTER_CHART} --version {version(draft)} "
+            f"helm upgrade karpenter {KARPENTER} --version {version(draft)} "
             f"--namespace karpenter --reuse-values --set {','.join(settings)}"
         )
 
@@ -270,19 +254,15 @@ def _charts(draft: Draft) -> Iterator[str]:
             f"--set {values}{_account(draft, 'serviceAccount')}"
         )
     if cluster_autoscaler(design):
-        wanted = design.autoscaling.cluster_autoscaler
-        exact = wanted.version if wanted.version and wanted.version.count(".") == 2 else None
         values = (
             f"autoDiscovery.clusterName={name},awsRegion={region},"
             "rbac.serviceAccount.name=cluster-autoscaler,"
-            f"extraArgs.expander={word(wanted.expander)},"
-            f"extraArgs.balance-similar-node-groups={str(wanted.balance_similar).lower()}"
+            f"{autoscaler_values(draft.design)}"
         )
-        image = f",image.tag=v{exact}" if exact else ""
         yield (
             "helm upgrade --install cluster-autoscaler cluster-autoscaler "
             "--repo https://kubernetes.github.io/autoscaler --namespace kube-system "
-            f"--set {values}{image}{_account(draft, 'rbac.serviceAccount')}"
+            f"--set {values}{_account(draft, 'rbac.serviceAccount')}"
         )
 
 
@@ -292,8 +272,8 @@ def _account(draft: Draft, prefix: str) -> str:
     return f",{prefix}.create=false" if identity.pod_identity or identity.irsa else ""
 
 
-def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -> list[str]:
-    """The lines of the header; ``written`` are the fields that stand beside a line below."""
+def header(draft: Draft) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     return [
         *title(draft, f"Cluster {draft.design.name}"),
         "",
@@ -301,9 +281,8 @@ def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -
         "",
         *heading.for_eks(draft.design),
         "Apply, in this order:",
-        *(f"  $ {command}" for command in commands(draft)),
+        *map(Command, commands(draft)),
         *_remarks(draft),
-        *unsaid(coverage, draft.notes, set(written)),
     ]
 
 

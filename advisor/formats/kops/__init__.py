@@ -23,8 +23,8 @@ from advisor.formats.kops.groups import instance_groups
 from advisor.formats.kops.header import header
 from advisor.formats.kops.network import Subnets
 from advisor.formats.kops.releases import VERSIONS, WRITTEN_FOR, release
+from advisor.formats.manifests import as_export
 from advisor.formats.writing import Export
-from advisor.formats.yaml.comments import noted_paths, stream
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 
@@ -39,11 +39,9 @@ def export(design: Design, catalog: Catalog) -> Export:
             the API's DNS name has no zone.
     """
     documents = manifests(design, catalog)
-    covered = coverage(design, catalog)
     draft = Draft(design, catalog, release(design))
-    lines = header(draft, covered, noted_paths(documents))
-    return Export(
-        "kops", stream(documents, lines), covered, file=f"{design.name}.yaml", header=tuple(lines)
+    return as_export(
+        "kops", draft, documents, header=header(draft), coverage=coverage(design, catalog)
     )
 
 

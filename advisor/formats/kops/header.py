@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
 from typing import Final
 
 from advisor.formats import heading
-from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import irsa
-from advisor.formats.heading import unsaid
 from advisor.formats.kops.capabilities import apiserver_nodes
 from advisor.formats.kops.draft import Draft, state_bucket, state_store
 from advisor.formats.kops.pod_network import uses_cilium_password
 from advisor.formats.shell import word
+from advisor.formats.writing import Command
 from advisor.model.text import printable
 
 _ENCRYPTION: Final = (
@@ -29,8 +27,8 @@ _IPSEC_KEYS: Final = (
 )
 
 
-def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -> list[str]:
-    """The lines of the header; ``written`` are the fields that stand beside a line below."""
+def header(draft: Draft) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     return [
         *heading.title(draft.design, f"Cluster {draft.cluster} for kops {draft.kops}"),
         "",
@@ -38,7 +36,6 @@ def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -
         "",
         *heading.for_kops(draft.design),
         *_commands(draft),
-        *unsaid(coverage, draft.notes, set(written)),
     ]
 
 
@@ -64,27 +61,31 @@ def _commands(draft: Draft) -> list[str]:
         title = f"Put your bucket for {bucket} (here and in configBase); then apply, in this order:"
     lines = [
         title,
-        f"  $ export KOPS_STATE_STORE={word(state_store(design))}",
+        Command(f"export KOPS_STATE_STORE={word(state_store(design))}"),
     ]
     if apiserver_nodes(design):
-        lines.append("  $ export KOPS_FEATURE_FLAGS=APIServerNodes")
+        lines.append(Command("export KOPS_FEATURE_FLAGS=APIServerNodes"))
     if design.etcd.backup.bucket_versioned:
         lines.append(
-            f"  $ aws s3api put-bucket-versioning --bucket {word(bucket)} "
-            "--versioning-configuration Status=Enabled"
+            Command(
+                f"aws s3api put-bucket-versioning --bucket {word(bucket)} "
+                "--versioning-configuration Status=Enabled"
+            )
         )
-    lines.append(f"  $ kops create -f {file}")
+    lines.append(Command(f"kops create -f {file}"))
     if design.security.secrets_encryption:
-        lines.append(f"  $ {_ENCRYPTION}")
-        lines.append(f"  $ kops create secret encryptionconfig -f encryption.yaml --name {name}")
+        lines.append(Command(_ENCRYPTION))
+        lines.append(
+            Command(f"kops create secret encryptionconfig -f encryption.yaml --name {name}")
+        )
     if uses_cilium_password(draft):
-        lines.append(f"  $ {_IPSEC_KEYS}")
-        lines.append(f"  $ kops create secret ciliumpassword -f ipsec-keys --name {name}")
+        lines.append(Command(_IPSEC_KEYS))
+        lines.append(Command(f"kops create secret ciliumpassword -f ipsec-keys --name {name}"))
     if design.security.ssh_cidrs:
-        lines.append(f"  $ kops create sshpublickey {name} -i YOUR-KEY.pub")
+        lines.append(Command(f"kops create sshpublickey {name} -i YOUR-KEY.pub"))
     lines += [
-        f"  $ kops update cluster --name {name} --yes --admin",
-        f"  $ kops validate cluster --name {name} --wait 15m",
+        Command(f"kops update cluster --name {name} --yes --admin"),
+        Command(f"kops validate cluster --name {name} --wait 15m"),
     ]
     if irsa(design):
         lines.append(

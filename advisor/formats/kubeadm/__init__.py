@@ -6,8 +6,8 @@ control-plane machines, of each pool, of each dedicated etcd member, and what th
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog import Catalog
@@ -21,9 +21,10 @@ from advisor.formats.kubeadm.cluster import cluster_configuration, kube_proxy
 from advisor.formats.kubeadm.coverage import table
 from advisor.formats.kubeadm.draft import Draft, dedicated_etcd, etcd_members
 from advisor.formats.kubeadm.header import header, title
+from advisor.formats.manifests import Companion, as_export
 from advisor.formats.storage_class import storage_class
 from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.yaml.comments import Documents
 from advisor.formats.yaml.documents import Foreign, Tree
 from advisor.model.design import Design
 
@@ -35,8 +36,6 @@ WRITTEN_FOR: Final = "1.36"
 
 VERSIONS: Final = (WRITTEN_FOR,)
 
-Documents = Sequence[Mapping[str, Any]]
-
 
 def export(design: Design, catalog: Catalog) -> Export:
     """The configurations of ``design``, with a header that says what to run where.
@@ -47,22 +46,16 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     main, further = documents(design, catalog)
     draft = Draft(design, catalog)
-    covered = coverage(design, catalog)
-    everything = [*main, *(each for _, _, found in further for each in found)]
-    written = {path for document in everything for path in noted_paths(document)}
-    lines = header(draft, covered, written)
-    files = [
-        ExportFile(draft.file(part), stream(found, title(draft, about)), about)
-        for part, about, found in further
-    ]
-    return Export(
+    beside = [Companion(part, about, title(draft, about), found) for part, about, found in further]
+    made = as_export(
         "kubeadm",
-        stream(main, lines),
-        covered,
-        (*files, *_units(draft)),
-        file=draft.file(),
-        header=tuple(lines),
+        draft,
+        main,
+        header=header(draft),
+        coverage=coverage(design, catalog),
+        companions=beside,
     )
+    return replace(made, files=(*made.files, *_units(draft)))
 
 
 def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.formats.charts import TERMINATION_HANDLER, on_control_plane
 from advisor.formats.drafting import (
     cluster_autoscaler,
     irsa,
     load_balancer_controller,
     without_kube_proxy,
 )
-from advisor.formats.heading import TERMINATION_HANDLER, on_control_plane
 from advisor.formats.kubeadm.cluster import issuer
 from advisor.formats.kubeadm.draft import API_PORT, Draft, api_host, ranges
 from advisor.formats.shell import word

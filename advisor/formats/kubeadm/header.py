@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 
 from advisor.formats import heading
-from advisor.formats.coverage import Coverage
-from advisor.formats.heading import unsaid
 from advisor.formats.kubeadm import cluster as etcd
 from advisor.formats.kubeadm.after_join import VPC, afterwards, remarks
 from advisor.formats.kubeadm.cluster import AUDIT_POLICY, ENCRYPTION
@@ -21,6 +19,7 @@ from advisor.formats.kubeadm.draft import (
 )
 from advisor.formats.kubeadm.nodes import PATCHES, POOL_PATCH, pool_kubelet
 from advisor.formats.shell import word
+from advisor.formats.writing import Command, Detail
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer
 
 _CONFIG = "/etc/kubernetes/kubeadm.yaml"
@@ -28,7 +27,7 @@ _JOIN = "'$TOKEN $CA_CERT_HASH $CERTIFICATE_KEY'"
 
 
 def commands(draft: Draft) -> list[str]:
-    """The lines of the header: commands start with two blanks and ``$``."""
+    """Everything to run in order, and where."""
     after = afterwards(draft)
     return [
         *_before(draft),
@@ -37,7 +36,7 @@ def commands(draft: Draft) -> list[str]:
         *_further(draft),
         *_workers(draft),
         "With the kubeconfig of the first machine, from anywhere that reaches the API:",
-        *(f"  $ {command}" for command in after),
+        *map(Command, after),
         *(f"Put the id of the VPC in the place of {VPC}." for command in after if VPC in command),
         *remarks(draft),
     ]
@@ -78,21 +77,21 @@ def _etcd(draft: Draft) -> Iterator[str]:
     addresses = ", ".join(f"{each.name} {each.host}" for each in members)
     yield f"Dedicated etcd: {addresses}. Mount the volume of each at {etcd.VOLUME}."
     yield f"On {members[0].name}, then copy /etc/kubernetes/pki/etcd/ca.{{crt,key}} to the others:"
-    yield "  $ kubeadm init phase certs etcd-ca"
+    yield Command("kubeadm init phase certs etcd-ca")
     yield "On each etcd machine, with its own file for MEMBER:"
     unit = "/etc/systemd/system/kubelet.service.d"
-    yield f"  $ install -D -m 0644 {word(draft.design.name)}-20-etcd.conf {unit}/20-etcd.conf"
-    yield f"  $ install -D -m 0644 {word(draft.file('etcd-kubelet'))} {unit}/kubelet.conf"
-    yield "  $ systemctl daemon-reload && systemctl restart kubelet"
+    yield Command(f"install -D -m 0644 {word(draft.design.name)}-20-etcd.conf {unit}/20-etcd.conf")
+    yield Command(f"install -D -m 0644 {word(draft.file('etcd-kubelet'))} {unit}/kubelet.conf")
+    yield Command("systemctl daemon-reload && systemctl restart kubelet")
     config = f"--config {word(draft.design.name)}-MEMBER.yaml"
     for certificate in ("etcd-server", "etcd-peer", "etcd-healthcheck-client"):
-        yield f"  $ kubeadm init phase certs {certificate} {config}"
-    yield f"  $ kubeadm init phase etcd local {config}"
+        yield Command(f"kubeadm init phase certs {certificate} {config}")
+    yield Command(f"kubeadm init phase etcd local {config}")
     yield f"On {members[0].name}, then copy the three files to the first control-plane machine:"
     first = draft.file(members[0].name)
-    yield f"  $ kubeadm init phase certs apiserver-etcd-client --config {word(first)}"
-    yield (
-        "  /etc/kubernetes/pki/etcd/ca.crt, /etc/kubernetes/pki/apiserver-etcd-client.crt and .key"
+    yield Command(f"kubeadm init phase certs apiserver-etcd-client --config {word(first)}")
+    yield Detail(
+        "/etc/kubernetes/pki/etcd/ca.crt, /etc/kubernetes/pki/apiserver-etcd-client.crt and .key"
     )
 
 
@@ -100,18 +99,18 @@ def _first(draft: Draft) -> Iterator[str]:
     yield f"On the first control-plane machine, {control_plane_members(draft.design)[0].name}:"
     yield from _server_files(draft)
     if draft.design.security.secrets_encryption:
-        yield "  $ export ENCRYPTION_KEY=$(head -c 32 /dev/urandom | base64)"
-        yield (
-            f"  $ envsubst '$ENCRYPTION_KEY' < {word(draft.file('encryption'))} | "
+        yield Command("export ENCRYPTION_KEY=$(head -c 32 /dev/urandom | base64)")
+        yield Command(
+            f"envsubst '$ENCRYPTION_KEY' < {word(draft.file('encryption'))} | "
             f"install -D -m 0600 /dev/stdin {ENCRYPTION}"
         )
-    yield f"  $ kubeadm config validate --config {word(draft.file())}"
-    yield f"  $ kubeadm init --config {word(draft.file())} --upload-certs"
+    yield Command(f"kubeadm config validate --config {word(draft.file())}")
+    yield Command(f"kubeadm init --config {word(draft.file())} --upload-certs")
 
 
 def _server_files(draft: Draft) -> Iterator[str]:
     if draft.design.security.audit_log:
-        yield f"  $ install -D -m 0600 {word(draft.file('audit-policy'))} {AUDIT_POLICY}"
+        yield Command(f"install -D -m 0600 {word(draft.file('audit-policy'))} {AUDIT_POLICY}")
 
 
 def _further(draft: Draft) -> Iterator[str]:
@@ -119,13 +118,13 @@ def _further(draft: Draft) -> Iterator[str]:
         "Still there, for the machines that join; set the three to the same values on each of them "
         "(the token lives for a day, the key 2 hours):"
     )
-    yield "  $ export TOKEN=$(kubeadm token create)"
-    yield (
-        "  $ export CA_CERT_HASH=sha256:$(openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | "
+    yield Command("export TOKEN=$(kubeadm token create)")
+    yield Command(
+        "export CA_CERT_HASH=sha256:$(openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | "
         "openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)"
     )
-    yield (
-        "  $ export CERTIFICATE_KEY=$(kubeadm init phase upload-certs --upload-certs "
+    yield Command(
+        "export CERTIFICATE_KEY=$(kubeadm init phase upload-certs --upload-certs "
         f"--config {word(draft.file())} | tail -1)"
     )
     others = control_plane_members(draft.design)[1:]
@@ -135,9 +134,9 @@ def _further(draft: Draft) -> Iterator[str]:
     yield f"On each further control-plane machine, one after the other ({names}):"
     yield from _server_files(draft)
     if draft.design.security.secrets_encryption:
-        yield f"  {ENCRYPTION} is copied from the first machine: all need the same key."
-    yield f"  $ envsubst {_JOIN} < {word(draft.file('control-plane'))} > {_CONFIG}"
-    yield f"  $ kubeadm join --config {_CONFIG}"
+        yield Detail(f"{ENCRYPTION} is copied from the first machine: all need the same key.")
+    yield Command(f"envsubst {_JOIN} < {word(draft.file('control-plane'))} > {_CONFIG}")
+    yield Command(f"kubeadm join --config {_CONFIG}")
 
 
 def _workers(draft: Draft) -> Iterator[str]:
@@ -145,13 +144,13 @@ def _workers(draft: Draft) -> Iterator[str]:
         yield f"On each machine of the pool {pool.name}:"
         if pool_kubelet(draft, pool):
             kubelet = draft.file(f"kubelet-{pool.name}")
-            yield f"  $ install -D -m 0644 {word(kubelet)} {PATCHES}/{POOL_PATCH}"
-        yield f"  $ envsubst {_JOIN} < {word(draft.file(f'join-{pool.name}'))} > {_CONFIG}"
-        yield f"  $ kubeadm join --config {_CONFIG}"
+            yield Command(f"install -D -m 0644 {word(kubelet)} {PATCHES}/{POOL_PATCH}")
+        yield Command(f"envsubst {_JOIN} < {word(draft.file(f'join-{pool.name}'))} > {_CONFIG}")
+        yield Command(f"kubeadm join --config {_CONFIG}")
 
 
-def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -> list[str]:
-    """The lines of the header; ``written`` are the fields that stand beside a line below."""
+def header(draft: Draft) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     return [
         *title(draft, f"Cluster {draft.design.name}"),
         "",
@@ -159,7 +158,6 @@ def header(draft: Draft, coverage: Sequence[Coverage], written: Iterable[str]) -
         "",
         *heading.for_kubeadm(draft.design),
         *commands(draft),
-        *unsaid(coverage, draft.notes, set(written)),
     ]
 
 

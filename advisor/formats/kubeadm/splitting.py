@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.kubeadm.configurations import configurations, pool_names, titles
-from advisor.formats.writing import Export, ExportFile
+from advisor.formats.writing import Command, Export, ExportFile
 from advisor.formats.yaml.documents import Foreign, parse_foreign
 from advisor.formats.yaml.splice import is_json
 
@@ -35,7 +35,7 @@ def parted(changed: Export, before: Export) -> Export:
         "",
         "These are your own files, changed where the design has changed, and nowhere else.",
         "Before kubeadm reads one:",
-        f"  $ kubeadm config validate --config {changed.file}",
+        Command(f"kubeadm config validate --config {changed.file}"),
     )
     return replace(changed, files=new, apart=cut if len(cut) > 1 else (), header=lines)
 

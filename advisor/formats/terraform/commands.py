@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from advisor.formats import heading
 from advisor.formats.cloudformation.eks.cluster import log_group
 from advisor.formats.cloudformation.eks.header import companions, in_cluster
-from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import Draft, cluster_autoscaler
 from advisor.formats.eks.features import auto_mode, public_endpoint
 from advisor.formats.shell import word
+from advisor.formats.writing import Command
 
 
-def header(
-    draft: Draft, coverage: Sequence[Coverage], noted: Collection[str], files: Sequence[str]
-) -> list[str]:
-    """The lines of the header; ``noted`` are the fields that stand beside a line below."""
+def header(draft: Draft, files: Sequence[str]) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     design = draft.design
     return [
         *heading.title(design, f"Cluster {design.name} for Terraform and OpenTofu"),
@@ -33,10 +31,9 @@ def header(
         "",
         *heading.for_eks(design),
         "Apply, in this order (tofu and terraform take the same words):",
-        *(f"  $ {command}" for command in _commands(draft)),
+        *map(Command, _commands(draft)),
         *([f"Files that belong to this export: {', '.join(files)}."] if files else []),
         *_later(draft),
-        *heading.unsaid(coverage, draft.notes, set(noted)),
     ]
 
 

@@ -18,7 +18,7 @@ from advisor.formats.cloudformation.eks.identities import Way, identities, way
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.drafting import Draft
 from advisor.formats.eks.features import kubernetes_minor, public_endpoint
-from advisor.formats.heading import title
+from advisor.formats.heading import losses, other_notes, title
 from advisor.formats.shell import word
 from advisor.formats.terraform.addons import Addons, interruptions
 from advisor.formats.terraform.cluster import cluster
@@ -90,7 +90,8 @@ def export(design: Design, catalog: Catalog) -> Export:
     objects = companions(draft)
     noted = {*noted_fields(block for blocks in files.values() for block in blocks)}
     noted |= {path for documents in objects.values() for path in noted_paths(documents)}
-    told = header(draft, covered, noted, [draft.file(part) for part in objects])
+    notes = other_notes(draft.notes, noted)
+    told = header(draft, [draft.file(part) for part in objects])
     policies: dict[str, Any] = {}
     apart = [
         ExportFile(name, written(_with_policies(blocks, policies)), _ABOUT[name])
@@ -105,14 +106,14 @@ def export(design: Design, catalog: Catalog) -> Export:
     whole = (block for blocks in files.values() for block in _with_policies(blocks, None))
     return Export(
         "terraform",
-        written(whole, told),
+        written(whole, [*told, *losses(covered), *notes]),
         covered,
         tuple(
             ExportFile(draft.file(part), stream(documents, title(design, PARTS[part])), PARTS[part])
             for part, documents in objects.items()
         ),
         file="main.tf",
-        header=tuple(told),
+        header=(*told, *notes),
         apart=tuple(apart),
     )
 

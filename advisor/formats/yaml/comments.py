@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from textwrap import wrap
 from typing import Any
 
+from advisor.formats.writing import Command, Detail
 from advisor.model.document import emit_yaml
 from advisor.model.text import printable, scalar_text
 
-COMMAND = "  $ "
-"""What a command starts with in a header. It stands as it is, so that it can be copied."""
+Documents = Sequence[Mapping[str, Any]]
 
 _WIDTH = 98
 _LONGEST_NOTE = 500
@@ -30,7 +30,7 @@ class Noted:
     path: str = ""
 
 
-def stream(documents: Sequence[Mapping[str, Any]], header: Sequence[str]) -> str:
+def stream(documents: Documents, header: Sequence[str]) -> str:
     """The documents as one YAML stream below a header comment; ends with a line feed.
 
     No marker stands before the first document: kops would take the comment above it for a
@@ -41,14 +41,14 @@ def stream(documents: Sequence[Mapping[str, Any]], header: Sequence[str]) -> str
 
 
 def comment(lines: Sequence[str], width: int = _WIDTH) -> list[str]:
-    """The lines as comments, wrapped; an indented line keeps its indent where it goes on."""
+    """The lines as comments, wrapped; a detail keeps its indent where it goes on."""
     found: list[str] = []
     for line in lines:
-        if line.startswith(COMMAND):
-            found.append(f"# {line}")
+        if isinstance(line, Command):
+            found.append(f"#   $ {line}")
             continue
         text = one_line(line)
-        indent = " " * (len(line) - len(line.lstrip(" ")) if text else 0)
+        indent = "  " if isinstance(line, Detail) else ""
         first, *rest = wrap(text, width - len(indent) - 4) or [""]
         found.append(f"# {indent}{first}".rstrip())
         found += [f"# {indent}  {part}" for part in rest]

@@ -27,9 +27,8 @@ from advisor.errors import AdvisorError, StorageError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import elsewhere
 from advisor.formats.coverage import State
-from advisor.formats.heading import README, files_of
+from advisor.formats.folder import README, files_of
 from advisor.formats.writing import export, targets
-from advisor.formats.yaml.comments import COMMAND
 from advisor.report.repairs import diff
 from advisor.report.text import count
 from advisor.session import describe_effect, effect
@@ -112,9 +111,10 @@ async def write_report(app: App[Any], record: Record, page: str, name: str) -> s
 
 def _next_step(export: Export, path: Path, *, folder: bool) -> str:
     """The first command, and where the others are."""
-    text = export.header if folder else named(export, path.name).text.splitlines()
-    lines = [line.removeprefix("# ") for line in text]
-    commands = [line.removeprefix(COMMAND) for line in lines if line.startswith(COMMAND)]
+    if not folder:
+        export = named(export, path.name)
+    # An edit of people's own file has no header of ours, and its cluster exists already.
+    commands = [each for each in export.commands if folder or each in export.text]
     if not commands:
         return ""
     first = f"cd {quote(str(path))} && {commands[0]}" if folder else commands[0]

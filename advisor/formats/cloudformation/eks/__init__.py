@@ -7,8 +7,6 @@ and add-ons that need nodes.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.cloudformation.eks.coverage import table
@@ -17,8 +15,8 @@ from advisor.formats.cloudformation.eks.stack import stack
 from advisor.formats.cloudformation.template import Template, written
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.drafting import Draft
-from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.manifests import Companion
+from advisor.formats.writing import Export
 from advisor.model.design import Design
 
 __all__ = ["coverage", "export", "template"]
@@ -32,22 +30,16 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     draft = Draft(design, catalog)
     made = template(design, catalog)
-    covered = coverage(design, catalog)
-    noted = set(_noted(draft, made))
-    found = written(
+    beside = [
+        Companion(part, PARTS[part], title(draft, PARTS[part]), found)
+        for part, found in companions(draft).items()
+    ]
+    return written(
+        draft,
         made,
-        lambda inline, reasons: header(draft, made, covered, noted, inline=inline, reasons=reasons),
-    )
-    return Export(
-        "cloudformation",
-        found.text,
-        covered,
-        tuple(
-            ExportFile(draft.file(part), stream(documents, title(draft, PARTS[part])), PARTS[part])
-            for part, documents in companions(draft).items()
-        ),
-        file=draft.file(),
-        header=found.header,
+        lambda inline, reasons: header(draft, made, inline=inline, reasons=reasons),
+        coverage(design, catalog),
+        beside,
     )
 
 
@@ -70,9 +62,3 @@ def template(design: Design, catalog: Catalog) -> Template:
 def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     """What becomes of each field of ``design``; also where ``export`` refuses it."""
     return assess(design, table(Draft(design, catalog)))
-
-
-def _noted(draft: Draft, made: Template) -> Iterator[str]:
-    yield from noted_paths(made.tree())
-    for documents in companions(draft).values():
-        yield from noted_paths(documents)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Final
 
 from advisor.formats import heading
+from advisor.formats.charts import KARPENTER, TERMINATION_HANDLER, autoscaler_values
 from advisor.formats.cloudformation.eks.capabilities import ADMIN, pools, queue, with_entries
 from advisor.formats.cloudformation.eks.identities import (
     Way,
@@ -20,32 +21,27 @@ from advisor.formats.cloudformation.template import (
     deploy_command,
     stack_name,
 )
-from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import (
     Draft,
     cluster_autoscaler,
     load_balancer_controller,
     private_nodes,
 )
-from advisor.formats.eks.features import BUILT_IN_POOLS, Form, auto_mode, karpenter, public_endpoint
+from advisor.formats.eks.features import Form, auto_mode, karpenter, public_endpoint
 from advisor.formats.eks.karpenter import (
-    AUTO_MODE_CLASS,
     DISCOVERY,
-    capacity_types,
+    auto_pools,
     node_class,
-    node_pool,
     node_pools,
     version,
 )
-from advisor.formats.heading import TERMINATION_HANDLER, unsaid
 from advisor.formats.shell import word
 from advisor.formats.storage_class import storage_class
-from advisor.formats.yaml.comments import plain
+from advisor.formats.writing import Command
+from advisor.formats.yaml.comments import Documents, plain
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import pool_zones, subnets
-
-Documents = Sequence[Mapping[str, Any]]
 
 PARTS: Final = {
     "karpenter": "Pools and node classes of Karpenter",
@@ -59,7 +55,7 @@ def companions(draft: Draft) -> dict[str, Documents]:
     """The documents of each further file, by the part of its name."""
     found: dict[str, Documents] = {
         "karpenter": _karpenter_objects(draft),
-        "nodepools": _auto_pools(draft),
+        "nodepools": auto_pools(draft, pools(draft.design, Form.AUTO)),
         "storage": storage_class(draft, built_in=auto_mode(draft.design)),
     }
     return {part: documents for part, documents in found.items() if documents}
@@ -85,25 +81,10 @@ def _subnet_terms(draft: Draft, pool: NodePool) -> list[dict[str, Any]]:
     return found
 
 
-def _auto_pools(draft: Draft) -> Documents:
-    """NodePools of Auto Mode beside those it brings."""
-    return tuple(
-        node_pool(
-            draft, pool, pool.name, pool.max,
-            capacity_types(pool),
-            node_class=AUTO_MODE_CLASS,
-        )
-        for pool in pools(draft.design, Form.AUTO)
-        if pool.name not in BUILT_IN_POOLS and pool.max
-    )  # fmt: skip
-
-
 # Everything to run, in order.
 
 Output = Callable[[str], str]
 """The word of a shell that stands for an output of the stack, by its name."""
-
-_KARPENTER_CHART: Final = "oci://public.ecr.aws/karpenter/karpenter"
 
 
 def commands(draft: Draft, template: Template, *, inline: bool) -> list[str]:
@@ -177,7 +158,7 @@ def _karpenter(draft: Draft, output: Output) -> Iterator[str]:
     if design.autoscaling.karpenter.zonal_shift:
         values.append("settings.enableZonalShift=true")
     values += _account(draft, "karpenter", "serviceAccount", output)
-    command = _install(_KARPENTER_CHART, "", "karpenter", values)
+    command = _install(KARPENTER, "", "karpenter", values)
     yield command.replace(" --namespace", f" --version {version(draft)} --namespace", 1)
 
 
@@ -207,14 +188,10 @@ def _charts(draft: Draft, output: Output) -> Iterator[str]:
 
 
 def _autoscaler(draft: Draft, output: Output) -> list[str]:
-    wanted = draft.design.autoscaling.cluster_autoscaler
-    exact = wanted.version if wanted.version and wanted.version.count(".") == 2 else None
     return [
         f"autoDiscovery.clusterName={word(draft.design.name)}",
         f"awsRegion={word(draft.design.placement.region)}",
-        f"extraArgs.expander={word(wanted.expander)}",
-        f"extraArgs.balance-similar-node-groups={str(wanted.balance_similar).lower()}",
-        *([f"image.tag=v{exact}"] if exact else []),
+        autoscaler_values(draft.design),
         *_account(draft, "cluster-autoscaler", "rbac.serviceAccount", output),
     ]
 
@@ -225,13 +202,11 @@ def _autoscaler(draft: Draft, output: Output) -> list[str]:
 def header(
     draft: Draft,
     template: Template,
-    coverage: Sequence[Coverage],
-    noted: Iterable[str],
     *,
     inline: bool,
     reasons: bool,
 ) -> list[str]:
-    """The lines of the header; ``noted`` are the fields that stand beside a line below."""
+    """What the export is, what was checked, and what to do in order."""
     return [
         *title(draft, f"Cluster {draft.design.name}"),
         "",
@@ -239,9 +214,8 @@ def header(
         "",
         *heading.for_eks(draft.design),
         "Apply, in this order:",
-        *(f"  $ {command}" for command in commands(draft, template, inline=inline)),
+        *map(Command, commands(draft, template, inline=inline)),
         *_remarks(draft, template, inline=inline, reasons=reasons),
-        *unsaid(coverage, draft.notes, set(noted) if reasons else set()),
     ]
 
 

@@ -14,9 +14,9 @@ from advisor.formats.cloudformation.self_managed.stack import stack
 from advisor.formats.cloudformation.template import Template, written
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.kubeadm.draft import Draft
+from advisor.formats.manifests import Companion
 from advisor.formats.storage_class import storage_class
-from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.writing import Export
 from advisor.model.design import Design
 
 __all__ = ["coverage", "export", "template"]
@@ -32,20 +32,14 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     draft = Draft(design, catalog)
     made = template(design, catalog)
-    covered = coverage(design, catalog)
     volumes = storage_class(draft, built_in=False)
-    noted = {*noted_paths(made.tree()), *noted_paths(volumes)}
-    found = written(
+    beside = [Companion("storage", _STORAGE, title(draft, _STORAGE), volumes)] if volumes else []
+    return written(
+        draft,
         made,
-        lambda inline, reasons: header(draft, made, covered, noted, inline=inline, reasons=reasons),
-    )
-    files = (
-        (ExportFile(draft.file("storage"), stream(volumes, title(draft, _STORAGE)), _STORAGE),)
-        if volumes
-        else ()
-    )
-    return Export(
-        "cloudformation", found.text, covered, files, file=draft.file(), header=found.header
+        lambda inline, _: header(draft, made, inline=inline),
+        coverage(design, catalog),
+        beside,
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator
 
 from advisor.formats import heading
 from advisor.formats.cloudformation.network import GATEWAY_PARAMETER, VPC_PARAMETER
@@ -13,26 +13,25 @@ from advisor.formats.cloudformation.self_managed.capabilities import (
     with_key,
 )
 from advisor.formats.cloudformation.template import Template, deploy_command, stack_name
-from advisor.formats.coverage import Coverage
 from advisor.formats.drafting import with_load_balancer
-from advisor.formats.heading import unsaid
 from advisor.formats.kubeadm.after_join import afterwards, remarks
 from advisor.formats.kubeadm.draft import Draft
 from advisor.formats.shell import word
 from advisor.formats.storage_class import has_class
+from advisor.formats.writing import Command
 
 _HOST = "$API_HOST"
 
 
 def commands(draft: Draft, template: Template, *, inline: bool) -> list[str]:
-    """The lines of the header; commands start with two blanks and ``$``."""
+    """Everything to run in order, and where."""
     vpc = f"$({_output(draft, 'VpcId')})"
     return [
         "Apply, in this order:",
-        *(f"  $ {command}" for command in _deploy(draft, template, inline=inline)),
+        *map(Command, _deploy(draft, template, inline=inline)),
         *_kubeconfig(draft),
         "With that kubeconfig, from where the API can be reached:",
-        *(f"  $ {command}" for command in afterwards(draft, _HOST, vpc)),
+        *map(Command, afterwards(draft, _HOST, vpc)),
         *_remarks(draft, template, inline=inline),
     ]
 
@@ -71,12 +70,12 @@ def _kubeconfig(draft: Draft) -> Iterator[str]:
     region = draft.design.placement.region
     group = f"$({_output(draft, 'FirstMember')})"
     yield "The administrator's kubeconfig is on the first machine; Session Manager reaches it:"
-    yield (
-        f"  $ aws ssm start-session --region {word(region)} --target $(aws autoscaling "
+    yield Command(
+        f"aws ssm start-session --region {word(region)} --target $(aws autoscaling "
         f"describe-auto-scaling-groups --region {word(region)} --auto-scaling-group-names {group} "
         "--query 'AutoScalingGroups[0].Instances[0].InstanceId' --output text)"
     )
-    yield "  $ sudo cat /etc/kubernetes/admin.conf"
+    yield Command("sudo cat /etc/kubernetes/admin.conf")
 
 
 def _remarks(draft: Draft, template: Template, *, inline: bool) -> Iterator[str]:
@@ -102,8 +101,8 @@ def _remarks(draft: Draft, template: Template, *, inline: bool) -> Iterator[str]
         f"What joining machines need stands in the Parameter Store below /{path}, encrypted; it "
         "stays when the stack goes:"
     )
-    yield (
-        f"  $ aws ssm delete-parameters --region {word(design.placement.region)} --names "
+    yield Command(
+        f"aws ssm delete-parameters --region {word(design.placement.region)} --names "
         + " ".join(
             word(f"/{path}/{name}")
             for name in ("worker-join", "control-plane-join", "encryption-key", "etcd-ca")
@@ -111,16 +110,8 @@ def _remarks(draft: Draft, template: Template, *, inline: bool) -> Iterator[str]
     )
 
 
-def header(
-    draft: Draft,
-    template: Template,
-    coverage: Sequence[Coverage],
-    noted: Iterable[str],
-    *,
-    inline: bool,
-    reasons: bool,
-) -> list[str]:
-    """The lines of the header; ``noted`` are the fields that stand beside a line below."""
+def header(draft: Draft, template: Template, *, inline: bool) -> list[str]:
+    """What the export is, what was checked, and what to do in order."""
     return [
         *title(draft, f"Cluster {draft.design.name}, formed by kubeadm,"),
         "",
@@ -128,7 +119,6 @@ def header(
         "",
         *heading.for_kubeadm(draft.design),
         *commands(draft, template, inline=inline),
-        *unsaid(coverage, draft.notes, set(noted) if reasons else set()),
     ]
 
 

@@ -55,7 +55,7 @@ from advisor.formats.kubeadm import nodes
 from advisor.formats.kubeadm.cluster import cluster_configuration, kube_proxy
 from advisor.formats.kubeadm.draft import Draft, control_plane_members, etcd_members
 from advisor.formats.shell import word
-from advisor.formats.yaml.comments import plain
+from advisor.formats.yaml.comments import Documents, plain
 from advisor.model.design import Design
 from advisor.model.document import emit_yaml
 from advisor.model.infrastructure import NodePool, Volume
@@ -82,8 +82,6 @@ _ADDRESS: Final = "${ADDRESS}"
 _NODE: Final = "${NODE_NAME}"
 _MEMBER: Final = "${MEMBER}"
 _COMMENT: Final = re.compile(r"\s*#(?! shellcheck )")
-
-Documents = Sequence[Mapping[str, Any]]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,93 @@
+"""An export as a folder: all its files, and a README with the exact commands in order."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import Final
+
+from advisor.formats.coverage import Coverage, State
+from advisor.formats.writing import Command, Detail, Export, ExportFile
+from advisor.formats.yaml.comments import one_line
+
+README: Final = "README.md"
+
+_SPECIAL: Final = re.compile(r"([\\`*{}\[\]<>|#~&]|(?<![^\W_])_|_(?![^\W_]))")
+"""An underscore inside a word marks nothing, so that names in a command can be copied."""
+_LIST_MARK: Final = re.compile(r"^(\d+(?=[.)](?:\s|$))|(?=[-+]))")
+_FIELDS: Final = (
+    (State.EXPRESSED, "Expressed"),
+    (State.APPROXIMATED, "Approximated"),
+    (State.NOT_EXPRESSIBLE, "Not expressible"),
+)
+
+
+def files_of(export: Export) -> tuple[ExportFile, ...]:
+    """Every file of ``export``, the one to start from first."""
+    whole = (ExportFile(export.file or f"{export.target}.txt", export.text, "Where to start"),)
+    return (*(export.apart or whole), *export.files)
+
+
+def folder(export: Export) -> tuple[ExportFile, ...]:
+    """The same, and the README last."""
+    files = files_of(export)
+    return (*files, ExportFile(README, _readme(export, files), "What to run, in order"))
+
+
+def _readme(export: Export, files: Sequence[ExportFile]) -> str:
+    title, *lines = export.header or (f"Export for {export.target}",)
+    parts = [
+        f"# {_escaped(title)}",
+        *_blocks(lines),
+        "## Files",
+        "\n".join(_file_lines(files)),
+        "## Every field of the design",
+        _counted(export.coverage),
+        "\n".join(_coverage_lines(export.coverage)),
+    ]
+    return "\n\n".join(part for part in parts if part) + "\n"
+
+
+def _blocks(lines: Iterable[str]) -> Iterator[str]:
+    """The header as Markdown: commands as code, details as a list."""
+    for kind, group in groupby(lines, key=type):
+        if kind is Command:
+            yield "\n".join(("```sh", *group, "```"))
+        elif kind is Detail:
+            yield "\n".join(f"- {_escaped(line.strip())}" for line in group)
+        else:
+            yield from map(_escaped, group)
+
+
+def _file_lines(files: Iterable[ExportFile]) -> Iterator[str]:
+    for file in files:
+        yield f"- `{file.name}`: {_escaped(file.about)}" if file.about else f"- `{file.name}`"
+
+
+def _counted(coverage: Iterable[Coverage]) -> str:
+    states = [each.state for each in coverage]
+    counts = ", ".join(f"{states.count(state)} {name.lower()}" for state, name in _FIELDS)
+    informing = states.count(State.INFORMS_ONLY)
+    return f"{counts}; {informing} only inform the advice, or are not asked for."
+
+
+def _coverage_lines(coverage: Sequence[Coverage]) -> Iterator[str]:
+    yield "| Field | In this export | Where | Note |"
+    yield "|---|---|---|---|"
+    for state, name in _FIELDS:
+        for each in coverage:
+            if each.state is state:
+                where = _code(each.target_path) if each.target_path else ""
+                note = _escaped(one_line(each.note))
+                yield f"| {_code(each.path)} | {name} | {where} | {note} |"
+
+
+def _code(text: str) -> str:
+    """``text`` as code in a table, where a bar would end the cell."""
+    return f"`{one_line(text).replace('`', chr(39)).replace('|', chr(92) + '|')}`"
+
+
+def _escaped(text: str) -> str:
+    """``text`` as Markdown shows it: names of a design are no markup."""
+    return _LIST_MARK.sub(r"\1\\", _SPECIAL.sub(r"\\\1", text))
