@@ -25,13 +25,18 @@ def on_control_plane(part: str = "") -> str:
     )
 
 
+def names_image(version: str | None) -> bool:
+    """Whether ``version`` is the tag of an image: there is none for a minor alone."""
+    return version is not None and version.count(".") == 2
+
+
 def autoscaler_values(design: Design) -> str:
-    """What the design tells the cluster autoscaler; only a version with its patch is an image."""
+    """What the design tells the cluster autoscaler."""
     wanted = design.autoscaling.cluster_autoscaler
     values = [
         f"extraArgs.expander={word(wanted.expander)}",
         f"extraArgs.balance-similar-node-groups={str(wanted.balance_similar).lower()}",
     ]
-    if wanted.version and wanted.version.count(".") == 2:
+    if names_image(wanted.version):
         values.append(f"image.tag=v{wanted.version}")
     return ",".join(values)

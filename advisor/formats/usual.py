@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from advisor.formats.charts import names_image
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -95,10 +96,7 @@ def autoscaler_by_command() -> Table:
     stated = expressed("header", "in the command that installs it")
     prefix = "autoscaling.cluster_autoscaler"
     return {
-        f"{prefix}.version": only_when(
-            lambda version: version is not None and version.count(".") == 2,
-            stated,
-        ),
+        f"{prefix}.version": only_when(names_image, stated),
         f"{prefix}.balance_similar": stated,
         f"{prefix}.expander": stated,
     }

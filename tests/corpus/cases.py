@@ -19,7 +19,7 @@ MUTANTS = 100
 """Changed copies of each manifest, ten a case."""
 
 _FOLDER = Path(__file__).parent
-_TARGETS = ("kops", "eksctl", "cloudformation", "capa", "kubeadm")
+_TARGETS = ("kops", "eksctl", "cloudformation", "capa", "kubeadm", "terraform")
 _IMPORTED = ("kops", "eksctl", "cloudformation")
 _PRESETS = ("2016-single-master", "2016-true-ha", "2018-eks", "2018-kops", "dev", "eks-auto",
             "eks-private", "eks-standard", "ha-kops", "spot-saver")  # fmt: skip

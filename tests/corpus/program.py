@@ -47,7 +47,7 @@ def exported(target: str, design: str) -> Texts:
     # Said beside it are the findings of today's calendar; the files do not know the day.
     return {
         file.name: _of_any_release(file.read_text(encoding="utf-8"))
-        for file in sorted(folder.iterdir())
+        for file in sorted(folder.rglob("*.*"))
     }
 
 

@@ -2,23 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from enum import StrEnum
 from functools import cache
 from typing import Any
 
 import pytest
-from pydantic import ValidationError
 
 from advisor.catalog.snapshot import bundled
-from advisor.errors import AdvisorError
-from advisor.formats.cloudformation.eks import template
 from advisor.formats.cloudformation.eks.coverage import table
-from advisor.formats.cloudformation.eks.header import commands, companions
 from advisor.formats.coverage import Coverage, State, fields, patterns
 from advisor.formats.drafting import Draft
 from advisor.formats.writing import coverage_of, export
-from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load
@@ -121,43 +114,8 @@ def bases() -> tuple[Design, ...]:
     )
 
 
-NUMBERS = range(11)
-
-
-def others(value: Any) -> list[Any]:
-    """Values of the same kind as ``value``, to see whether anything changes."""
-    if isinstance(value, bool):
-        return [not value]
-    if isinstance(value, StrEnum):
-        return [each for each in type(value) if each != value]
-    if isinstance(value, int):
-        return [value + 1]
-    if isinstance(value, float):
-        return [str(value + 0.5)]
-    return []
-
-
-def variants(design: Design) -> Iterator[tuple[str, Design]]:
-    """The design with one field changed, where that alone is a valid design for this stack."""
-    for field in fields(design):
-        for other in others(field.value):
-            try:
-                variant = replace(design, {field.path: other})
-            except (ValidationError, AdvisorError):
-                continue
-            if variant.control_plane.managed:
-                yield field.path, variant
-
-
 def verdict(design: Design, path: str) -> Coverage:
     return next(e for e in coverage_of("cloudformation", design, CATALOG) if e.path == path)
-
-
-def written(design: Design) -> Any:
-    """Everything the export says but its list of what it cannot say."""
-    draft, made = Draft(design, CATALOG), template(design, CATALOG)
-    files = {part: [plain(e) for e in found] for part, found in companions(draft).items()}
-    return plain(made.tree()), files, commands(draft, made, inline=True)
 
 
 def test_every_field_of_the_model_has_a_verdict() -> None:
@@ -176,36 +134,6 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     design = load(name)
     found = [each.path for each in coverage_of("cloudformation", design, CATALOG)]
     assert found == [field.path for field in fields(design)]
-
-
-@pytest.mark.slow(every_parameter=True)
-@pytest.mark.parametrize("number", NUMBERS)
-def test_verdicts_are_true(number: int) -> None:
-    """What is expressed changes the export when it changes; what only informs does not."""
-    design = bases()[number]
-    before = {each.path: each for each in coverage_of("cloudformation", design, CATALOG)}
-    export_of = written(design)
-    wrong = []
-    for path, variant in variants(design):
-        try:
-            changed = written(variant) != export_of
-        except AdvisorError:
-            continue
-        old, new = before[path].state, verdict(variant, path).state
-        if old == new == State.EXPRESSED and not changed:
-            wrong.append(f"{path} is expressed, but changes nothing")
-        if old == new == State.INFORMS_ONLY and changed:
-            wrong.append(f"{path} only informs, but changes the export")
-    assert wrong == []
-
-
-@pytest.mark.parametrize("number", NUMBERS)
-def test_what_is_not_simply_expressed_says_why(number: int) -> None:
-    for each in coverage_of("cloudformation", bases()[number], CATALOG):
-        if each.state == State.EXPRESSED:
-            assert each.target_path, each
-        elif each.state != State.INFORMS_ONLY:
-            assert each.note, each
 
 
 def header(design: Design) -> str:

@@ -8,20 +8,14 @@ from typing import Any
 import pytest
 
 from advisor.catalog.snapshot import bundled
-from advisor.errors import AdvisorError
-from advisor.formats.cloudformation import self_managed
 from advisor.formats.cloudformation.self_managed.coverage import table
-from advisor.formats.cloudformation.self_managed.header import commands
-from advisor.formats.coverage import State, fields, patterns
+from advisor.formats.coverage import fields, patterns
 from advisor.formats.kubeadm.draft import Draft
-from advisor.formats.storage_class import storage_class
 from advisor.formats.writing import coverage_of
-from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
 from tests.support.informing import FOUND, RUN_BY_THEMSELVES, undecided
-from tests.unit.test_export_coverage import variants
 
 CATALOG = bundled()
 
@@ -85,17 +79,6 @@ def bases() -> tuple[Design, ...]:
     )
 
 
-NUMBERS = range(6)
-
-
-def written(design: Design) -> Any:
-    """Everything the export says but its list of what it cannot say."""
-    made = self_managed.template(design, CATALOG)
-    draft = Draft(design, CATALOG)
-    lines = commands(draft, made, inline=True)
-    return plain(made.tree()), plain(storage_class(draft, built_in=False)), lines
-
-
 def test_every_field_of_the_model_has_a_verdict() -> None:
     known = table(Draft(load("ha-kops"), CATALOG)).keys()
     assert undecided(known, *FOUND, *RUN_BY_THEMSELVES, "provisioner.version") == set(), (
@@ -111,38 +94,3 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
         pytest.skip("another flavour")
     found = [each.path for each in coverage_of("cloudformation", design, CATALOG)]
     assert found == [field.path for field in fields(design)]
-
-
-@pytest.mark.slow(every_parameter=True)
-@pytest.mark.parametrize("number", NUMBERS)
-def test_verdicts_are_true(number: int) -> None:
-    """What is expressed changes the export when it changes; what only informs does not."""
-    design = bases()[number]
-    before = {each.path: each for each in coverage_of("cloudformation", design, CATALOG)}
-    export_of = written(design)
-    wrong = []
-    for path, variant in variants(design):
-        if variant.control_plane.managed:
-            continue
-        try:
-            changed = written(variant) != export_of
-        except AdvisorError:
-            continue
-        old = before[path].state
-        if old != (State.INFORMS_ONLY if changed else State.EXPRESSED):
-            continue
-        after = coverage_of("cloudformation", variant, CATALOG)
-        if next(each for each in after if each.path == path).state == old:
-            wrong.append(
-                f"{path} is {old}, but {'changes' if changed else 'changes nothing of'} it"
-            )
-    assert wrong == []
-
-
-@pytest.mark.parametrize("number", NUMBERS)
-def test_what_is_not_simply_expressed_says_why(number: int) -> None:
-    for each in coverage_of("cloudformation", bases()[number], CATALOG):
-        if each.state == State.EXPRESSED:
-            assert each.target_path, each
-        elif each.state != State.INFORMS_ONLY:
-            assert each.note, each

@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from enum import StrEnum
 from functools import cache
 from typing import Any
 
 import pytest
-from pydantic import ValidationError
 
 from advisor.catalog.snapshot import bundled
-from advisor.errors import AdvisorError, NotFoundError
+from advisor.errors import NotFoundError
 from advisor.formats.coverage import Coverage, State, fields, patterns
-from advisor.formats.kops import WRITTEN_FOR, manifests
+from advisor.formats.kops import WRITTEN_FOR
 from advisor.formats.kops.coverage import table
 from advisor.formats.kops.draft import Draft
 from advisor.formats.writing import coverage_of, export, targets
-from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
@@ -71,35 +67,8 @@ def bases() -> tuple[Design, ...]:
     return ha, replace(ha, RICH), replace(ha, KARPENTER), replace(ha, PLAIN)
 
 
-def others(value: Any) -> list[Any]:
-    """Values of the same kind as ``value``, to see whether anything changes."""
-    if isinstance(value, bool):
-        return [not value]
-    if isinstance(value, StrEnum):
-        return [each for each in type(value) if each != value]
-    if isinstance(value, int):
-        return [value + 1]
-    if isinstance(value, float):
-        return [str(value + 0.5)]
-    return []
-
-
-def variants(design: Design) -> Iterator[tuple[str, Design]]:
-    """The design with one field changed, where that alone is a valid design."""
-    for field in fields(design):
-        for other in others(field.value):
-            try:
-                yield field.path, replace(design, {field.path: other})
-            except (ValidationError, AdvisorError):
-                continue
-
-
 def verdict(design: Design, path: str) -> Coverage:
     return next(each for each in coverage_of("kops", design, CATALOG) if each.path == path)
-
-
-def written(design: Design) -> Any:
-    return plain(manifests(design, CATALOG))
 
 
 def test_every_field_of_the_model_has_a_verdict_for_kops() -> None:
@@ -122,36 +91,6 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     found = [each.path for each in coverage_of("kops", design, CATALOG)]
     assert len(found) == len(set(found))
     assert found == [field.path for field in fields(design)]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("number", range(4))
-def test_verdicts_are_true(number: int) -> None:
-    """What is expressed changes the manifests when it changes; what only informs does not."""
-    design = bases()[number]
-    before = {each.path: each for each in coverage_of("kops", design, CATALOG)}
-    manifest = written(design)
-    wrong = []
-    for path, variant in variants(design):
-        try:
-            changed = written(variant) != manifest
-        except AdvisorError:
-            continue
-        old, new = before[path].state, verdict(variant, path).state
-        if old == new == State.EXPRESSED and not changed:
-            wrong.append(f"{path} is expressed, but changes nothing")
-        if old == new == State.INFORMS_ONLY and changed:
-            wrong.append(f"{path} only informs, but changes the manifests")
-    assert wrong == []
-
-
-@pytest.mark.parametrize("number", range(4))
-def test_what_is_not_simply_expressed_says_why(number: int) -> None:
-    for each in coverage_of("kops", bases()[number], CATALOG):
-        if each.state == State.EXPRESSED:
-            assert each.target_path, each
-        elif each.state != State.INFORMS_ONLY:
-            assert each.note, each
 
 
 NOT_EXPRESSIBLE = [

@@ -397,3 +397,9 @@ def test_the_vpc_is_the_named_one_or_left_to_fill_in() -> None:
 def test_what_joining_machines_need_is_carried_to_them() -> None:
     (line,) = [each for each in exported("ha-kops").header if each.startswith("Still there")]
     assert "on each of them" in line
+
+
+def test_the_autoscaler_is_installed_in_the_version_asked_for() -> None:
+    found = exported("ha-kops", {"autoscaling.cluster_autoscaler.version": "1.36.7"})
+    (command,) = [each for each in found.commands if "--install cluster-autoscaler" in each]
+    assert ",image.tag=v1.36.7 " in command

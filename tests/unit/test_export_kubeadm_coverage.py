@@ -8,19 +8,14 @@ from typing import Any
 import pytest
 
 from advisor.catalog.snapshot import bundled
-from advisor.errors import AdvisorError
-from advisor.formats.coverage import State, fields, patterns
-from advisor.formats.kubeadm import documents
+from advisor.formats.coverage import fields, patterns
 from advisor.formats.kubeadm.coverage import table
 from advisor.formats.kubeadm.draft import Draft
-from advisor.formats.kubeadm.header import commands
 from advisor.formats.writing import coverage_of
-from advisor.formats.yaml.comments import plain
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
 from tests.support.informing import FOUND, MACHINES_YOU_HAVE, RUN_BY_THEMSELVES, undecided
-from tests.unit.test_export_coverage import variants
 
 CATALOG = bundled()
 
@@ -83,16 +78,6 @@ def bases() -> tuple[Design, ...]:
     )
 
 
-NUMBERS = range(6)
-
-
-def written(design: Design) -> Any:
-    """Everything the export says but its list of what it cannot say."""
-    main, further = documents(design, CATALOG)
-    files = {part: [plain(each) for each in found] for part, _, found in further}
-    return plain(main), files, commands(Draft(design, CATALOG))
-
-
 def test_every_field_of_the_model_has_a_verdict() -> None:
     known = table(Draft(load("ha-kops"), CATALOG)).keys()
     informing = (*FOUND, *MACHINES_YOU_HAVE, *RUN_BY_THEMSELVES, "observability.log_retention_days")
@@ -105,36 +90,3 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     design = load(name)
     found = [each.path for each in coverage_of("kubeadm", design, CATALOG)]
     assert found == [field.path for field in fields(design)]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("number", NUMBERS)
-def test_verdicts_are_true(number: int) -> None:
-    """What is expressed changes the export when it changes; what only informs does not."""
-    design = bases()[number]
-    before = {each.path: each for each in coverage_of("kubeadm", design, CATALOG)}
-    export_of = written(design)
-    wrong = []
-    for path, variant in variants(design):
-        try:
-            changed = written(variant) != export_of
-        except AdvisorError:
-            continue
-        old = before[path].state
-        if old != (State.INFORMS_ONLY if changed else State.EXPRESSED):
-            continue
-        after = next(e for e in coverage_of("kubeadm", variant, CATALOG) if e.path == path)
-        if after.state == old:
-            wrong.append(
-                f"{path} is {old}, but {'changes' if changed else 'changes nothing of'} it"
-            )
-    assert wrong == []
-
-
-@pytest.mark.parametrize("number", NUMBERS)
-def test_what_is_not_simply_expressed_says_why(number: int) -> None:
-    for each in coverage_of("kubeadm", bases()[number], CATALOG):
-        if each.state == State.EXPRESSED:
-            assert each.target_path, each
-        elif each.state != State.INFORMS_ONLY:
-            assert each.note, each

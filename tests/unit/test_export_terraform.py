@@ -107,6 +107,11 @@ def test_a_pool_without_a_word_for_it_is_told() -> None:
     assert found["nodes.pools[workers].warm_pool"] is State.NOT_EXPRESSIBLE
 
 
+def test_no_key_pair_is_asked_for_that_no_machine_gets() -> None:
+    design = replace(load("spot-saver"), {"nodes.pools[workers].ssh": True})
+    assert "key_name" not in export("terraform", design, CATALOG).text
+
+
 # The language
 
 

@@ -324,7 +324,7 @@ def _addresses(draft: Draft) -> Table:
     dns = not_expressible("the provider switches it on in a VPC it makes")
     more = expressed(f"{at}.vpc.secondaryCidrBlocks")
     if exists:
-        more = INFORMS
+        more = INFORMS if eks(design) else expressed(f"{at}.nodePortIngressRuleCidrBlocks")
     elif any(":" in each for each in design.network.additional_vpc_cidrs):
         more = approximated(f"{at}.vpc.secondaryCidrBlocks", "IPv4 ranges only")
     elif design.network.vpc_cidr in design.network.additional_vpc_cidrs:
@@ -442,7 +442,11 @@ def _kube_proxy(field: Field, draft: Draft) -> Verdict:
     target = "AWSManagedControlPlane.spec.addons[kube-proxy]" if managed else _KUBEADM
     match field.value:
         case KubeProxy.OFF if without_kube_proxy(draft.design):
-            off = "AWSManagedControlPlane.spec.kubeProxy" if managed else f"{_KUBEADM}.initConfig"
+            off = (
+                "AWSManagedControlPlane.spec.kubeProxy"
+                if managed
+                else f"{_KUBEADM}.initConfiguration"
+            )
             return expressed(off)
         case KubeProxy.OFF:
             return not_expressible("the pod network does not replace it; written: iptables")

@@ -74,6 +74,11 @@ def zone_words(design: Design) -> dict[str, str]:
     }
 
 
+def makes_private_subnets(design: Design) -> bool:
+    """Whether the stack makes private subnets, whose routes are its own."""
+    return any(each.id is None and each.role in INSIDE for each in subnets(design))
+
+
 def makes_vpc(design: Design) -> bool:
     """Whether the stack makes the VPC; one with subnets that exist does, too, exist."""
     return design.network.vpc_id is None and not any(s.id for s in design.network.subnets)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Final, NamedTuple
@@ -72,6 +72,8 @@ class PoolWords:
     on_demand_base: str
     system: str
     repair: str
+    in_own_group: Mapping[str, str]
+    """Those of these keys that a self-managed group calls otherwise."""
 
 
 def pool_table(
@@ -134,13 +136,9 @@ def _of_groups(design: Design, words: PoolWords) -> dict[str, PoolJudge]:
     surge = not_expressible("EKS decides how many machines it adds while it replaces others")
     return {
         "min": lambda _, at: expressed(at + words.minimum),
-        "desired": lambda _, at: expressed(at + words.desired),
         "purchase": lambda pool, _: INFORMS if pool.purchase == Purchase.ON_DEMAND else commitment,
         "group_per_zone": lambda pool, at: expressed(
             at, "one group in each zone" if pool.group_per_zone else "one group"
-        ),
-        "os": lambda pool, at: (
-            INFORMS if pool.os == OperatingSystem.LINUX else expressed(at + words.system)
         ),
         "architecture": lambda *_: INFORMS,
         "kubernetes_version": version,
@@ -201,8 +199,18 @@ class _Placed(NamedTuple):
     def _at(self, of_group: str, of_node_pool: str) -> Verdict:
         if self.form == Form.FARGATE:
             return INFORMS
-        scaled = self.form in (Form.AUTO, Form.KARPENTER)
-        return expressed(self.at + (of_node_pool if scaled else of_group))
+        if self.form in (Form.AUTO, Form.KARPENTER):
+            return expressed(self.at + of_node_pool)
+        renamed = self.words.in_own_group if self.form == Form.SELF_MANAGED else {}
+        return expressed(self.at + renamed.get(of_group, of_group))
+
+    def desired(self) -> Verdict:
+        return self._at(self.words.desired, "")
+
+    def system(self) -> Verdict:
+        if self.pool.os == OperatingSystem.LINUX:
+            return INFORMS
+        return self._at(self.words.system, ": spec.amiSelectorTerms")
 
     def labels(self) -> Verdict:
         pool, form, at, words = self
@@ -221,7 +229,7 @@ class _Placed(NamedTuple):
         if self.form == Form.FARGATE or self.built_in:
             return not_expressible(f"{self.pool.kind} takes no taints of one's own")
         if is_key(taint.key) and is_value(taint.value):
-            return expressed(self.at + self.words.taints)
+            return self._at(self.words.taints, ": spec.template.spec.taints")
         return not_expressible("Kubernetes refuses such a key or value; left out")
 
     def spot(self) -> Verdict:
@@ -259,6 +267,8 @@ _OF_ANY: Final = {
     "labels": _Placed.labels,
 }
 _BY_KIND_OF_GROUP: Final = {
+    "desired": _Placed.desired,
+    "os": _Placed.system,
     "spot_percent": _Placed.spot,
     "on_demand_base": _Placed.base,
     "auto_repair": _Placed.repair,

@@ -85,7 +85,7 @@ def _subnets(draft: Draft) -> Table:
         table = {name: _existing(draft, target) for name, target in places.items()}
     return {
         **{f"network.subnets[].{name}": entry for name, entry in table.items()},
-        "network.node_subnets": expressed("managedNodeGroups[].privateNetworking"),
+        "network.node_subnets": expressed("privateNetworking of each group"),
     }
 
 

@@ -71,6 +71,7 @@ _WORDS: Final = PoolWords(
     on_demand_base=".instancesDistribution.onDemandBaseCapacity",
     system=".amiFamily",
     repair=".nodeRepairConfig",
+    in_own_group={},
 )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.formats.charts import TERMINATION_HANDLER, on_control_plane
+from advisor.formats.charts import TERMINATION_HANDLER, autoscaler_values, on_control_plane
 from advisor.formats.drafting import (
     cluster_autoscaler,
     irsa,
@@ -190,13 +190,11 @@ def _addons(draft: Draft, vpc: str) -> Iterator[str]:
 def _autoscaling(draft: Draft) -> Iterator[str]:
     scaling = draft.design.autoscaling
     if cluster_autoscaler(draft.design):
-        wanted = scaling.cluster_autoscaler
         yield (
             f"{_HELM} cluster-autoscaler cluster-autoscaler "
             "--repo https://kubernetes.github.io/autoscaler --namespace kube-system "
             f"--set autoDiscovery.clusterName={word(draft.design.name)},"
-            f"awsRegion={word(draft.design.placement.region)},extraArgs.expander={word(wanted.expander)},"
-            f"extraArgs.balance-similar-node-groups={str(wanted.balance_similar).lower()} "
+            f"awsRegion={word(draft.design.placement.region)},{autoscaler_values(draft.design)} "
             f"{on_control_plane()}"
         )
     if scaling.interruption == Interruption.NODE_TERMINATION_HANDLER:

@@ -6,6 +6,7 @@ from typing import Final
 
 from advisor.catalog.support import minor_version
 from advisor.formats import usual
+from advisor.formats.charts import names_image
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -246,22 +247,25 @@ def _controller(field: Field) -> Verdict:
 def _autoscaling(draft: Draft) -> Table:
     prefix = "autoscaling.cluster_autoscaler"
     chosen = cluster_autoscaler(draft.design)
-    kubernetes = minor_version(draft.kubernetes)
     return {
         **usual.autoscaling_table(),
         "autoscaling.engine": _engine,
         "autoscaling.interruption": _interruption,
-        f"{prefix}.version": only_when(
-            lambda version: version is not None and minor_version(version) != kubernetes,
-            not_expressible("take the chart whose image matches Kubernetes"),
-        )
-        if chosen
-        else INFORMS,
+        f"{prefix}.version": _autoscaler_version(draft) if chosen else INFORMS,
         f"{prefix}.balance_similar": expressed(HELM) if chosen else INFORMS,
         f"{prefix}.expander": expressed(HELM) if chosen else INFORMS,
         "autoscaling.vpa": only_when(bool, expressed(HELM)),
         "autoscaling.keda": only_when(bool, expressed(HELM)),
     }
+
+
+def _autoscaler_version(draft: Draft) -> Verdict:
+    version = draft.design.autoscaling.cluster_autoscaler.version
+    if names_image(version):
+        return expressed(HELM)
+    if version is None or minor_version(version) == minor_version(draft.kubernetes):
+        return INFORMS
+    return not_expressible("take the chart whose image matches Kubernetes")
 
 
 def _engine(field: Field) -> Verdict:

@@ -15,7 +15,7 @@ from advisor.formats.coverage import (
     not_expressible,
     only_when,
 )
-from advisor.formats.drafting import irsa
+from advisor.formats.drafting import irsa, load_balancer_controller
 from advisor.formats.kubeadm.after_join import installable
 from advisor.formats.kubeadm.cluster import image_tag
 from advisor.formats.kubeadm.draft import (
@@ -179,6 +179,9 @@ def _pod_network(draft: Draft) -> Table:
     standard = ClusterDns.model_fields
     without = not_expressible(f"no command installs {chosen}; Cilium, Calico and Flannel have one")
     return {
+        "network.vpc_id": only_when(
+            lambda vpc: vpc and load_balancer_controller(draft.design), expressed(HELM)
+        ),
         "network.cni": expressed(HELM) if installable(chosen) else without,
         "network.prefix_delegation": only_when(
             bool,

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.cloudformation.eks.capabilities import form
+from advisor.formats.cloudformation.eks.capabilities import form, pools
 from advisor.formats.cloudformation.eks.coverage import table as of_stack
 from advisor.formats.cloudformation.eks.coverage_nodes import where
 from advisor.formats.coverage import (
@@ -39,6 +39,8 @@ _PLACES: Final[Mapping[str, str]] = {
     "Parameters.KubernetesVersion": "var.kubernetes_version",
     "Parameters.ApiCidrs": "var.api_cidrs",
     "ClusterLogs": "aws_cloudwatch_log_group.cluster",
+    "Cluster.Logging": "aws_eks_cluster.this.enabled_cluster_log_types",
+    "Outputs.VpcId": "output.vpc_id",
     "Cluster": "aws_eks_cluster.this",
     "VpcRange*": "aws_vpc_ipv4_cidr_block_association.more",
     "Vpc": "aws_vpc.this",
@@ -101,6 +103,8 @@ def _pools(draft: Draft) -> dict[str, str]:
         kind = "aws_eks_node_group" if managed else "aws_autoscaling_group"
         found.setdefault(f"{name}Template", f"aws_launch_template.{each.name}")
         found.setdefault(name, f"{kind}.{each.name}")
+    for pool in pools(draft.design, Form.FARGATE):
+        found[where(pool, draft)] = _PLACES["FargateProfile"]
     return found
 
 

@@ -34,7 +34,7 @@ from advisor.formats.terraform.iam import (
     program_name,
 )
 from advisor.formats.terraform.import_blocks import FILE, adopted
-from advisor.formats.terraform.machines import Machines
+from advisor.formats.terraform.machines import Machines, families
 from advisor.formats.terraform.vpc import Ground, ground
 from advisor.formats.writing import Export, ExportFile
 from advisor.formats.yaml.comments import noted_paths, stream
@@ -210,7 +210,7 @@ def _variables(draft: Draft, net: Ground) -> Iterator[Top]:
             "default": [],
         })  # fmt: skip
     asked = dict(net.asked)
-    if any(pool.ssh for pool in design.nodes.pools):
+    if any(each.pool.ssh for each in families(draft)):
         asked["key_name"] = "The key pair of those who log in to nodes"
     for name, what in asked.items():
         yield Top("variable", (name,), {"description": what, "type": Code("string")})

@@ -25,7 +25,7 @@
 #   nodes.pools[general-purpose].instance_types -> Cluster.ComputeConfig.NodePools: AWS picks
 #     types of the families c, m and r
 #   storage.snapshots -> SnapshotControllerAddon: the schedule is a tool of its own
-#   identity.pod_identity -> PodIdentityAssociation: for add-ons and controllers; Auto Mode has
+#   identity.pod_identity -> Cluster.ComputeConfig: for add-ons and controllers; Auto Mode has
 #     it
 #
 # Not expressible, still to be done elsewhere (14):

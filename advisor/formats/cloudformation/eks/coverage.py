@@ -9,6 +9,7 @@ from advisor.formats.cloudformation.eks.addons import addon_path
 from advisor.formats.cloudformation.eks.capabilities import API_CIDRS, VERSION, with_oidc
 from advisor.formats.cloudformation.eks.coverage_network import network_table
 from advisor.formats.cloudformation.eks.coverage_nodes import node_table
+from advisor.formats.cloudformation.eks.identities import Way, identities, way
 from advisor.formats.cloudformation.network import GROUP
 from advisor.formats.coverage import (
     INFORMS,
@@ -139,13 +140,18 @@ def ingress_table(draft: Draft) -> Table:
         built_in=approximated(
             "Cluster.KubernetesNetworkConfig.ElasticLoadBalancing", "a part of Auto Mode"
         ),
-        by_chart=approximated(
-            "LoadBalancerControllerRole", "its role; the command above installs it"
-        ),
+        by_chart=_by_chart(draft, "LoadBalancerControllerRole"),
         cert_manager=approximated(
             "CertManagerAddon", "the add-on; issuers are objects of their own"
         ),
     )
+
+
+def _by_chart(draft: Draft, role: str, made: str = "its role") -> Verdict:
+    """A controller whose rights the stack makes; without IRSA and pod identity it has no role."""
+    if any(each.role == role and way(each, draft.design) is Way.NODE for each in identities(draft)):
+        return approximated("", "its rights are those of every node; the command above installs it")
+    return approximated(role, f"{made}; the command above installs it")
 
 
 # What an EKS stack says of autoscaling and of machines that EC2 takes back.
@@ -174,11 +180,9 @@ def _engine(field: Field, draft: Draft) -> Verdict:
         case _ if auto_mode(draft.design):
             return not_expressible("left out: a pool of Auto Mode is there, which scales itself")
         case NodeAutoscaler.KARPENTER:
-            return approximated(
-                "KarpenterRole", "roles, profile and queue; the command above installs it"
-            )
+            return _by_chart(draft, "KarpenterRole", "roles, profile and queue")
         case _:
-            return approximated("ClusterAutoscalerRole", "its role; the command above installs it")
+            return _by_chart(draft, "ClusterAutoscalerRole")
 
 
 def _interruption(field: Field, draft: Draft) -> Verdict:
@@ -249,7 +253,7 @@ def _identity(draft: Draft) -> Table:
         else only_when(bool, expressed("OidcProvider")),
         "identity.pod_identity": only_when(
             bool,
-            approximated("PodIdentityAssociation", "for add-ons and controllers; Auto Mode has it")
+            approximated("Cluster.ComputeConfig", "for add-ons and controllers; Auto Mode has it")
             if auto_mode(draft.design)
             else expressed("EksPodIdentityAgentAddon"),
         ),

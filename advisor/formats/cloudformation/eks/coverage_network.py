@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.cloudformation.eks.addons import addon_path
-from advisor.formats.cloudformation.network import makes_vpc, service_names
+from advisor.formats.cloudformation.network import makes_private_subnets, makes_vpc, service_names
 from advisor.formats.coverage import (
     INFORMS,
     Field,
@@ -22,7 +22,7 @@ from advisor.formats.eks.coverage import pod_network_table
 from advisor.formats.eks.features import hybrid_nodes
 from advisor.model.design import Design
 from advisor.model.infrastructure import Subnet
-from advisor.model.vocabulary import NatMode, NodeSubnets, SubnetRole
+from advisor.model.vocabulary import NatMode, NodeSubnets
 from advisor.plan.layout import subnets
 from advisor.plan.network import GATEWAY_ENDPOINTS
 
@@ -55,7 +55,7 @@ def _addresses(draft: Draft) -> Table:
     if not made and not design.network.subnets:
         ranges = expressed("Subnet.CidrBlock", "subnets are cut from it")
     return {
-        "network.vpc_id": only_when(bool, expressed("Subnet.VpcId")),
+        "network.vpc_id": only_when(bool, expressed("Outputs.VpcId")),
         "network.vpc_cidr": ranges,
         "network.additional_vpc_cidrs": only_when(
             len, expressed("VpcRange*.CidrBlock") if made else INFORMS
@@ -92,7 +92,7 @@ def _subnets(draft: Draft) -> Table:
         "network.subnets[].cidr": _subnet("CidrBlock"),
         "network.subnets[].id": _subnet("id"),
         "network.node_subnets": expressed(
-            "Nodegroup.Subnets", "private" if private else "public, with public addresses"
+            "the subnets of each pool", "private" if private else "public, with public addresses"
         ),
     }
 
@@ -105,15 +105,9 @@ def _subnet(target: str) -> Judge:
             return INFORMS if target == "id" else expressed(f"Subnet.{target}")
         if target == "CidrBlock":
             return INFORMS
-        return expressed("Nodegroup.Subnets", "by its id")
+        return expressed("the subnets of each pool", "by its id")
 
     return judge
-
-
-def _makes_private(design: Design) -> bool:
-    """Whether the stack makes private subnets, whose routes are its own."""
-    inside = (SubnetRole.PRIVATE, SubnetRole.NODE, SubnetRole.CLUSTER)
-    return any(s.id is None and s.role in inside for s in subnets(design))
 
 
 def _ways_out(draft: Draft) -> Table:
@@ -122,7 +116,9 @@ def _ways_out(draft: Draft) -> Table:
         "network.nat.mode": lambda field: _nat(field, design),
         "network.nat.gateway_id": only_when(
             bool,
-            expressed("PrivateDefaultRoute*.NatGatewayId") if _makes_private(design) else INFORMS,
+            expressed("PrivateDefaultRoute*.NatGatewayId")
+            if makes_private_subnets(design)
+            else INFORMS,
         ),
         "network.flow_logs": only_when(bool, expressed("FlowLog")),
         "network.endpoints": only_when(len, _endpoints(design)),
@@ -135,7 +131,7 @@ def _ways_out(draft: Draft) -> Table:
 def _nat(field: Field, design: Design) -> Verdict:
     if field.value == NatMode.EXTERNAL:
         return INFORMS
-    if not _makes_private(design):
+    if not makes_private_subnets(design):
         return INFORMS
     if design.network.nat.gateway_id:
         return INFORMS

@@ -77,6 +77,11 @@ _WORDS: Final = PoolWords(
     on_demand_base=".MixedInstancesPolicy.InstancesDistribution",
     system=".AmiType",
     repair=".NodeRepairConfig",
+    in_own_group={
+        ".DesiredSize": ".DesiredCapacity",
+        ".Subnets": ".VPCZoneIdentifier",
+        ".Taints": "Template.UserData",
+    },
 )
 
 
@@ -112,7 +117,9 @@ def _image_family(pool: NodePool, at: str, draft: Draft) -> Verdict:
     kept = started == pool.image_family
     fallen = managed and not image(pool, draft.catalog).startswith(f"{started}_".upper())
     if kept and (own_image(pool) or not fallen):
-        return expressed(f"{at}.AmiType")
+        return expressed(
+            f"{at}.AmiType" if managed and not own_image(pool) else f"{at}Template.ImageId"
+        )
     why = "for this accelerator" if fallen else f"of the family {pool.image_family}"
     return not_expressible(f"EKS has no image {why} that joins by itself; written: al2023")
 

@@ -148,6 +148,11 @@ def _from_outside(draft: Draft) -> dict[str, Value]:
     return found
 
 
+def reached_from_outside(design: Design) -> bool:
+    """Whether the API has a public address: that of its load balancer, or of its machines."""
+    return public_api(design) or not (with_load_balancer(design) or private_nodes(design))
+
+
 def api_ranges(design: Design) -> tuple[str, ...]:
     """The ranges that may reach the API from outside the cluster."""
     endpoint, network = design.control_plane.endpoint, design.network
@@ -155,8 +160,7 @@ def api_ranges(design: Design) -> tuple[str, ...]:
     outside = endpoint.public_cidrs if endpoint.public else ()
     if public_api(design):
         return tuple(dict.fromkeys(outside or inside))
-    exposed = not with_load_balancer(design) and not private_nodes(design)
-    return tuple(dict.fromkeys((*inside, *(outside if exposed else ()))))
+    return tuple(dict.fromkeys((*inside, *(outside if reached_from_outside(design) else ()))))
 
 
 def _open(kind: str, cidr: str, port: int, about: str) -> dict[str, Any]:

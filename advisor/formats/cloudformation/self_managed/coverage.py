@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.cloudformation.network import makes_vpc, service_names
+from advisor.formats.cloudformation.network import makes_private_subnets, makes_vpc, service_names
+from advisor.formats.cloudformation.self_managed.access import reached_from_outside
 from advisor.formats.cloudformation.self_managed.capabilities import (
     ROOT_VOLUMES,
     backups,
@@ -134,7 +135,7 @@ def _endpoint(draft: Draft) -> Table:
         "control_plane.endpoint.public_cidrs": only_when(
             len,
             expressed(_RULE)
-            if public_api(design) and design.control_plane.endpoint.public
+            if reached_from_outside(design) and design.control_plane.endpoint.public
             else INFORMS,
         ),
         "control_plane.private_path": only_when(
@@ -335,7 +336,6 @@ def _network(draft: Draft) -> Table:
     design = draft.design
     new = makes_vpc(design)
     vpc = expressed("AWS::EC2::VPC") if new else INFORMS
-    listed = bool(design.network.subnets)
     endpoints = len(service_names(design)) == len(set(design.network.endpoints))
     return {
         "network.vpc_id": only_when(bool, expressed("VpcId")),
@@ -357,7 +357,7 @@ def _network(draft: Draft) -> Table:
         "network.node_subnets": expressed(f"{_GROUP}.VPCZoneIdentifier"),
         "network.nat.mode": lambda field: _nat(field, draft),
         "network.nat.gateway_id": only_when(
-            lambda gateway: gateway and private_nodes(design) and not listed,
+            lambda gateway: gateway and makes_private_subnets(design),
             expressed("AWS::EC2::Route.NatGatewayId"),
         ),
         "network.flow_logs": only_when(bool, expressed("AWS::EC2::FlowLog")),
