@@ -18,10 +18,10 @@ from advisor.actions.repair import (
 from advisor.actions.rewrite import Original
 from advisor.actions.upgrade import lost
 from advisor.catalog import Catalog
+from advisor.cli.context import AppContext
 from advisor.cli.importing import origin_of
 from advisor.cli.options import Judging
 from advisor.cli.output import json_line, say
-from advisor.cli.workbench import Workbench
 from advisor.errors import AdvisorError, ExitCode
 from advisor.evaluate import judge_change
 from advisor.formats.imported import FileFinding, Imported
@@ -136,7 +136,7 @@ def _data(advice: Advice) -> dict[str, Any]:
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to advise on and where to put the result, as the command line asks for it."""
 
     file: str
@@ -151,55 +151,55 @@ class Order:
     """Of a file of a retired tool: the one to move to."""
 
 
-def carry_out(order: Order) -> int:
+def carry_out(options: Options) -> int:
     """Repair, show the diff, write the file where asked, and give the exit code."""
-    bench = Workbench.open(order.at, judging=order.judging)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    document = _document(order, bench)
-    source = bench.read(document)
+    context = AppContext.open(options.at, judging=options.judging)
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    document = _document(options, context)
+    source = context.read(document)
     design = source.design
     if design.provisioner.tool is Tool.KUBE_AWS:
-        return propose_successor(order, document, source, bench)
-    if order.target is not None:
+        return propose_successor(options, document, source, context)
+    if options.target is not None:
         raise click.UsageError("--to is for files of kube-aws; export writes for another tool.")
     if source.imported is not None and is_terraform(document.data, document.name):
-        judge = remembering(bench.evaluate)
+        judge = remembering(context.evaluate)
         repairs, _ = fewest_repairs(
-            design, bench.rules, judge, named=order.rules, warnings=order.warnings
+            design, context.rules, judge, named=options.rules, warnings=options.warnings
         )
-        target = Target(bench.store, order.output_format, order.in_place, order.output)
-        return advise_on_terraform(document, source.imported, repairs, bench.catalog, target)
-    file = _file(design, document, source.imported, bench)
+        target = Target(context.store, options.output_format, options.in_place, options.output)
+        return advise_on_terraform(document, source.imported, repairs, context.catalog, target)
+    file = _file(design, document, source.imported, context)
     # Of a design the keys stand in a text that it has changed already.
-    keys = document.foreign and not order.rules
+    keys = document.foreign and not options.rules
     done = repair_file(
         file,
         design,
-        bench.rules,
-        bench.evaluate,
-        named=order.rules,
-        warnings=order.warnings,
+        context.rules,
+        context.evaluate,
+        named=options.rules,
+        warnings=options.warnings,
         keys=keys,
     )
     before, file, text, unwritten = file, done.file, done.text, done.unwritten
-    on_the_way = judge_change(done.before, done.after, bench.rules).fired
+    on_the_way = judge_change(done.before, done.after, context.rules).fired
     change = diff(file.name, before.text, text)
-    advice = Advice(order.file, change, done.keys, done.repairs, done.left, on_the_way, unwritten)
-    tell(advice, order.output_format)
+    advice = Advice(options.file, change, done.keys, done.repairs, done.left, on_the_way, unwritten)
+    tell(advice, options.output_format)
     for line in _to_do(file, done.before, done.after.design if change else None, done.replaced):
         say(line)
     if gone := lost(file.target, file.text, text):
         say(f"Left for you: containerd has no word for {', '.join(gone)}.")
-    if change and document.encoding and not order.in_place:
+    if change and document.encoding and not options.in_place:
         say(f"{document.name} is in {document.encoding}: save it as UTF-8 before you patch it.")
-    _write(order, document, before, text, bench)
+    _write(options, document, before, text, context)
     return ExitCode.OK if done.is_clean and not gone else ExitCode.FINDINGS
 
 
-def _document(order: Order, bench: Workbench) -> Document:
+def _document(options: Options, context: AppContext) -> Document:
     """The one file to change."""
-    document = find(order.file, bench.store)
+    document = find(options.file, context.store)
     if document.files and not is_terraform(document.data, document.name):
         raise AdvisorError(
             f"{document.name} is a folder; advice is a diff of one file.",
@@ -209,9 +209,9 @@ def _document(order: Order, bench: Workbench) -> Document:
 
 
 def _file(
-    design: Design, document: Document, imported: Imported | None, bench: Workbench
+    design: Design, document: Document, imported: Imported | None, context: AppContext
 ) -> ToolFile:
-    found = origin_of(design, document, bench.store)
+    found = origin_of(design, document, context.store)
     if found.text is None:
         raise AdvisorError(
             found.problem or f"{document.name} is no file of another tool.",
@@ -220,12 +220,12 @@ def _file(
     name = document.name if document.foreign else design.origin.file
     if imported is None:
         data = found.text.encode("utf-8", errors="surrogateescape")
-        imported = read(data, name, catalog=bench.catalog)
-    original = Original(found.text, imported.source, bench.catalog, imported.design)
+        imported = read(data, name, catalog=context.catalog)
+    original = Original(found.text, imported.source, context.catalog, imported.design)
     if not document.foreign:
         # What a design has changed already is no advice.
-        original = Original(original.saying(design), imported.source, bench.catalog)
-    return ToolFile(name, original, imported.source, imported, bench.catalog)
+        original = Original(original.saying(design), imported.source, context.catalog)
+    return ToolFile(name, original, imported.source, imported, context.catalog)
 
 
 def _to_do(
@@ -252,8 +252,10 @@ def _beside(file: ToolFile, design: Design, replaced: Replaced) -> list[str]:
     return lines
 
 
-def _write(order: Order, document: Document, file: ToolFile, text: str, bench: Workbench) -> None:
-    if order.in_place:
+def _write(
+    options: Options, document: Document, file: ToolFile, text: str, context: AppContext
+) -> None:
+    if options.in_place:
         if document.reference == STDIN or not document.foreign or document.saved is None:
             raise AdvisorError(
                 f"{document.name} cannot be changed in place.", hint="Name a file with --output."
@@ -261,13 +263,13 @@ def _write(order: Order, document: Document, file: ToolFile, text: str, bench: W
         if text == file.text:
             say("Nothing was changed, and nothing was saved.")
             return
-        saved = bench.store.save(document.reference, text, expected=document.saved.digest)
+        saved = context.store.save(document.reference, text, expected=document.saved.digest)
         say(
             f"Saved {saved.path}. The version before is kept: "
             f"k8s-advisor designs restore {document.reference}"
         )
-    elif order.output is not None:
-        saved = bench.store.save(order.output, text)
+    elif options.output is not None:
+        saved = context.store.save(options.output, text)
         say(f"Written to {shown(saved.path)}.")
 
 
@@ -347,26 +349,28 @@ def _in_words(document: Document, imported: Imported, repairs: Repairs, output_f
     say(f"{document.name} is made from .tf files: name their folder for a diff of them.")
 
 
-def propose_successor(order: Order, document: Document, source: Source, bench: Workbench) -> int:
+def propose_successor(
+    options: Options, document: Document, source: Source, context: AppContext
+) -> int:
     """Show the way to another tool, and write the design of the one that is asked for.
 
     Raises:
         AdvisorError: the design does not come from a file, or the file is gone.
     """
-    if order.in_place or order.rules or order.warnings:
+    if options.in_place or options.rules or options.warnings:
         raise click.UsageError(
             "kube-aws is retired: nothing in its file is changed. --to TOOL -o FILE writes the "
             "design that takes its place."
         )
-    if order.output is not None and order.target is None:
+    if options.output is not None and options.target is None:
         raise click.UsageError(f"-o writes a design: say for which tool (--to {TARGETS[0]}).")
-    tools = (Tool(order.target),) if order.target else WAYS
-    old, imported = source.design, source.imported or _origin(source, document, bench)
-    new = {tool: successor(old, tool, bench.catalog) for tool in tools}
+    tools = (Tool(options.target),) if options.target else WAYS
+    old, imported = source.design, source.imported or _origin(source, document, context)
+    new = {tool: successor(old, tool, context.catalog) for tool in tools}
     changed = {tool: differences(old, design) for tool, design in new.items()}
-    if order.output_format == "json":
+    if options.output_format == "json":
         data: dict[str, Any] = {
-            "design": order.file,
+            "design": options.file,
             "migration": migration_data(migration(imported)),
             "changes": {tool.value: differences_data(each) for tool, each in changed.items()},
         }
@@ -376,19 +380,19 @@ def propose_successor(order: Order, document: Document, source: Source, bench: W
         for tool, each in changed.items():
             lines += ["", *difference_lines(tool.value, each)]
         click.echo("\n".join(lines))
-    if order.output is not None:
-        path = bench.store.save(order.output, new[tools[0]]).path
-        say(f"\nSaved {path}. Judge it: k8s-advisor check {order.output}")
+    if options.output is not None:
+        path = context.store.save(options.output, new[tools[0]]).path
+        say(f"\nSaved {path}. Judge it: k8s-advisor check {options.output}")
     return ExitCode.OK
 
 
-def _origin(source: Source, document: Document, bench: Workbench) -> Imported:
+def _origin(source: Source, document: Document, context: AppContext) -> Imported:
     """The file that a saved design was made of, read again."""
-    found = origin_of(source.design, document, bench.store)
+    found = origin_of(source.design, document, context.store)
     if found.text is None:
         raise AdvisorError(
             found.problem or f"{document.name} is no file of another tool.",
             hint=f"Repair the design itself: k8s-advisor fix {document.reference}",
         )
     data = found.text.encode("utf-8", errors="surrogateescape")
-    return read(data, source.design.origin.file, catalog=bench.catalog)
+    return read(data, source.design.origin.file, catalog=context.catalog)

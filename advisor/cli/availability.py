@@ -16,7 +16,7 @@ from advisor.cli.options import (
 )
 
 if TYPE_CHECKING:
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.evaluate import Evaluation
 
 
@@ -48,18 +48,18 @@ def compare(designs: tuple[str, ...], output_format: str, at: str | None) -> Non
     """
     if len(designs) < 2:
         raise click.UsageError("compare needs at least two designs.")
+    from advisor.cli.context import AppContext
     from advisor.cli.output import terminal_width, write_json
-    from advisor.cli.workbench import Workbench
     from advisor.compare import compare as compare_evaluations
     from advisor.report.comparison import comparison_data, comparison_text
 
-    bench = Workbench.open(at)
-    evaluations = [bench.evaluate(bench.load(name).design) for name in designs]
+    context = AppContext.open(at)
+    evaluations = [context.evaluate(context.load(name).design) for name in designs]
     names = [evaluation.design.name for evaluation in evaluations]
     if len(set(names)) < len(names):
         names = list(designs)
-    comparison = compare_evaluations(evaluations, bench.rules)
-    larger = [bench.fitted(evaluation) for evaluation in evaluations]
+    comparison = compare_evaluations(evaluations, context.rules)
+    larger = [context.fitted(evaluation) for evaluation in evaluations]
     if output_format == "json":
         write_json(comparison_data(comparison, names, larger))
     else:
@@ -67,7 +67,7 @@ def compare(designs: tuple[str, ...], output_format: str, at: str | None) -> Non
         click.echo(said, nl=False)
 
 
-def _minutes(evaluation: Evaluation, reference: str, _: Workbench) -> dict[str, str]:
+def _minutes(evaluation: Evaluation, reference: str, _: AppContext) -> dict[str, str]:
     from advisor.cli.output import json_line
     from advisor.report.availability import availability_data, availability_text
 
@@ -104,22 +104,22 @@ def whatif(
     DESIGN is a saved design, a preset, or a file of another tool. Its single points of failure, and
     the pairs that take an answer away, come with it.
     """
+    from advisor.cli.context import AppContext
     from advisor.cli.output import write_json
-    from advisor.cli.workbench import Workbench
     from advisor.report.availability import whatif_data, whatif_text
     from advisor.whatif import helps, what_if
 
-    bench = Workbench.open(at)
-    evaluation = bench.evaluate(bench.load(design).design)
-    found = what_if(evaluation, bench.catalog, bench.parameters, fail, incident)
+    context = AppContext.open(at)
+    evaluation = context.evaluate(context.load(design).design)
+    found = what_if(evaluation, context.catalog, context.parameters, fail, incident)
     if drill:
         from advisor.report.drill import drill_text
 
         overrides = evaluation.design.assumptions.availability
-        scenario = bench.parameters.with_overrides(overrides).base
+        scenario = context.parameters.with_overrides(overrides).base
         click.echo(drill_text(found, evaluation, scenario), nl=False)
         return
-    helping = helps(found, evaluation, bench.catalog, bench.evaluate)
+    helping = helps(found, evaluation, context.catalog, context.evaluate)
     if output_format == "json":
         write_json(whatif_data(found, helping, evaluation, design))
     else:

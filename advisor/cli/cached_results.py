@@ -23,14 +23,14 @@ from advisor.store.prices import prices_state
 from advisor.store.references import Document, each_cluster, find
 
 if TYPE_CHECKING:
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.evaluate import Evaluation
     from advisor.formats.imported import Imported
 
-Render = Callable[["Evaluation", str, "Workbench"], dict[str, str]]
+Render = Callable[["Evaluation", str, "AppContext"], dict[str, str]]
 """An evaluation of the design called by that reference as texts by name."""
 
-RenderImported = Callable[["Evaluation", str, "Workbench", "Imported"], dict[str, str]]
+RenderImported = Callable[["Evaluation", str, "AppContext", "Imported"], dict[str, str]]
 """The same, of the file of another tool."""
 
 _WARNING = "settings warning"
@@ -67,7 +67,7 @@ class Question:
         self._rules_key = self._judging.key(self._home) if rules and remember else ""
         self._store = Store(self._home)
         self._memory = Answers(self._home / "cache" / "answers") if remember else None
-        self._bench: Workbench | None = None
+        self._context: AppContext | None = None
         self._warned = False
         self.unanswered = 0
         """Designs that could not be read, so far."""
@@ -135,18 +135,18 @@ class Question:
 
     def _work_out(self, document: Document) -> Answer:
         with _no_collection():
-            if self._bench is None:
-                from advisor.cli.workbench import Workbench
+            if self._context is None:
+                from advisor.cli.context import AppContext
 
-                self._bench = Workbench.open(self._at, rules=self._rules, judging=self._judging)
-            source = self._bench.read(document)
-            evaluation = self._bench.evaluate(source.design)
+                self._context = AppContext.open(self._at, rules=self._rules, judging=self._judging)
+            source = self._context.read(document)
+            evaluation = self._context.evaluate(source.design)
             reference = document.reference
             if source.imported is not None and self._render_imported is not None:
-                texts = self._render_imported(evaluation, reference, self._bench, source.imported)
+                texts = self._render_imported(evaluation, reference, self._context, source.imported)
             else:
-                texts = self._render(evaluation, reference, self._bench)
-        return {**texts, _WARNING: self._bench.warning}
+                texts = self._render(evaluation, reference, self._context)
+        return {**texts, _WARNING: self._context.warning}
 
 
 @contextmanager

@@ -17,7 +17,7 @@ from advisor.cli.options import (
 )
 
 if TYPE_CHECKING:
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.evaluate import Evaluation
     from advisor.formats.imported import Imported
 
@@ -105,7 +105,7 @@ def check(
 
 
 def _render(
-    evaluation: Evaluation, reference: str, bench: Workbench, imported: Imported | None = None
+    evaluation: Evaluation, reference: str, context: AppContext, imported: Imported | None = None
 ) -> dict[str, str]:
     """All that is remembered of a check."""
     from advisor.cli.output import json_line
@@ -118,7 +118,7 @@ def _render(
         "verbose": outcome.text(verbose=True),
         "json": json_line(outcome.data()),
         "gravest": next((severity for severity in _SEVERITIES if severity in fired), ""),
-        "fail_on": bench.settings.fail_on,
+        "fail_on": context.settings.fail_on,
     }
 
 

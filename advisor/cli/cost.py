@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from advisor.cli.cached_results import Question
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.cost.outlook import Outlook
     from advisor.evaluate import Evaluation
     from advisor.store.answers import Answer
@@ -124,17 +124,19 @@ def cost(
     )
     name += " fit" if fit else ""
 
-    def render(evaluation: Evaluation, reference: str, bench: Workbench) -> dict[str, str]:
+    def render(evaluation: Evaluation, reference: str, context: AppContext) -> dict[str, str]:
         if workload is not None:
-            evaluation = _under(evaluation, workload, bench)
+            evaluation = _under(evaluation, workload, context)
         if fit:
-            evaluation = bench.fitted(evaluation) or evaluation
+            evaluation = context.fitted(evaluation) or evaluation
         if values:
-            evaluation = _assuming(evaluation, values, bench)
+            evaluation = _assuming(evaluation, values, context)
         if about is not None:
-            return {output_format: _about(evaluation, reference, bench, about, output_format)}
-        larger = bench.fitted(evaluation)
-        return {output_format: _bill(evaluation, reference, bench, output_format, by, per, larger)}
+            return {output_format: _about(evaluation, reference, context, about, output_format)}
+        larger = context.fitted(evaluation)
+        return {
+            output_format: _bill(evaluation, reference, context, output_format, by, per, larger)
+        }
 
     question = Question(name, render, at, rules=False, remember=not no_cache)
     if output_format == "csv":
@@ -149,13 +151,13 @@ def cost(
 @at_option
 def diff(before: str, after: str, output_format: str, at: str | None) -> None:
     """Show what design B adds to (+), removes from (-) and changes (~) on the bill of A."""
+    from advisor.cli.context import AppContext
     from advisor.cli.output import write_json
-    from advisor.cli.workbench import Workbench
     from advisor.cost.change import bill_change
     from advisor.report.bill_change import bill_change_data, bill_change_text
 
-    bench = Workbench.open(at, rules=False)
-    was, becomes = (bench.evaluate(bench.load(name).design) for name in (before, after))
+    context = AppContext.open(at, rules=False)
+    was, becomes = (context.evaluate(context.load(name).design) for name in (before, after))
     names = (was.design.name, becomes.design.name)
     if names[0] == names[1]:
         names = (before, after)
@@ -169,7 +171,7 @@ def diff(before: str, after: str, output_format: str, at: str | None) -> None:
 def _bill(
     evaluation: Evaluation,
     reference: str,
-    bench: Workbench,
+    context: AppContext,
     shown: str,
     by: str,
     per: str,
@@ -186,7 +188,7 @@ def _bill(
             from advisor.report.bill_outlook import outlook_data, too_few_addresses
 
             data = report.bill_data(evaluation, reference, view)
-            data["outlook"] = outlook_data(_outlook(evaluation, bench))
+            data["outlook"] = outlook_data(_outlook(evaluation, context))
             if larger is not None:
                 data["fitting_monthly_usd"] = str(larger.bill.total)
             return json_line(data)
@@ -199,20 +201,20 @@ def _bill(
         case _:
             from advisor.report.bill_outlook import outlook_sentences, too_few_addresses, too_small
 
-            ahead = _outlook(evaluation, bench)
+            ahead = _outlook(evaluation, context)
             remarks = outlook_sentences(evaluation.bill, ahead)
             if larger is not None:
                 remarks = [too_small(evaluation, larger), *remarks]
-            if short := too_few_addresses(evaluation.design, bench.catalog):
+            if short := too_few_addresses(evaluation.design, context.catalog):
                 remarks = [short, *remarks]
             return report.bill_text(evaluation, reference, view, remarks)
 
 
-def _under(evaluation: Evaluation, workload: str, bench: Workbench) -> Evaluation:
+def _under(evaluation: Evaluation, workload: str, context: AppContext) -> Evaluation:
     """The same design under another load."""
     from advisor.plan.workloads import with_workload
 
-    return bench.evaluate(with_workload(evaluation.design, workload, bench.catalog))
+    return context.evaluate(with_workload(evaluation.design, workload, context.catalog))
 
 
 def _assumption(text: str) -> tuple[str, float]:
@@ -227,20 +229,22 @@ def _assumption(text: str) -> tuple[str, float]:
     return name.strip(), value
 
 
-def _assuming(evaluation: Evaluation, values: dict[str, float], bench: Workbench) -> Evaluation:
+def _assuming(evaluation: Evaluation, values: dict[str, float], context: AppContext) -> Evaluation:
     """The evaluation of the same design with these assumptions beside its own."""
     from advisor.model import paths
 
     design = evaluation.design
     stated = {**design.assumptions.cost, **values}
-    return bench.evaluate(paths.replace(design, {"assumptions.cost": stated}))
+    return context.evaluate(paths.replace(design, {"assumptions.cost": stated}))
 
 
-def _about(evaluation: Evaluation, reference: str, bench: Workbench, about: str, shown: str) -> str:
+def _about(
+    evaluation: Evaluation, reference: str, context: AppContext, about: str, shown: str
+) -> str:
     """What stands behind the bill, or what else the control plane could cost."""
     from advisor.cli.output import json_line
 
-    design, catalog = evaluation.design, bench.catalog
+    design, catalog = evaluation.design, context.catalog
     prices = catalog.book(evaluation.bill.region)
     if about == "control-planes":
         from advisor.cost.control_planes import control_planes, elsewhere
@@ -262,12 +266,12 @@ def _about(evaluation: Evaluation, reference: str, bench: Workbench, about: str,
     return text(evaluation, found, reference)
 
 
-def _outlook(evaluation: Evaluation, bench: Workbench) -> Outlook:
+def _outlook(evaluation: Evaluation, context: AppContext) -> Outlook:
     from advisor.cost.outlook import outlook
 
-    prices = bench.catalog.book(evaluation.bill.region)
+    prices = context.catalog.book(evaluation.bill.region)
     return outlook(
-        evaluation.design, evaluation.plan.resources, evaluation.bill, prices, bench.catalog,
+        evaluation.design, evaluation.plan.resources, evaluation.bill, prices, context.catalog,
         evaluation.today,
     )  # fmt: skip
 

@@ -14,7 +14,7 @@ from advisor.cli.options import DESIGN, at_option, format_option, var_file_optio
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.evaluate import Evaluation
     from advisor.explore import Found, Front, Judgement
     from advisor.explore.proposals import Proposals
@@ -55,22 +55,22 @@ def explore(
     decide is held unless --free names it: commitments, logs kept elsewhere, what the bill does not
     show. A KNOB is the name of a question in docs/decisions.md, or machines.
     """
+    from advisor.cli.context import AppContext
     from advisor.cli.output import say, write_json
-    from advisor.cli.workbench import Workbench
     from advisor.errors import ExitCode
     from advisor.report.explored import explored_data, explored_text, numbered
     from advisor.store.references import find
 
     if output is not None and take is None:
         raise click.UsageError("--output needs --take NUMBER.")
-    bench = Workbench.open(at)
-    document = find(design, bench.store)
-    now = bench.evaluate(bench.read(document).design)
-    places, left_out = _places(now, regions, bench)
+    context = AppContext.open(at)
+    document = find(design, context.store)
+    now = context.evaluate(context.read(document).design)
+    places, left_out = _places(now, regions, context)
     fronts: list[Front] = []
     whole = True
     try:
-        fronts.extend(_fronts(places, bench, free, hold))  # what was found before stays
+        fronts.extend(_fronts(places, context, free, hold))  # what was found before stays
     except KeyboardInterrupt:
         whole = False
     if output_format == "json":
@@ -79,14 +79,14 @@ def explore(
         reference = document.reference
         click.echo(explored_text(now, fronts, reference, whole=whole, left_out=left_out), nl=False)
     if take is not None and whole:
-        _take(numbered(fronts), take, document, output, bench)
+        _take(numbered(fronts), take, document, output, context)
     elif take is not None:
         say("Nothing was saved: a number may mean another design once all are found.")
     return ExitCode.OK if whole else ExitCode.INTERRUPTED
 
 
 def _places(
-    now: Evaluation, regions: Sequence[str], bench: Workbench
+    now: Evaluation, regions: Sequence[str], context: AppContext
 ) -> tuple[list[Evaluation], list[str]]:
     """The design in each region, and the regions that have no prices to search by.
 
@@ -101,8 +101,8 @@ def _places(
     places, left_out = [], []
     for region in dict.fromkeys(regions):
         there = moved(now.design, region)
-        if bench.catalog.book(region).priced_instance_types():
-            places.append(bench.evaluate(there))
+        if context.catalog.book(region).priced_instance_types():
+            places.append(context.evaluate(there))
         else:
             left_out.append(region)
     if not places:
@@ -114,7 +114,7 @@ def _places(
 
 
 def _fronts(
-    places: Sequence[Evaluation], bench: Workbench, free: Sequence[str], hold: Sequence[str]
+    places: Sequence[Evaluation], context: AppContext, free: Sequence[str], hold: Sequence[str]
 ) -> Iterator[Front]:
     """Region after region; of several, stderr says which one it is and how long the rest takes."""
     from time import monotonic
@@ -131,7 +131,7 @@ def _fronts(
                 left = (monotonic() - begun) / number * (len(places) - number)
                 said = f"about {max(1, left):.0f} s left"
             say(f"{region}: {number + 1} of {len(places)}; {said}")
-        with _with_progress(bench.judgement) as by:
+        with _with_progress(context.judgement) as by:
             yield from fronts(now, by, free, hold)
 
 
@@ -151,7 +151,7 @@ def _with_progress(by: Judgement) -> Iterator[Judgement]:
 
 
 def _take(
-    found: Sequence[Found], number: int, document: Document, output: str | None, bench: Workbench
+    found: Sequence[Found], number: int, document: Document, output: str | None, context: AppContext
 ) -> None:
     """Save one of the designs, in place of the one that was asked about or elsewhere."""
     from advisor.cli.output import say
@@ -170,7 +170,7 @@ def _take(
     if output is not None and not is_path(output):
         design = paths.replace(design, {"name": output, "title": "", "story": "", "sources": []})
     digest = document.saved.digest if output is None and document.saved else None
-    saved = bench.store.save(output or document.reference, design, expected=digest)
+    saved = context.store.save(output or document.reference, design, expected=digest)
     say(f"Saved {saved.path}.")
 
 
@@ -236,32 +236,34 @@ def propose(
     --load reads what `kubectl get pods,pvc -A -o json` prints, and manifests such as those of `helm
     template`; - is standard input.
     """
+    from advisor.cli.context import AppContext
     from advisor.cli.output import write_json
-    from advisor.cli.workbench import Workbench
     from advisor.cli.workload import read_load, stated, wishes_for
     from advisor.errors import ExitCode
     from advisor.explore import proposals
     from advisor.report.explored import load_data, load_sentences, proposals_data, proposals_text
 
-    bench = Workbench.open(at)
+    context = AppContext.open(at)
     if files and not (pods is vcpus is memory is None):
         raise click.UsageError("--load says what runs: leave out --pods, --vcpus and --memory.")
     load = read_load(files) if files else stated(pods or _USUAL_PODS, vcpus, memory)
-    wishes = wishes_for(load, bench, region, budget, availability, tool, survive_zone=survive_zone)
+    wishes = wishes_for(
+        load, context, region, budget, availability, tool, survive_zone=survive_zone
+    )
     guessed = {"vcpus": load.without_cpu, "memory": load.without_memory}
-    with _with_progress(bench.judgement) as by:
+    with _with_progress(context.judgement) as by:
         found = proposals.propose(wishes, by)
     if output_format == "json":
-        write_json(proposals_data(wishes, found, guessed, bench.today, load_data(load)))
+        write_json(proposals_data(wishes, found, guessed, context.today, load_data(load)))
     else:
         remarks = load_sentences(load)
         click.echo(proposals_text(wishes, found, guessed, save, remarks), nl=False)
     if save is not None:
-        _save(save, found, bench)
+        _save(save, found, context)
     return ExitCode.OK if found.fitting else ExitCode.FINDINGS
 
 
-def _save(name: str, found: Proposals, bench: Workbench) -> None:
+def _save(name: str, found: Proposals, context: AppContext) -> None:
     """Each design under its own name, in which it is best."""
     from advisor.cli.output import say
     from advisor.model import paths
@@ -269,4 +271,4 @@ def _save(name: str, found: Proposals, bench: Workbench) -> None:
     for each in found.fitting:
         own = f"{name}-{each.titles[0].replace(' ', '-')}"
         design = paths.replace(each.found.evaluation.design, {"name": own})
-        say(f"Saved {bench.store.save(own, design).path}.")
+        say(f"Saved {context.store.save(own, design).path}.")

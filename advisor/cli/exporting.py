@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from advisor.actions.export import in_its_file, means_folder, named, prepare, write_folder
+from advisor.cli.context import AppContext
 from advisor.cli.output import say, write_text
-from advisor.cli.workbench import Workbench
 from advisor.errors import ExitCode
 from advisor.formats.coverage import Coverage, State
 from advisor.formats.folder import README
@@ -22,7 +22,7 @@ from advisor.store.references import Document, find
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to export and where to put it, as the command line asks for it."""
 
     design: str
@@ -32,51 +32,53 @@ class Order:
     tool_version: str | None = None
 
 
-def write_export(order: Order) -> int:
+def write_export(options: Options) -> int:
     """Write a design for a target; refuse what the target's own code is known to refuse."""
-    bench = Workbench.open()
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    document = find(order.design, bench.store)
-    source = bench.read(document)
+    context = AppContext.open()
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    document = find(options.design, context.store)
+    source = context.read(document)
     imported, design = source.imported, source.design
     tool = imported.source if imported is not None else design.origin.tool
-    return hand_over(design, order, bench, document if tool == order.target else None)
+    return hand_over(design, options, context, document if tool == options.target else None)
 
 
 def hand_over(
-    design: Design, order: Order, bench: Workbench, origin: Document | None = None
+    design: Design, options: Options, context: AppContext, origin: Document | None = None
 ) -> int:
-    """Write ``design`` as ``order`` says, after telling what gets lost.
+    """Write ``design`` as ``options`` say, after telling what gets lost.
 
     ``origin`` is what it was read from, where that is or comes from a file of the same tool: that
     file is then changed where the design has changed, and not written anew.
     """
-    ready = prepare(order.target, design, bench.catalog, bench.evaluate, order.tool_version)
+    ready = prepare(options.target, design, context.catalog, context.evaluate, options.tool_version)
     if origin is not None:
         from advisor.cli.importing import origin_of  # an own design pays for no importer
 
-        ready, remark = in_its_file(ready, origin_of(design, origin, bench.store), bench.catalog)
+        ready, remark = in_its_file(
+            ready, origin_of(design, origin, context.store), context.catalog
+        )
         if remark:
             say(remark)
     if ready.refused:
-        say(f"{order.target} or AWS would refuse this design:")
+        say(f"{options.target} or AWS would refuse this design:")
     for line in (line for finding in ready.refused for line in ["", *finding_lines(finding)]):
         say(line)
-    if ready.refused and not order.force:
+    if ready.refused and not options.force:
         say("\nNothing was exported. Change the design, or write it all the same with --force.")
         return ExitCode.FINDINGS
     for line in not_expressed(ready.export):
         say(line)
-    if order.output is not None and means_folder(order.output):
-        files = write_folder(ready.export, Path(order.output))
+    if options.output is not None and means_folder(options.output):
+        files = write_folder(ready.export, Path(options.output))
         names = printable(", ".join(files), 2_000)
-        say(f"Written to {shown(Path(order.output))}: {names}. Start with {README}.")
+        say(f"Written to {shown(Path(options.output))}: {names}. Start with {README}.")
         return ExitCode.OK
     exported = ready.export
-    if order.output not in (None, "-"):
-        exported = named(exported, Path(order.output).name)
-    write_text(exported.text, order.output)
+    if options.output not in (None, "-"):
+        exported = named(exported, Path(options.output).name)
+    write_text(exported.text, options.output)
     _tell_of_further_files(ready.export)
     return ExitCode.OK
 

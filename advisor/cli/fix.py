@@ -47,10 +47,10 @@ def fix(
     Exits with 0 when no finding at or above the severity of your settings (error, unless you
     changed it) is left, with 1 when one is. With --dry-run, as if the fixes had been made.
     """
-    from advisor.cli.repairing import Order, carry_out
+    from advisor.cli.repairing import Options, carry_out
 
     return carry_out(
-        Order(design, rules, dry_run, output, output_format, at, Judging(packs, profile))
+        Options(design, rules, dry_run, output, output_format, at, Judging(packs, profile))
     )
 
 
@@ -107,10 +107,10 @@ def advise(
     """
     if in_place and output:
         raise click.UsageError("--in-place changes FILE, --output writes another: take one.")
-    from advisor.cli.advising import Order, carry_out
+    from advisor.cli.advising import Options, carry_out
     from advisor.cli.options import Judging
 
     judging = Judging(packs, profile)
     return carry_out(
-        Order(file, rules, warnings, in_place, output, output_format, at, judging, target)
+        Options(file, rules, warnings, in_place, output, output_format, at, judging, target)
     )

@@ -73,20 +73,20 @@ def import_file(
         click.echo(policy_text())
         return 0
     if live is not None:
-        from advisor.cli.importing import Order, carry_out_live
+        from advisor.cli.importing import Options, carry_out_live
 
         if file is not None or source is not None:
             raise click.UsageError("--live reads a cluster, FILE and --from a file: take one.")
-        order = Order(live, None, name, output, overwrite, verbose, output_format)
-        return carry_out_live(order, region, profile)
+        options = Options(live, None, name, output, overwrite, verbose, output_format)
+        return carry_out_live(options, region, profile)
     if region is not None or profile is not None:
         raise click.UsageError("--region and --profile belong to --live eks:NAME.")
     if file is None:
         raise click.UsageError("Missing argument 'FILE|DIR', or --live eks:NAME.")
-    from advisor.cli.importing import Order, carry_out
+    from advisor.cli.importing import Options, carry_out
 
     return carry_out(
-        Order(file, source, name, output, overwrite, verbose, output_format, cluster or "")
+        Options(file, source, name, output, overwrite, verbose, output_format, cluster or "")
     )
 
 
@@ -110,6 +110,6 @@ def export(
     from advisor.formats.writing import check_target
 
     check_target(target)
-    from advisor.cli.exporting import Order, write_export
+    from advisor.cli.exporting import Options, write_export
 
-    return write_export(Order(design, target, output, force, tool_version))
+    return write_export(Options(design, target, output, force, tool_version))

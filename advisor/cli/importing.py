@@ -31,7 +31,7 @@ _STDOUT: Final = "-"
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to import and where to put the design, as the command line asks for it."""
 
     file: str
@@ -45,73 +45,75 @@ class Order:
     """The address of the one meant, where a plan has several."""
 
 
-def carry_out(order: Order) -> int:
+def carry_out(options: Options) -> int:
     """Import, report, save, and give the exit code."""
-    check_order(order)
-    files = _files(order.file)
-    name = "standard input" if order.file == STDIN else order.file
+    check_order(options)
+    files = _files(options.file)
+    name = "standard input" if options.file == STDIN else options.file
     catalog = price_catalog()
-    imported = read_files(files, name, catalog=catalog, source=order.source, cluster=order.cluster)
-    deliver(imported, name, files, order)
+    imported = read_files(
+        files, name, catalog=catalog, source=options.source, cluster=options.cluster
+    )
+    deliver(imported, name, files, options)
     return ExitCode.OK
 
 
-def check_order(order: Order) -> None:
+def check_order(options: Options) -> None:
     """Refuse an order that asks for two things in one place, or one that no design can have."""
-    if order.name is not None:
-        check_name(order.name)
-        if order.output is not None:
+    if options.name is not None:
+        check_name(options.name)
+        if options.output is not None:
             raise click.UsageError("--name saves a design, --output writes a file: take one.")
-    if order.output == _STDOUT:
-        refuse_two_on_stdout(order.output_format)
+    if options.output == _STDOUT:
+        refuse_two_on_stdout(options.output_format)
 
 
-def deliver(imported: Imported, name: str, files: list[InputFile], order: Order) -> None:
+def deliver(imported: Imported, name: str, files: list[InputFile], options: Options) -> None:
     """Report on ``imported``, which ``name`` tells, and save its design; with its files, if any."""
     from advisor.report.imported import imported_data, imported_text  # to judge takes no report
 
-    _refuse_taken_name(imported, order)
-    to_stderr = order.output == _STDOUT
-    if order.output_format == "json":
+    _refuse_taken_name(imported, options)
+    to_stderr = options.output == _STDOUT
+    if options.output_format == "json":
         click.echo(json_line(imported_data(imported)), nl=False, err=to_stderr)
     else:
-        text = imported_text(imported, name, verbose=order.verbose)
+        text = imported_text(imported, name, verbose=options.verbose)
         click.echo(text, nl=False, err=to_stderr)
-    _save(imported, files, order)
+    _save(imported, files, options)
 
 
-def _refuse_taken_name(imported: Imported, order: Order) -> None:
+def _refuse_taken_name(imported: Imported, options: Options) -> None:
     """Before the report, which is long: the name that the design would get must be free."""
-    name = order.name or imported.design.name
-    if (order.output or name) in presets.names():
+    name = options.name or imported.design.name
+    if (options.output or name) in presets.names():
         raise AdvisorError(
-            f"{order.output or name} is a preset.", hint="Choose another name with --name."
+            f"{options.output or name} is a preset.", hint="Choose another name with --name."
         )
-    if order.output is None and not order.overwrite and name in Store().names():
+    if options.output is None and not options.overwrite and name in Store().names():
         raise AdvisorError(
             f"A design named {name} exists already.",
             hint="Take another name (--name NAME), or replace it (--overwrite).",
         )
 
 
-def _save(imported: Imported, files: list[InputFile], order: Order) -> None:
+def _save(imported: Imported, files: list[InputFile], options: Options) -> None:
     from advisor.model.document import write_design  # nor is anything saved
     from advisor.session import changed
 
     store = Store()
-    target = order.output or order.name or imported.design.name
+    target = options.output or options.name or imported.design.name
     folder = Path(target).parent if is_path(target) else store.folder
     if target == _STDOUT:
         folder = store.folder
     design = imported.design
     if files and SOURCES[imported.source].keeps:
-        origin = keep(joined(tuple(files)), order.file, folder, store.folder)
+        origin = keep(joined(tuple(files)), options.file, folder, store.folder)
         origin["tool"] = imported.design.provisioner.tool.value
         design = changed(design, {f"origin.{key}": value for key, value in origin.items()})
     if target == _STDOUT:
         click.echo(write_design(design), nl=False)
         return
-    saved = store.save(target, design, overwrite=order.overwrite)
+    saved = store.save(target, design, overwrite=options.overwrite)
     say(f"\nSaved {saved.path}. Judge it: k8s-advisor check {target}")
 
 
@@ -171,12 +173,12 @@ _LIVE: Final = re.compile(r"eks:([0-9A-Za-z][0-9A-Za-z_-]{0,99})")
 _LINE: Final = 78
 
 
-def carry_out_live(order: Order, region: str | None, profile: str | None) -> int:
+def carry_out_live(options: Options, region: str | None, profile: str | None) -> int:
     """Ask AWS, report, save, and give the exit code."""
-    check_order(order)
-    imported = read_running(order.file, region, profile)
-    name = f"{order.file} in {imported.design.placement.region}"
-    deliver(imported, name, [], order)
+    check_order(options)
+    imported = read_running(options.file, region, profile)
+    name = f"{options.file} in {imported.design.placement.region}"
+    deliver(imported, name, [], options)
     missing = [str(each.value) for each in imported.of(How.UNREADABLE)]
     if missing:
         say(

@@ -71,9 +71,9 @@ def mcp(root: str) -> None:
             hint="pip install 'k8s-advisor[mcp]'",
         ) from None
     from advisor.cli.assistant.tools import Desk
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
 
-    bench = Workbench.open()
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    server(Desk(Path(root), bench)).run("stdio")
+    context = AppContext.open()
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    server(Desk(Path(root), context)).run("stdio")

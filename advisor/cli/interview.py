@@ -13,8 +13,8 @@ import click
 
 from advisor import decisions, presets
 from advisor.catalog import Catalog
+from advisor.cli.context import AppContext
 from advisor.cli.output import say
-from advisor.cli.workbench import Workbench
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.errors import AdvisorError, ExitCode, did_you_mean
 from advisor.model import paths
@@ -287,13 +287,13 @@ def interview(start: str, *, every: bool, name: str | None, at: str | None) -> i
             "ask reads answers from standard input, so the design cannot come from there.",
             hint="Save the design to a file and name that.",
         )
-    bench = Workbench.open(at)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    source = bench.load(start)
-    target = _target(source, start, name, bench.store)
-    session = Session(_own(source, target), bench.evaluate)
-    dialogue = Dialogue(session, bench.catalog, every=every)
+    context = AppContext.open(at)
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    source = context.load(start)
+    target = _target(source, start, name, context.store)
+    session = Session(_own(source, target), context.evaluate)
+    dialogue = Dialogue(session, context.catalog, every=every)
     ending = dialogue.run(f"Design {session.design.name}, from {start}.")
     if ending is Ending.GIVEN_UP:
         say("Nothing was saved.")
@@ -301,7 +301,7 @@ def interview(start: str, *, every: bool, name: str | None, at: str | None) -> i
         say("Nothing was changed, and nothing was saved.")
     else:
         known = target.saved.digest if target.saved else None
-        saved = bench.store.save(target.reference, session.design, expected=known)
+        saved = context.store.save(target.reference, session.design, expected=known)
         say(f"Saved {saved.path}. Judge it with: k8s-advisor check {target.reference}")
         say(status(session))
     return _EXIT_CODES.get(ending, ExitCode.OK)

@@ -30,8 +30,8 @@ if TYPE_CHECKING:
 
     from advisor.actions.repair import Left, Repair
     from advisor.catalog import Catalog
-    from advisor.cli.exporting import Order
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
+    from advisor.cli.exporting import Options
     from advisor.rules import Finding
     from advisor.session import Judge, Session
     from advisor.store.references import Source
@@ -72,23 +72,23 @@ def open_design(
     from advisor.formats.writing import check_target
 
     check_target(target)
-    from advisor.cli.exporting import Order, write_export
+    from advisor.cli.exporting import Options, write_export
 
     if design is None and sys.stdin.isatty():
-        return _wizard(None, Order("", target, output, force, tool_version))
+        return _wizard(None, Options("", target, output, force, tool_version))
     if design is None:
         raise click.UsageError(f"Name the design to export: k8s-advisor --export {target} DESIGN")
-    return write_export(Order(design, target, output, force, tool_version))
+    return write_export(Options(design, target, output, force, tool_version))
 
 
-def _wizard(design: str | None, order: Order | None = None, *, read_only: bool = False) -> int:
-    """The wizard; with ``order`` the design it ends with is exported."""
+def _wizard(design: str | None, options: Options | None = None, *, read_only: bool = False) -> int:
+    """The wizard; with ``options`` the design it ends with is exported."""
     if design is not None:
         require(design)
     from advisor.tui import Opening, in_browser, refuse_without_terminal, run
 
     refuse_without_terminal()
-    from advisor.cli.workbench import Workbench
+    from advisor.cli.context import AppContext
     from advisor.store.files import home
     from advisor.store.recovery import ForgetfulRecoveries, ReadOnlyStore, Recoveries
     from advisor.store.settings import person
@@ -96,38 +96,38 @@ def _wizard(design: str | None, order: Order | None = None, *, read_only: bool =
     def offer(session: Session, finding: Finding) -> Repair | Left:
         from advisor.actions import repair  # the first paint needs no fixes
 
-        return repair.offer(session, bench.rules, finding)
+        return repair.offer(session, context.rules, finding)
 
-    bench = Workbench.open()
+    context = AppContext.open()
     result = run(
         Opening(
-            catalog=bench.catalog,
-            judge=bench.evaluate,
-            today=bench.today,
-            parameters=bench.parameters,
-            store=ReadOnlyStore() if read_only else bench.store,
-            load=by_name(bench) if in_browser() else bench.load,
+            catalog=context.catalog,
+            judge=context.evaluate,
+            today=context.today,
+            parameters=context.parameters,
+            store=ReadOnlyStore() if read_only else context.store,
+            load=by_name(context) if in_browser() else context.load,
             recoveries=ForgetfulRecoveries(home()) if read_only else Recoveries(home()),
-            source=bench.load(design) if design else None,
-            export_target=order.target if order else None,
-            theme=bench.settings.theme,
-            keys=bench.settings.keys,
-            reload=lambda: _reloaded(bench),
-            rules=bench.rules,
+            source=context.load(design) if design else None,
+            export_target=options.target if options else None,
+            theme=context.settings.theme,
+            keys=context.settings.keys,
+            reload=lambda: _reloaded(context),
+            rules=context.rules,
             offer=offer,
             who=person,
-            warning=bench.warning,
+            warning=context.warning,
             read_only=read_only,
         )
     )
-    if order is None or result.design is None:
+    if options is None or result.design is None:
         return result.exit_code
     from advisor.cli.exporting import hand_over
 
-    return hand_over(result.design, order, bench)
+    return hand_over(result.design, options, context)
 
 
-def by_name(bench: Workbench) -> Callable[[str], Source]:
+def by_name(context: AppContext) -> Callable[[str], Source]:
     """Loads saved designs and presets: whoever has the page need not have the disk."""
 
     def load(reference: str) -> Source:
@@ -136,14 +136,14 @@ def by_name(bench: Workbench) -> Callable[[str], Source]:
                 "Files are not opened from a browser.",
                 hint="Name the file where the server is started: k8s-advisor serve FILE",
             )
-        return bench.load(reference)
+        return context.load(reference)
 
     return load
 
 
-def _reloaded(bench: Workbench) -> tuple[Catalog, Judge]:
+def _reloaded(context: AppContext) -> tuple[Catalog, Judge]:
     """The catalog and the judge with the prices of this moment."""
-    fresh = bench.with_present_prices()
+    fresh = context.with_present_prices()
     return fresh.catalog, fresh.evaluate
 
 
@@ -222,10 +222,10 @@ def serve(design: str | None, host: str, port: int, read_only: bool) -> None:
             "What serves the wizard is not installed.", hint="pip install 'k8s-advisor[serve]'"
         ) from None
     if design is not None:
-        from advisor.cli.workbench import Workbench
+        from advisor.cli.context import AppContext
 
         require(design)
-        Workbench.open(rules=False).load(design)  # what is wrong with it is said here, not there
+        AppContext.open(rules=False).load(design)  # what is wrong with it is said here, not there
     listening = _listen(host, port)
     address, bound = listening.getsockname()[:2]
     key = secrets.token_urlsafe(16)

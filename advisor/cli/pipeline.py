@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
+from advisor.cli.context import AppContext
 from advisor.cli.options import Judging
 from advisor.cli.output import complain, json_line, json_text, say
-from advisor.cli.workbench import Workbench
 from advisor.errors import AdvisorError, ExitCode, NotFoundError
 from advisor.evaluate import Evaluation
 from advisor.formats.imported import FileMark
@@ -75,12 +75,12 @@ class _Judged:
 
 def check_in_pipeline(request: Request) -> int:
     """Check the designs, print one report, and give the exit code."""
-    bench = Workbench.open(request.at, judging=request.judging)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
+    context = AppContext.open(request.at, judging=request.judging)
+    if context.warning:
+        say(f"Warning: {context.warning}")
     file = request.write_baseline or request.baseline
     known = _read_baseline(request)
-    judged = [found for each in request.designs for found in _judge(each, bench, file, request)]
+    judged = [found for each in request.designs for found in _judge(each, context, file, request)]
     readable = [each for each in judged if isinstance(each, _Judged)]
     if file is not None:
         known = _brought_up_to_date(known, readable, file, request)
@@ -90,8 +90,8 @@ def check_in_pipeline(request: Request) -> int:
             else each
             for each in judged
         ]
-    fail_on = request.fail_on or bench.settings.fail_on
-    click.echo(_report(judged, request, fail_on, bench), nl=False)
+    fail_on = request.fail_on or context.settings.fail_on
+    click.echo(_report(judged, request, fail_on, context), nl=False)
     if len(readable) < len(judged):
         return ExitCode.USAGE
     found = gravest(_checked(judged))
@@ -103,12 +103,12 @@ def _checked(judged: Iterable[_Judged | Unreadable]) -> list[Checked]:
 
 
 def _judge(
-    reference: str, bench: Workbench, baseline: str | None, request: Request
+    reference: str, context: AppContext, baseline: str | None, request: Request
 ) -> list[_Judged | Unreadable]:
     """What ``reference`` means, judged: one design, or one for each cluster in the manifests."""
     try:
-        found = each_cluster(find(reference, bench.store))
-        return [_judge_document(document, bench, baseline) for document in found]
+        found = each_cluster(find(reference, context.store))
+        return [_judge_document(document, context, baseline) for document in found]
     except AdvisorError as problem:
         # A report for machines is written all the same: a pipeline shows it, whatever it says.
         if request.output_format in _FOR_PEOPLE and len(request.designs) == 1:
@@ -118,11 +118,11 @@ def _judge(
         return [Unreadable(reference, _file(named), problem)]
 
 
-def _judge_document(document: Document, bench: Workbench, baseline: str | None) -> _Judged:
-    source = bench.read(document)
-    outcome = outcome_of(bench.evaluate(source.design), document.reference, source.imported)
+def _judge_document(document: Document, context: AppContext, baseline: str | None) -> _Judged:
+    source = context.read(document)
+    outcome = outcome_of(context.evaluate(source.design), document.reference, source.imported)
     mark = outcome.where or _marks_of_design(document)
-    checked = _checked_design(outcome.evaluation, document, bench, mark)
+    checked = _checked_design(outcome.evaluation, document, context, mark)
     return _Judged(checked, outcome, _key(document, outcome.evaluation, baseline))
 
 
@@ -135,7 +135,7 @@ def _marks_of_design(document: Document) -> Marks:
 
 
 def _checked_design(
-    evaluation: Evaluation, document: Document, bench: Workbench, mark_of: Marks
+    evaluation: Evaluation, document: Document, context: AppContext, mark_of: Marks
 ) -> CheckedDesign:
     findings = evaluation.findings
     file = _file(document.path)
@@ -156,7 +156,7 @@ def _checked_design(
         today=evaluation.today,
         results=tuple(result(finding) for finding in (*findings.fired, *findings.waived)),
         not_evaluated=findings.not_evaluated,
-        passed=tuple(bench.rules.rule(rule_id) for rule_id in findings.passed),
+        passed=tuple(context.rules.rule(rule_id) for rule_id in findings.passed),
     )
 
 
@@ -228,14 +228,14 @@ def _brought_up_to_date(
 
 
 def _report(
-    judged: Sequence[_Judged | Unreadable], request: Request, fail_on: str, bench: Workbench
+    judged: Sequence[_Judged | Unreadable], request: Request, fail_on: str, context: AppContext
 ) -> str:
     designs = _checked(judged)
     match request.output_format:
         case "sarif":
             from advisor.report.pipelines import sarif
 
-            return json_text(sarif(designs, {rule.id: rule for rule in bench.rules.rules}))
+            return json_text(sarif(designs, {rule.id: rule for rule in context.rules.rules}))
         case "junit":
             from advisor.report.pipelines import junit
 

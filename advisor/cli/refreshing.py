@@ -21,7 +21,7 @@ from advisor.catalog.refresh.client import (
     PricesUnavailable,
 )
 from advisor.catalog.refresh.items import RELEASES, SPOT, families, queries_for
-from advisor.catalog.refresh.run import Order, Refresh, Result
+from advisor.catalog.refresh.run import Options, Refresh, Result
 from advisor.catalog.regions import NOTABLE_PERCENT, difference
 from advisor.cli.output import say
 from advisor.errors import AdvisorError, ExitCode, NotFoundError, did_you_mean
@@ -49,11 +49,11 @@ def carry_out(wish: Wish) -> int:
     Raises:
         AdvisorError: something on the command line means nothing, or AWS answers nothing.
     """
-    order = _order(wish)
+    options = _options(wish)
     narrator = _Narrator()
     with price_cache() as cache:
-        run = Refresh(order, cache, datetime.now(UTC), narrator)
-        say(f"Asking for prices of {_named(order.regions)}.")
+        run = Refresh(options, cache, datetime.now(UTC), narrator)
+        say(f"Asking for prices of {_named(options.regions)}.")
         try:
             results = run.run()
         except (KeyboardInterrupt, Cancelled):
@@ -63,14 +63,14 @@ def carry_out(wish: Wish) -> int:
         except PricesUnavailable:
             narrator.clear()
             raise
-    _say_moves(order.regions)
+    _say_moves(options.regions)
     failed = any(result.failed for result in results)
     if failed:
         say(f"Some questions have no answer; the same command asks them again. {SERVES_ON}")
     return ExitCode.AWS if failed else ExitCode.OK
 
 
-def _order(wish: Wish) -> Order:
+def _options(wish: Wish) -> Options:
     services = _meant(wish.services, families(), "There are no prices of {!r}.")
     regions = _regions(wish.regions)
     queries = queries_for(services)
@@ -80,12 +80,12 @@ def _order(wish: Wish) -> Order:
                 f"{' and '.join(services)} are not in the offer files.",
                 hint="Leave --bulk away: EC2 and EKS know them.",
             )
-        return Order(regions, queries, OfferFiles(wish.bulk_url or OFFER_FILES))
+        return Options(regions, queries, OfferFiles(wish.bulk_url or OFFER_FILES))
     endpoints = _meant(wish.endpoints, ENDPOINTS, "The price list does not answer in {!r}.")
     spot = SpotHistory() if not services or SPOT in services else None
     source = PriceListApi(endpoints=endpoints or ENDPOINTS) if queries else None
     eks = EksFacts(needed=bool(services)) if not services or RELEASES in services else None
-    return Order(regions, queries, source, spot, eks)
+    return Options(regions, queries, source, spot, eks)
 
 
 def _meant(words: Iterable[str], known: Sequence[str], otherwise: str) -> tuple[str, ...]:

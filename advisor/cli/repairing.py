@@ -9,9 +9,9 @@ import click
 
 from advisor import presets
 from advisor.actions.repair import Repairs, repair
+from advisor.cli.context import AppContext
 from advisor.cli.options import Judging
 from advisor.cli.output import json_line, refuse_two_on_stdout, say
-from advisor.cli.workbench import Workbench
 from advisor.cost.fleet import at_maximum
 from advisor.errors import AdvisorError, ExitCode
 from advisor.model.design import Design
@@ -28,7 +28,7 @@ _STDOUT: Final = "-"
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to fix and where to put it, as the command line asks for it."""
 
     design: str
@@ -40,67 +40,68 @@ class Order:
     judging: Judging
 
 
-def carry_out(order: Order) -> int:
+def carry_out(options: Options) -> int:
     """Repair the design, report, save, and give the exit code."""
-    bench = Workbench.open(order.at, judging=order.judging)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    wanted = {bench.rules.rule(rule_id).id for rule_id in order.rules}
-    document = find(order.design, bench.store)
+    context = AppContext.open(options.at, judging=options.judging)
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    wanted = {context.rules.rule(rule_id).id for rule_id in options.rules}
+    document = find(options.design, context.store)
     if document.foreign:
         raise AdvisorError(
             f"{document.name} is a file of another tool, not a design.",
-            hint=f"See what would change in it: k8s-advisor advise {order.design}",
+            hint=f"See what would change in it: k8s-advisor advise {options.design}",
         )
-    target = _target(order, document)
+    target = _target(options, document)
     if target == _STDOUT:
-        refuse_two_on_stdout(order.output_format)
-    session = Session(bench.read(document).design, bench.evaluate)
-    repairs = repair(session, bench.rules, wanted)
+        refuse_two_on_stdout(options.output_format)
+    session = Session(context.read(document).design, context.evaluate)
+    repairs = repair(session, context.rules, wanted)
     # The design itself may go to stdout, and is the data then.
-    _report(repairs, order, to_stderr=target == _STDOUT)
+    _report(repairs, options, to_stderr=target == _STDOUT)
     found = session.evaluation.findings
-    if order.output_format != "json":
+    if options.output_format != "json":
         say(f"{capital(summary(repairs))}. Result: {findings_summary(found)}.")
         if repairs.made:
             now = session.evaluation.bill.total
             most = session.evaluate(at_maximum(session.design)).bill.total
             say(f"Bill: ${now:,.0f} a month, ${most:,.0f} with every pool at its maximum.")
     if target is not None:
-        _save(session.design, repairs, document, target, bench)
-    fails = any(reaches(finding.severity, bench.settings.fail_on) for finding in found.fired)
+        _save(session.design, repairs, document, target, context)
+    fails = any(reaches(finding.severity, context.settings.fail_on) for finding in found.fired)
     return ExitCode.FINDINGS if fails else ExitCode.OK
 
 
-def _target(order: Order, document: Document) -> str | None:
+def _target(options: Options, document: Document) -> str | None:
     """Where the result goes: a reference, ``-``, or None for nowhere."""
-    if order.dry_run:
+    if options.dry_run:
         return None
-    if order.output is not None:
-        if order.output in presets.names():
-            raise AdvisorError(f"{order.output} is a preset.", hint="Choose another name for -o.")
-        if order.output != _STDOUT and not is_path(order.output):
-            check_name(order.output)
-        return order.output
+    if options.output is not None:
+        if options.output in presets.names():
+            raise AdvisorError(f"{options.output} is a preset.", hint="Choose another name for -o.")
+        if options.output != _STDOUT and not is_path(options.output):
+            check_name(options.output)
+        return options.output
     if document.reference == STDIN:
         return _STDOUT
     if document.saved is None:
         raise AdvisorError(
-            f"{order.design} is a preset, and presets do not change.",
-            hint=f"Name what to make of it: k8s-advisor fix {order.design} -o my-{order.design}",
+            f"{options.design} is a preset, and presets do not change.",
+            hint=f"Name what to make of it: k8s-advisor fix {options.design} "
+            f"-o my-{options.design}",
         )
-    return order.design
+    return options.design
 
 
-def _report(repairs: Repairs, order: Order, *, to_stderr: bool) -> None:
-    if order.output_format == "json":
-        click.echo(json_line(repairs_data(repairs, order.design)), nl=False, err=to_stderr)
+def _report(repairs: Repairs, options: Options, *, to_stderr: bool) -> None:
+    if options.output_format == "json":
+        click.echo(json_line(repairs_data(repairs, options.design)), nl=False, err=to_stderr)
         return
     click.echo(repairs_text(repairs), nl=False, err=to_stderr)
 
 
 def _save(
-    design: Design, repairs: Repairs, document: Document, target: str, bench: Workbench
+    design: Design, repairs: Repairs, document: Document, target: str, context: AppContext
 ) -> None:
     if document.kind is Kind.PRESET and not is_path(target) and target != _STDOUT:
         # The story is about the preset; what is made of it has a name of its own.
@@ -114,7 +115,7 @@ def _save(
         say("Nothing was changed, and nothing was saved.")
         return
     known = document.saved.digest if in_place and document.saved else None
-    saved = bench.store.save(target, text, expected=known)
+    saved = context.store.save(target, text, expected=known)
     kept = f" The version before is kept: k8s-advisor designs restore {target}" if in_place else ""
     say(f"Saved {saved.path}.{kept}")
 

@@ -28,21 +28,21 @@ def report(
 
     The HTML page stands for itself: it runs no script and loads nothing from anywhere.
     """
+    from advisor.cli.context import AppContext
     from advisor.cli.output import say, write_text
-    from advisor.cli.workbench import Workbench
     from advisor.report.record import Bench, decision_record, html, markdown
 
-    bench = Workbench.open(at)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    source = bench.load(design)
-    evaluation = bench.evaluate(source.design)
+    context = AppContext.open(at)
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    source = context.load(design)
+    evaluation = context.evaluate(source.design)
     if source.imported is not None:
         from advisor.formats.imported import with_file_findings  # a design pays for no importer
 
         evaluation = with_file_findings(evaluation, source.imported)
-    other = bench.evaluate(bench.load(against).design) if against is not None else None
-    tools = Bench(bench.catalog, bench.parameters, bench.rules, bench.evaluate)
+    other = context.evaluate(context.load(against).design) if against is not None else None
+    tools = Bench(context.catalog, context.parameters, context.rules, context.evaluate)
     record = decision_record(evaluation, tools, other)
     named = output is not None and output.lower().endswith((".md", ".markdown"))
     chosen = output_format or ("markdown" if named else "html")

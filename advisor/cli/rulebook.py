@@ -11,12 +11,12 @@ from typing import Final
 import click
 
 from advisor.actions.rule_tests import Trial, Trials
+from advisor.cli.context import AppContext
 from advisor.cli.options import (
     Judging,
     day,
 )
 from advisor.cli.output import say, write_json
-from advisor.cli.workbench import Workbench
 from advisor.errors import (
     AdvisorError,
     ExitCode,
@@ -36,7 +36,7 @@ from advisor.store.files import shown, slug, write_file
 
 def open_book(packs: Sequence[str]) -> RuleBook:
     """The bundled rules and those of all packs."""
-    return Workbench.open(judging=Judging(tuple(packs), lenient=True)).rules
+    return AppContext.open(judging=Judging(tuple(packs), lenient=True)).rules
 
 
 def print_rules(rules: Iterable[Rule], output_format: str) -> None:
@@ -62,8 +62,8 @@ def check_area(area: str, book: RuleBook) -> None:
 
 def print_stats(packs: Sequence[str], output_format: str, at: str | None) -> None:
     """The rules in numbers on stdout."""
-    bench = Workbench.open(at, judging=Judging(tuple(packs), lenient=True))
-    stats = stats_data(bench.rules, list(_trials(bench, at).all()))
+    context = AppContext.open(at, judging=Judging(tuple(packs), lenient=True))
+    stats = stats_data(context.rules, list(_trials(context, at).all()))
     if output_format == "json":
         write_json(stats)
         return
@@ -73,28 +73,28 @@ def print_stats(packs: Sequence[str], output_format: str, at: str | None) -> Non
 
 def test_rules(ids: Sequence[str], packs: Sequence[str], at: str | None) -> int:
     """Try rules, print what fails, and give the exit code."""
-    bench = Workbench.open(at, judging=Judging(tuple(packs), lenient=True))
-    wanted = [find_rule(bench.rules, each) for each in ids] or None
-    unusable = bench.rules.problems if wanted is None else ()
-    return _report(list(_trials(bench, at).all(wanted)), unusable)
+    context = AppContext.open(at, judging=Judging(tuple(packs), lenient=True))
+    wanted = [find_rule(context.rules, each) for each in ids] or None
+    unusable = context.rules.problems if wanted is None else ()
+    return _report(list(_trials(context, at).all(wanted)), unusable)
 
 
 def lint_packs(packs: Sequence[str], at: str | None) -> int:
     """Check packs, print what is wrong with them, and give the exit code."""
     names = {read_pack(Path(each)).name for each in packs}
-    bench = Workbench.open(at, judging=Judging(tuple(packs), lenient=True))
-    own = [rule for rule in bench.rules.rules if rule.pack in names]
-    bundled = {rule.id for rule in bench.rules.rules if not rule.pack}
+    context = AppContext.open(at, judging=Judging(tuple(packs), lenient=True))
+    own = [rule for rule in context.rules.rules if rule.pack in names]
+    bundled = {rule.id for rule in context.rules.rules if not rule.pack}
     for rule in own:
         if rule.id.rpartition("/")[2] in bundled:
             say(f"Note: {rule.id} is easily taken for the bundled {rule.id.rpartition('/')[2]}.")
-    return _report(list(_trials(bench, at).all(own)), bench.rules.problems)
+    return _report(list(_trials(context, at).all(own)), context.rules.problems)
 
 
-def _trials(bench: Workbench, at: str | None) -> Trials:
+def _trials(context: AppContext, at: str | None) -> Trials:
     # Examples speak of ends of support: they hold on the day of the data they were written for.
-    today = day(at) if at else bench.catalog.as_of
-    return Trials(bench.rules, bench.catalog, today)
+    today = day(at) if at else context.catalog.as_of
+    return Trials(context.rules, context.catalog, today)
 
 
 def _report(trials: Sequence[Trial], unusable: Sequence[Problem]) -> int:

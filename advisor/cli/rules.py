@@ -175,18 +175,18 @@ def explain(
     With DESIGN also what it found there: the values it read, which part of its condition holds,
     and whether it fires, passes, or lacks a fact.
     """
+    from advisor.cli.context import AppContext
     from advisor.cli.output import say, write_json
     from advisor.cli.rulebook import find_rule
-    from advisor.cli.workbench import Workbench
     from advisor.report.explanation import explain as explained
     from advisor.report.explanation import explanation_data, explanation_text
 
-    bench = Workbench.open(at, judging=Judging(packs=packs))
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    found = find_rule(bench.rules, rule)
-    evaluation = bench.evaluate(bench.load(design).design) if design is not None else None
-    explanation = explained(bench.rules, found, evaluation)
+    context = AppContext.open(at, judging=Judging(packs=packs))
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    found = find_rule(context.rules, rule)
+    evaluation = context.evaluate(context.load(design).design) if design is not None else None
+    explanation = explained(context.rules, found, evaluation)
     if output_format == "json":
         write_json(explanation_data(explanation, evaluation, design or ""))
     else:

@@ -86,7 +86,7 @@ def upgrade(
     if len(designs) + bool(live) != 1:
         raise click.UsageError("Name one FILE or DESIGN, or --live eks:NAME.")
     return upgrading.carry_out(
-        upgrading.Order(
+        upgrading.Options(
             designs[0] if designs else "", target, new_cluster, live, region, profile, manifests,
             step, in_place, output, output_format, at,
         )

@@ -11,9 +11,9 @@ import click
 from advisor.actions.rewrite import Original
 from advisor.actions.upgrade import Ground, StepFile, ground, step_files, steps_of_root
 from advisor.catalog import Catalog
+from advisor.cli.context import AppContext
 from advisor.cli.importing import origin_of
 from advisor.cli.output import complain, json_line, say
-from advisor.cli.workbench import Workbench
 from advisor.errors import AdvisorError, DesignError, ExitCode, ExportError
 from advisor.formats.imported import Imported
 from advisor.formats.sources import InputFile
@@ -43,7 +43,7 @@ _MOST_MANIFESTS: Final = 20_000
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to plan and where to put it, as the command line asks for it."""
 
     reference: str
@@ -60,45 +60,45 @@ class Order:
     at: str | None
 
 
-def carry_out(order: Order) -> int:
+def carry_out(options: Options) -> int:
     """Plan, show or write, and give the exit code."""
-    bench = Workbench.open(order.at, rules=False)
-    if bench.warning:
-        say(f"Warning: {bench.warning}")
-    document, design, on = _stand(order, bench)
-    told = _plan(design, on, order.target, bench, document)
+    context = AppContext.open(options.at, rules=False)
+    if context.warning:
+        say(f"Warning: {context.warning}")
+    document, design, on = _stand(options, context)
+    told = _plan(design, on, options.target, context, document)
     plan, unwritten = told.plan, told.unwritten
-    if order.manifests:
-        found, unreadable, searched = _search(Path(order.manifests), bench.catalog, plan.end)
+    if options.manifests:
+        found, unreadable, searched = _search(Path(options.manifests), context.catalog, plan.end)
         told = replace(told, old_apis=found, unreadable=unreadable, searched=searched)
-    build = order.new_cluster if order.new_cluster is not None else not plan.effort.walk
-    if order.step is not None:
-        return _one_step(order, order.step, told, document, bench)
-    if order.output is not None:
-        return _write_all(order.output, told)
-    reference = order.reference if order.reference != STDIN else ""
+    build = options.new_cluster if options.new_cluster is not None else not plan.effort.walk
+    if options.step is not None:
+        return _one_step(options, options.step, told, document, context)
+    if options.output is not None:
+        return _write_all(options.output, told)
+    reference = options.reference if options.reference != STDIN else ""
     told = replace(told, new_cluster=build and bool(plan.steps), reference=reference)
-    _print(told, order.output_format)
+    _print(told, options.output_format)
     if unwritten:
         say(f"The steps have no files: {unwritten}")
     refused = any(file.refused for file in told.files)
     return ExitCode.FINDINGS if plan.blocked or refused else ExitCode.OK
 
 
-def plan_for(reference: str, target: str | None, bench: Workbench) -> Told:
+def plan_for(reference: str, target: str | None, context: AppContext) -> Told:
     """The plan of a file or design, with the files of its steps; nothing is written."""
-    document, design, on = _stand_on(find(reference, bench.store), bench)
-    return _plan(design, on, target, bench, document)
+    document, design, on = _stand_on(find(reference, context.store), context)
+    return _plan(design, on, target, context, document)
 
 
 def _plan(
-    design: Design, on: Ground, target: str | None, bench: Workbench, document: Document | None
+    design: Design, on: Ground, target: str | None, context: AppContext, document: Document | None
 ) -> Told:
-    monthly = bench.evaluate(design).bill.total
+    monthly = context.evaluate(design).bill.total
     plan = plan_upgrade(
-        design, on.documents, bench.catalog, bench.today, target, monthly, bench.parameters
+        design, on.documents, context.catalog, context.today, target, monthly, context.parameters
     )
-    files, unwritten = _files(plan, on, bench.catalog, document)
+    files, unwritten = _files(plan, on, context.catalog, document)
     return Told(plan, on, _cluster_name(design, on), files, unwritten)
 
 
@@ -114,17 +114,17 @@ def _print(told: Told, output_format: str) -> None:
 # What to stand on
 
 
-def _stand(order: Order, bench: Workbench) -> tuple[Document | None, Design, Ground]:
-    if order.live:
+def _stand(options: Options, context: AppContext) -> tuple[Document | None, Design, Ground]:
+    if options.live:
         from advisor.cli.importing import read_running  # files pay for no boto3
 
-        imported = read_running(order.live, order.region, order.profile)
-        return None, imported.design, Ground(order.live, "", "", imported)
-    return _stand_on(find(order.reference, bench.store), bench)
+        imported = read_running(options.live, options.region, options.profile)
+        return None, imported.design, Ground(options.live, "", "", imported)
+    return _stand_on(find(options.reference, context.store), context)
 
 
-def _stand_on(document: Document, bench: Workbench) -> tuple[Document, Design, Ground]:
-    source = bench.read(document)
+def _stand_on(document: Document, context: AppContext) -> tuple[Document, Design, Ground]:
+    source = context.read(document)
     design = source.design
     if design.provisioner.tool == Tool.KUBE_AWS:
         raise AdvisorError(
@@ -136,14 +136,14 @@ def _stand_on(document: Document, bench: Workbench) -> tuple[Document, Design, G
     if document.foreign:
         text = document.data.decode("utf-8", errors="surrogateescape")
         name = document.reference if document.reference != STDIN else "standard input"
-        return document, design, ground(name, text, bench.catalog)
+        return document, design, ground(name, text, context.catalog)
     if design.origin.tool is not None:
-        kept = origin_of(design, document, bench.store)
+        kept = origin_of(design, document, context.store)
         if kept.text is not None:
-            origin = ground(design.origin.file, kept.text, bench.catalog)
+            origin = ground(design.origin.file, kept.text, context.catalog)
             try:
-                text = Original(kept.text, origin.source, bench.catalog).saying(design)
-                return document, design, ground(design.origin.file, text, bench.catalog)
+                text = Original(kept.text, origin.source, context.catalog).saying(design)
+                return document, design, ground(design.origin.file, text, context.catalog)
             except (ExportError, NotMergedError):
                 pass  # its document is what changes then
     text = document.data.decode("utf-8", errors="surrogateescape")
@@ -223,7 +223,7 @@ def _search(
 
 
 def _one_step(
-    order: Order, number: int, told: Told, document: Document | None, bench: Workbench
+    options: Options, number: int, told: Told, document: Document | None, context: AppContext
 ) -> int:
     """The change of one step; the steps before it count as made where they come first."""
     if not told.files:
@@ -237,13 +237,13 @@ def _one_step(
             hint="k8s-advisor upgrade FILE lists them.",
         )
     file = told.files[number - 1]
-    if order.in_place and file.before != told.files[0].before:
+    if options.in_place and file.before != told.files[0].before:
         raise AdvisorError(
             f"Step {number} follows on steps that this file has not made.",
             hint="Make one step, roll the cluster, then plan again: its next step is step 1.",
         )
     click.echo(diff(told.ground.name, file.before, file.text), nl=False)
-    if order.in_place:
+    if options.in_place:
         name = _changeable(document, told.ground)
         if name is None:
             raise AdvisorError(
@@ -252,10 +252,10 @@ def _one_step(
         if file.text == file.before:
             say("Nothing changes in the file: this stop is a roll alone.")
             return ExitCode.OK
-        digest = bench.store.holding(name, file.before)
-        saved = bench.store.save(name, file.text, expected=digest)
+        digest = context.store.holding(name, file.before)
+        saved = context.store.save(name, file.text, expected=digest)
         say(f"Saved {saved.path}. The next step, once this one runs: k8s-advisor upgrade "
-            f"{order.reference}")  # fmt: skip
+            f"{options.reference}")  # fmt: skip
     return ExitCode.FINDINGS if told.plan.blocked or file.refused else ExitCode.OK
 
 
@@ -297,31 +297,31 @@ def _write_all(output: str, told: Told) -> int:
 
 def list_deadlines(references: tuple[str, ...], output_format: str, at: str | None) -> None:
     """Every deadline of the clusters, by day."""
-    bench = Workbench.open(at, rules=False)
-    designs = [each for reference in references for each in _clusters(reference, bench)]
-    found = deadlines(designs, bench.catalog)
+    context = AppContext.open(at, rules=False)
+    designs = [each for reference in references for each in _clusters(reference, context)]
+    found = deadlines(designs, context.catalog)
     if output_format == "json":
-        click.echo(json_line(deadlines_data(found, bench.today)), nl=False)
+        click.echo(json_line(deadlines_data(found, context.today)), nl=False)
     elif output_format == "icalendar":
-        click.echo(deadlines_icalendar(found, bench.today), nl=False)
+        click.echo(deadlines_icalendar(found, context.today), nl=False)
     else:
         markdown = output_format == "markdown"
-        click.echo(deadlines_text(found, bench.today, markdown=markdown), nl=False)
+        click.echo(deadlines_text(found, context.today, markdown=markdown), nl=False)
 
 
-def _clusters(reference: str, bench: Workbench) -> list[tuple[str, Design]]:
+def _clusters(reference: str, context: AppContext) -> list[tuple[str, Design]]:
     """The design that ``reference`` means; of a folder those of its files, each a cluster."""
     if not Path(reference).is_dir():
-        return [(reference, bench.load(reference).design)]
+        return [(reference, context.load(reference).design)]
     found = []
     problems = []
     for file in files_of_cluster(Path(reference)):
         try:
-            found.append((file.name, bench.load(file.name).design))
+            found.append((file.name, context.load(file.name).design))
         except AdvisorError as problem:
             problems.append(problem)
     if not found:
-        return [(reference, bench.load(reference).design)]  # one cluster in several files
+        return [(reference, context.load(reference).design)]  # one cluster in several files
     for each in problems:
         complain(each)
     return found

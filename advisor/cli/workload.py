@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.cli.workbench import Workbench
+from advisor.cli.context import AppContext
 from advisor.explore.proposals import Wishes, per_pod
 from advisor.formats import workloads
 from advisor.formats.workloads import Load, load_of
@@ -59,7 +59,7 @@ def read_load(names: Sequence[str]) -> Load:
 
 def wishes_for(
     load: Load,
-    bench: Workbench,
+    context: AppContext,
     region: str | None,
     budget_usd: int | None,
     availability_percent: float,
@@ -72,10 +72,10 @@ def wishes_for(
     Raises:
         NotFoundError: there is no such region; the hint names similar ones.
     """
-    where = region or bench.settings.region or str(Placement().region)
-    bench.catalog.region(where)
+    where = region or context.settings.region or str(Placement().region)
+    context.catalog.region(where)
     return Wishes(
-        **_carried(load, bench.catalog),
+        **_carried(load, context.catalog),
         region=where,
         budget_usd=budget_usd,
         availability_percent=availability_percent,

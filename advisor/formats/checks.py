@@ -35,7 +35,7 @@ import yaml
 from advisor import cel
 from advisor.cel.runtime import Code, Program, Runtime
 from advisor.cel.standard import Function
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.model.text import printable
 from advisor.resources import folder, worked_out
 from advisor.rules import Severity
@@ -83,12 +83,12 @@ class Check:
     def severity(self) -> Severity:
         return Severity.WARNING if self.kind is Kind.TRAP else Severity.ERROR
 
-    def objection(
+    def diagnostic(
         self, place: Place, message: str, remedy: str, release: str, rules: Sequence[str] = ()
-    ) -> Objection:
+    ) -> Diagnostic:
         """What the check has to say about ``place``; ``release`` of the tool is the one read."""
         refused = release if self.kind is Kind.REFUSED else ""
-        return Objection(
+        return Diagnostic(
             self.id,
             self.severity,
             place,

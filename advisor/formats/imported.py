@@ -79,7 +79,7 @@ class Reading:
 
 
 @dataclass(frozen=True, slots=True)
-class Objection:
+class Diagnostic:
     """What a tool, or a reader who knows it, has against the file as it stands.
 
     ``refused`` is the release of the tool from which on it refuses the file for this (``1.36``;
@@ -102,7 +102,7 @@ class Objection:
 
 @dataclass(frozen=True, slots=True)
 class FileFinding:
-    """An objection in the words of a finding, with its place in the file."""
+    """A diagnostic in the words of a finding, with its place in the file."""
 
     finding: Finding
     mark: FileMark

@@ -18,11 +18,11 @@ from advisor.formats.assumptions import (
     with_way_in,
 )
 from advisor.formats.imported import (
+    Diagnostic,
     FileFinding,
     How,
     Imported,
     MisplacedError,
-    Objection,
     Place,
     Reading,
 )
@@ -94,18 +94,18 @@ def read_foreign(
         foreign.refuse(problem.place, problem.message, problem.hint)
     readings = [replace(each, mark=_mark(foreign, each.place)) for each in found]
     design, readings, misfits = _design(tree, readings, foreign.name, catalog, origin.untold)
-    objections = [
+    diagnostics = [
         *_repeated(foreign, origin),
-        *origin.stream_objections(foreign),
-        *reader.objections(foreign.documents, catalog),
+        *origin.stream_diagnostics(foreign),
+        *reader.diagnostics(foreign.documents, catalog),
     ]
     misfits += _region(design, readings, catalog, origin)
-    objections += _without_known(misfits, objections)
+    diagnostics += _without_known(misfits, diagnostics)
     return Imported(
         source=origin.name,
         design=design,
         readings=tuple(readings),
-        findings=tuple(_findings(objections, foreign, origin)),
+        findings=tuple(_findings(diagnostics, foreign, origin)),
     )
 
 
@@ -141,13 +141,13 @@ def _design(
     name: str,
     catalog: Catalog,
     untold: Sequence[str] = (),
-) -> tuple[Design, list[Reading], list[Objection]]:
+) -> tuple[Design, list[Reading], list[Diagnostic]]:
     """The valid design nearest to ``tree``: values that no design can hold are left out.
 
     ``untold`` is what its source leaves open, where no reading says otherwise.
     """
     _check_fleet(tree, readings, name)
-    misfits: list[Objection] = []
+    misfits: list[Diagnostic] = []
     for _ in range(_ROUNDS):
         try:
             design = Design.model_validate(tree)
@@ -217,7 +217,7 @@ def _leave_out(
     tree: dict[str, Any],
     problem: ValidationError,
     readings: list[Reading],
-    misfits: list[Objection],
+    misfits: list[Diagnostic],
 ) -> bool:
     """Take what ``problem`` is about out of ``tree``; False where that is not possible."""
     from advisor.model.problems import explain
@@ -240,7 +240,7 @@ def _leave_out(
         elif all(each.place != reading.place for each in misfits):
             readings.append(left)  # a part of it only
         misfits.append(
-            Objection("FILE-001", Severity.WARNING, reading.place, _misfit(reading, reason))
+            Diagnostic("FILE-001", Severity.WARNING, reading.place, _misfit(reading, reason))
         )
     return removed
 
@@ -323,7 +323,7 @@ class _Index:
 
 def _region(
     design: Design, readings: Sequence[Reading], catalog: Catalog, source: Source
-) -> Iterator[Objection]:
+) -> Iterator[Diagnostic]:
     """A region without prices: that of a cluster far off, or a word that is misspelt."""
     name, known = design.placement.region, catalog.region_names()
     place = next((each.place for each in readings if each.path == "placement.region"), None)
@@ -331,7 +331,7 @@ def _region(
         return
     regions = catalog.limit("eksctl.regions").text.split()
     if name in (*regions, catalog.limit("kops.test_region").text):
-        yield Objection(
+        yield Diagnostic(
             "FILE-002",
             Severity.WARNING,
             place,
@@ -340,7 +340,7 @@ def _region(
             title="Region without prices",
         )
         return
-    yield Objection(
+    yield Diagnostic(
         "FILE-002",
         Severity.ERROR,
         place,
@@ -352,12 +352,12 @@ def _region(
     )
 
 
-def _repeated(foreign: Foreign, source: Source) -> Iterator[Objection]:
+def _repeated(foreign: Foreign, source: Source) -> Iterator[Diagnostic]:
     how = "with a warning" if source.warns else "without a word"
     for again in foreign.repeated:
         key = printable(again.key)
         if source.strict:
-            yield Objection(
+            yield Diagnostic(
                 f"{source.prefix}-001",
                 Severity.ERROR,
                 again.place,
@@ -367,7 +367,7 @@ def _repeated(foreign: Foreign, source: Source) -> Iterator[Objection]:
                 title=f"{source.name} refuses a key that is given twice",
             )
         elif not again.merged:
-            yield Objection(
+            yield Diagnostic(
                 f"{source.prefix}-001",
                 Severity.WARNING,
                 again.place,
@@ -378,7 +378,7 @@ def _repeated(foreign: Foreign, source: Source) -> Iterator[Objection]:
             )
 
 
-def _without_known(misfits: list[Objection], known: Sequence[Objection]) -> list[Objection]:
+def _without_known(misfits: list[Diagnostic], known: Sequence[Diagnostic]) -> list[Diagnostic]:
     """Misfits about which the tool's own checks say nothing at that place or around it."""
     places = {each.place for each in known if each.severity is Severity.ERROR}
     return [
@@ -389,39 +389,39 @@ def _without_known(misfits: list[Objection], known: Sequence[Objection]) -> list
 
 
 def _findings(
-    objections: Iterable[Objection], foreign: Foreign, source: Source
+    diagnostics: Iterable[Diagnostic], foreign: Foreign, source: Source
 ) -> Iterator[FileFinding]:
     order = tuple(Severity)
     for each in sorted(
-        objections, key=lambda one: (order.index(one.severity), foreign.where(one.place).line)
+        diagnostics, key=lambda one: (order.index(one.severity), foreign.where(one.place).line)
     ):
         mark = foreign.where(each.place)
         finding = _finding(each, foreign, source)
         yield FileFinding(finding, mark, each.place, each.rename, each.rules)
 
 
-def _finding(objection: Objection, foreign: Foreign, source: Source) -> Finding:
-    refused = objection.refused.strip()
+def _finding(diagnostic: Diagnostic, foreign: Foreign, source: Source) -> Finding:
+    refused = diagnostic.refused.strip()
     since = "" if refused in ("", "any") else refused
     return Finding(
-        rule=objection.check,
-        severity=objection.severity,
+        rule=diagnostic.check,
+        severity=diagnostic.severity,
         area=FILE,
-        title=objection.title or _title(objection, source),
-        message=objection.message,
+        title=diagnostic.title or _title(diagnostic, source),
+        message=diagnostic.message,
         why="",
-        remedy=objection.remedy or "Correct the file.",
-        path=described(foreign.documents, objection.place),
+        remedy=diagnostic.remedy or "Correct the file.",
+        path=described(foreign.documents, diagnostic.place),
         refused_by=(Refusal(source.name, since),) if refused else (),
         sources=(),
         state=State.FIRES,
     )
 
 
-def _title(objection: Objection, source: Source) -> str:
-    if objection.refused:
+def _title(diagnostic: Diagnostic, source: Source) -> str:
+    if diagnostic.refused:
         return f"{source.name} refuses this file"
-    if objection.severity is Severity.ERROR:
+    if diagnostic.severity is Severity.ERROR:
         return f"{source.name} takes this, and it does not work"
     return f"{source.name} takes this, and means something else"
 

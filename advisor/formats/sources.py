@@ -8,7 +8,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from advisor.errors import AdvisorError, DocumentError
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.terraform_files import is_terraform
 from advisor.formats.yaml.documents import Foreign, Tree, joined, parse_foreign
 from advisor.formats.yaml.merge import Edit
@@ -37,11 +37,11 @@ class Reader(Protocol):
         """The documents as the plain tree of a design, and where each field of it came from.
 
         Values that the tool would refuse make no error here: they are left out and said to be not
-        understood, and ``objections`` names them. Raises ``DocumentError`` only where there is
+        understood, and ``diagnostics`` names them. Raises ``DocumentError`` only where there is
         nothing to make a design of.
         """
 
-    def objections(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+    def diagnostics(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
         """What the tool refuses in the documents, and what a reader who knows it warns of."""
 
 
@@ -123,11 +123,11 @@ class Source:
         reader: Reader = package
         return reader
 
-    def stream_objections(self, foreign: Foreign) -> Iterable[Objection]:
+    def stream_diagnostics(self, foreign: Foreign) -> Iterable[Diagnostic]:
         """What the tool has against the way the file is cut into documents."""
         if not self.stream:
             return ()
-        found: Iterable[Objection] = import_module(self.stream).stream_objections(foreign)
+        found: Iterable[Diagnostic] = import_module(self.stream).stream_diagnostics(foreign)
         return found
 
     def rewriter(self, foreign: Foreign) -> Rewriter | None:

@@ -13,7 +13,7 @@ import pytest
 
 from advisor.cli.assistant.answers import ANSWERS, schemas
 from advisor.cli.assistant.tools import Desk
-from advisor.cli.workbench import Workbench
+from advisor.cli.context import AppContext
 from advisor.errors import AdvisorError
 from tests.cli.conftest import DESIGN, Run
 
@@ -31,7 +31,7 @@ def root(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def desk(root: Path, home: Path) -> Desk:
-    return Desk(root, Workbench.open())
+    return Desk(root, AppContext.open())
 
 
 def test_findings_carry_their_fix_and_its_dollars(desk: Desk) -> None:

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import advisor.resources
-from advisor.cli.workbench import Workbench
+from advisor.cli.context import AppContext
 from advisor.errors import ExitCode
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
@@ -23,13 +23,13 @@ DAY = ("--at", "2026-11-22")
 def judged(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """The designs that were judged, in order."""
     names: list[str] = []
-    judge = Workbench.evaluate
+    judge = AppContext.evaluate
 
-    def counting(self: Workbench, design: Design) -> Evaluation:
+    def counting(self: AppContext, design: Design) -> Evaluation:
         names.append(design.name)
         return judge(self, design)
 
-    monkeypatch.setattr(Workbench, "evaluate", counting)
+    monkeypatch.setattr(AppContext, "evaluate", counting)
     return names
 
 

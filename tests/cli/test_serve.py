@@ -80,10 +80,10 @@ def test_who_only_looks_keeps_nothing(home: Path) -> None:
 
 
 def test_files_of_the_server_are_not_opened_from_a_browser(home: Path, tmp_path: Path) -> None:
+    from advisor.cli.context import AppContext
     from advisor.cli.open import by_name
-    from advisor.cli.workbench import Workbench
 
-    opened = by_name(Workbench.open(rules=False))
+    opened = by_name(AppContext.open(rules=False))
     assert opened("dev").design.name == "dev"
     (tmp_path / "prod.yaml").write_text("name: prod\n", encoding="utf-8")
     with pytest.raises(AdvisorError, match="not opened from a browser"):

@@ -97,7 +97,7 @@ def test_our_verdict_is_that_of_eksctl(texts: dict[str, str], verdicts: dict[str
     for name, content in texts.items():
         verdict = verdicts[name]
         documents = parse_foreign(content, name=name).documents
-        found = list(by_release("0.230").objections(documents, CATALOG))
+        found = list(by_release("0.230").diagnostics(documents, CATALOG))
         refused = any(each.refused for each in found)
         broken = any(each.severity is Severity.ERROR for each in found)
         if refused != _refused(verdict) or (_fails_later(verdict) and not broken):

@@ -22,7 +22,7 @@ import pytest
 
 from advisor.catalog import bundled
 from advisor.formats.checks import Kind
-from advisor.formats.kops.checks import objections
+from advisor.formats.kops.checks import diagnostics
 from advisor.formats.kops.checks.catalogue import ENTRIES
 from tests.support.judges import go, source
 from tests.support.kops_check_cases import CASES
@@ -121,7 +121,7 @@ def _judged(judge: Path, module: str, given: Path) -> list[dict[str, Any]]:
 def refusals(manifests: Manifests) -> list[str]:
     return [
         f"{each.check} {each.message}"
-        for each in objections(manifests, CATALOG, "1.36")
+        for each in diagnostics(manifests, CATALOG, "1.36")
         if each.refused
     ]
 

@@ -18,7 +18,7 @@ from advisor.formats import reading
 from advisor.formats.checks import Kind
 from advisor.formats.eksctl import by_release
 from advisor.formats.eksctl.checks.schema import ENTRIES
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.formats.yaml.documents import parse_foreign
 from advisor.rules import Severity
 from tests.support.declared_checks import Edits
@@ -32,31 +32,31 @@ ELSEWHERE = {1: "a key given twice never reaches the tree", 10: "about several d
 """Checks with tests of their own."""
 
 
-def _found(config: dict[str, Any]) -> list[Objection]:
-    return list(JUDGED.objections([config], CATALOG))
+def _found(config: dict[str, Any]) -> list[Diagnostic]:
+    return list(JUDGED.diagnostics([config], CATALOG))
 
 
-def _numbers(found: Sequence[Objection]) -> set[int]:
+def _numbers(found: Sequence[Diagnostic]) -> set[int]:
     return {int(each.check.removeprefix("EKSCTL-")) for each in found}
 
 
 @pytest.mark.parametrize("name", SHAPES)
 def test_nothing_is_refused_that_eksctl_takes(name: str) -> None:
-    found = JUDGED.objections(parse_foreign(shape(name), name=name).documents, CATALOG)
+    found = JUDGED.diagnostics(parse_foreign(shape(name), name=name).documents, CATALOG)
     assert [each.message for each in found if each.severity is Severity.ERROR] == []
 
 
 @pytest.mark.parametrize(("number", "case"), CASES.items())
 def test_a_check_objects(number: int, case: tuple[str, Edits, Edits]) -> None:
     name, wrong, _ = case
-    objection = next(
+    diagnostic = next(
         (each for each in _found(edited(name, wrong)) if _numbers([each]) == {number}), None
     )
-    assert objection is not None
-    assert objection.refused == ("0.230" if ENTRIES.by_number[number].kind is Kind.REFUSED else "")
-    assert objection.message.endswith(".")
-    assert objection.remedy
-    assert objection.title == ENTRIES.by_number[number].title
+    assert diagnostic is not None
+    assert diagnostic.refused == ("0.230" if ENTRIES.by_number[number].kind is Kind.REFUSED else "")
+    assert diagnostic.message.endswith(".")
+    assert diagnostic.remedy
+    assert diagnostic.title == ENTRIES.by_number[number].title
 
 
 @pytest.mark.parametrize(("number", "case"), CASES.items())
@@ -66,7 +66,7 @@ def test_a_check_is_quiet(number: int, case: tuple[str, Edits, Edits]) -> None:
 
 
 @pytest.mark.parametrize(("number", "case"), CASES.items())
-def test_an_objection_names_a_place_of_the_file(
+def test_a_diagnostic_names_a_place_of_the_file(
     number: int, case: tuple[str, Edits, Edits]
 ) -> None:
     """Its place is there, or would be: all but the last step exist."""
@@ -141,7 +141,7 @@ def test_a_misspelt_region_names_the_one_that_was_meant() -> None:
 
 def test_further_documents_are_dropped_in_silence() -> None:
     text = f"{shape('smallest')}---\n{shape('private')}"
-    found = JUDGED.objections(parse_foreign(text, name="x").documents, CATALOG)
+    found = JUDGED.diagnostics(parse_foreign(text, name="x").documents, CATALOG)
     assert [(each.check, each.place, each.refused) for each in found if each.place[0]] == [
         ("EKSCTL-010", (1,), "")
     ]
@@ -204,7 +204,7 @@ def test_a_config_is_judged_by_the_release_that_takes_it() -> None:
     newer = {"vpc.controlPlaneOnPrivateSubnets": True, "metadata.version": GONE}
     config = edited("managed", newer)
     said = {
-        release: {each.check: each for each in by_release(release).objections([config], CATALOG)}
+        release: {each.check: each for each in by_release(release).diagnostics([config], CATALOG)}
         for release in ("0.230", "0.232")
     }
     assert "0.231" in said["0.230"]["EKSCTL-003"].remedy

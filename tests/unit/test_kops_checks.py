@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 
 from advisor.catalog import bundled
 from advisor.formats.checks import Kind
-from advisor.formats.imported import Objection
-from advisor.formats.kops.checks import objections
+from advisor.formats.imported import Diagnostic
+from advisor.formats.kops.checks import diagnostics
 from advisor.formats.kops.checks.catalogue import ENTRIES
 from advisor.formats.kops.checks.forms import ssh_key
 from advisor.rules import Severity
@@ -28,8 +28,8 @@ CATALOG = bundled()
 TOLD_OTHERWISE = {16, 39}  # an order of documents and a release, below
 
 
-def found(manifests: Manifests, release: str = "1.36") -> list[Objection]:
-    return list(objections(manifests, CATALOG, release))
+def found(manifests: Manifests, release: str = "1.36") -> list[Diagnostic]:
+    return list(diagnostics(manifests, CATALOG, release))
 
 
 def ids(manifests: Manifests) -> set[str]:

@@ -16,7 +16,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.catalog.refresh.account import EksFacts
 from advisor.catalog.refresh.client import Cancelled, NoCredentials, Timing
 from advisor.catalog.refresh.items import EKS_ADDONS, EKS_VERSIONS
-from advisor.catalog.refresh.run import Order, PriceCache, Refresh, Result
+from advisor.catalog.refresh.run import Options, PriceCache, Refresh, Result
 from advisor.formats.writing import export
 from advisor.resources import folder
 from advisor.store.files import write_file
@@ -76,8 +76,8 @@ class Silence:
 
 
 def refresh(home: Path, eks: EksFacts | None = None) -> Result:
-    order = Order(("eu-central-1",), (), eks=eks or EksFacts(QUICK))
-    *_, found = Refresh(order, PriceCache(home, write_file), NOW, Silence()).run()
+    options = Options(("eu-central-1",), (), eks=eks or EksFacts(QUICK))
+    *_, found = Refresh(options, PriceCache(home, write_file), NOW, Silence()).run()
     return found
 
 

@@ -18,7 +18,7 @@ from advisor.catalog.refresh.bulk import OfferFiles
 from advisor.catalog.refresh.client import Cancelled, NoPermission, PriceListApi, Timing
 from advisor.catalog.refresh.items import QUERIES, SPOT, queries_for
 from advisor.catalog.refresh.products import Query
-from advisor.catalog.refresh.run import Order, PriceCache, Refresh, Result
+from advisor.catalog.refresh.run import Options, PriceCache, Refresh, Result
 from advisor.errors import StorageError
 from advisor.resources import folder
 from advisor.store.files import write_file
@@ -81,9 +81,9 @@ class Ears:
         self.results.append(result)
 
 
-def go(order: Order, cache: PriceCache, ears: Ears | None = None) -> list[Result]:
+def go(options: Options, cache: PriceCache, ears: Ears | None = None) -> list[Result]:
     ears = ears or Ears()
-    run = Refresh(order, cache, NOW, ears)
+    run = Refresh(options, cache, NOW, ears)
     ears.run = run
     return run.run()
 
@@ -100,7 +100,7 @@ def test_a_whole_region(
     server: PriceListServer, api: PriceListApi, spot: SpotHistory, cache: PriceCache
 ) -> None:
     ears = Ears()
-    region, everywhere = go(Order((REGION,), source=api, spot=spot), cache, ears)
+    region, everywhere = go(Options((REGION,), source=api, spot=spot), cache, ears)
     assert (region.failed, region.notes, region.missing) == ({}, [], [])
     assert (everywhere.failed, everywhere.prices) == ({}, 2)
     assert sorted(ears.questions) == sorted([SPOT, *(query.name for query in QUERIES)])
@@ -120,7 +120,7 @@ def test_a_whole_region(
 def test_a_refreshed_price_says_where_it_is_from(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), source=api), cache)
+    go(Options((REGION,), source=api), cache)
     book = catalog(cache).region(REGION)
     price = book.on_demand("m5.large")
     assert price
@@ -140,8 +140,8 @@ def test_offer_files_say_the_same_as_the_api(
     server: PriceListServer, api: PriceListApi, cache: PriceCache, tmp_path: Path
 ) -> None:
     from_files = PriceCache(tmp_path / "files", write_file)
-    go(Order((REGION,), source=api), cache)
-    go(Order((REGION,), source=OfferFiles(server.url)), from_files)
+    go(Options((REGION,), source=api), cache)
+    go(Options((REGION,), source=OfferFiles(server.url)), from_files)
     for region in (REGION, "global"):
         asked, read = cache.served(region), from_files.served(region)
         assert asked.keys() == read.keys()
@@ -155,7 +155,7 @@ def test_offer_files_say_the_same_as_the_api(
 def test_spot_prices_by_zone_id(
     server: PriceListServer, spot: SpotHistory, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), queries=(), spot=spot), cache)
+    go(Options((REGION,), queries=(), spot=spot), cache)
     book = catalog(cache).region(REGION)
     zones = book.spot_by_zone("m5.large")
     assert {zone: str(price.usd) for zone, price in zones.items()} == {
@@ -182,7 +182,7 @@ def test_spot_zones_of_an_older_answer_are_looked_up(
         {"zone": "eu-central-1-ham-1a", "type": "m5.large", "usd": "9"},
     ]
     server.zone_ids = {"eu-central-1a": "euc1-az2", "eu-central-1-ham-1a": "euc1-ham1-az1"}
-    go(Order((REGION,), queries=(), spot=spot), cache)
+    go(Options((REGION,), queries=(), spot=spot), cache)
     assert list(catalog(cache).region(REGION).spot_by_zone("m5.large")) == ["euc1-az2"]
 
 
@@ -197,7 +197,7 @@ def test_spot_without_permission_for_zones_is_an_average(
         aws.error("UnauthorizedOperation", 403),
         when=lambda call: call.operation == "DescribeAvailabilityZones",
     )
-    go(Order((REGION,), queries=(), spot=spot), cache)
+    go(Options((REGION,), queries=(), spot=spot), cache)
     (zone, price), *_ = catalog(cache).region(REGION).spot_by_zone("m5.large").items()
     assert (zone, str(price.usd)) == ("", "0.05")
 
@@ -206,7 +206,7 @@ def test_spot_in_a_region_that_is_not_enabled_fails_alone(
     server: PriceListServer, api: PriceListApi, spot: SpotHistory, cache: PriceCache
 ) -> None:
     server.fail(aws.error("AuthFailure", 401), when=lambda call: call.service == "ec2")
-    (region,) = go(Order((REGION,), queries_for(["NAT"]), api, spot), cache)
+    (region,) = go(Options((REGION,), queries_for(["NAT"]), api, spot), cache)
     assert list(region.failed) == [SPOT]
     assert catalog(cache).region(REGION).service_keys() >= {"NAT/data_gb"}
     assert "NAT" in cache.served(REGION)
@@ -215,16 +215,16 @@ def test_spot_in_a_region_that_is_not_enabled_fails_alone(
 def test_one_service_leaves_the_others_as_they_were(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), source=api), cache)
+    go(Options((REGION,), source=api), cache)
     before = cache.served(REGION)
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     assert cache.served(REGION) == before
 
 
 def test_traffic_alone_finds_out_the_name_of_the_region(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    (region,) = go(Order((REGION,), queries_for(["DataTransfer"]), api), cache)
+    (region,) = go(Options((REGION,), queries_for(["DataTransfer"]), api), cache)
     assert region.failed == {}
     assert {"Transfer to the internet", "Transfer between zones"} <= set(cache.served(REGION))
 
@@ -233,7 +233,7 @@ def test_traffic_is_given_up_when_the_region_has_no_name(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
     server.items = []
-    (region,) = go(Order((REGION,), queries_for(["DataTransfer"]), api), cache)
+    (region,) = go(Options((REGION,), queries_for(["DataTransfer"]), api), cache)
     assert all("by which name" in reason for reason in region.failed.values())
     assert len(region.failed) == 3
 
@@ -244,18 +244,18 @@ def test_traffic_is_given_up_when_the_region_has_no_name(
 def test_a_cancelled_refresh_leaves_the_prices_alone_and_the_next_goes_on(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     before = files(cache)
     ears = Ears()
     ears.cancel_after = 8
     with pytest.raises(Cancelled):
-        go(Order((REGION,), source=api), cache, ears)
+        go(Options((REGION,), source=api), cache, ears)
     assert files(cache) == before
     kept = cache.unfinished(REGION, NOW.date())
     assert len(kept) >= 7  # the one for all regions alike may be among the eight
 
     second = Ears()
-    region, _ = go(Order((REGION,), source=api), cache, second)
+    region, _ = go(Options((REGION,), source=api), cache, second)
     assert region.resumed == len(kept)
     assert not kept.keys() & set(second.questions)
     assert region.missing == []
@@ -279,21 +279,21 @@ def test_answers_of_an_unfinished_refresh_expire(cache: PriceCache, tmp_path: Pa
 def test_a_failed_question_keeps_its_older_answer_and_only_it_is_asked_again(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), source=api), cache)
+    go(Options((REGION,), source=api), cache)
     before = cache.served(REGION)
     server.fail(
         aws.error("InternalErrorException", 500),
         times=100,
         when=lambda call: call.service_code == "AWSELB",
     )
-    region, _ = go(Order((REGION,), source=api), cache)
+    region, _ = go(Options((REGION,), source=api), cache)
     assert set(region.failed) == {"ELB application", "ELB network", "ELB classic"}
     assert cache.served(REGION) == before
     server.calls.clear()
     healthy = Ears()
     with price_list_server() as other:
         other.items = server.items
-        region, _ = go(Order((REGION,), source=OfferFiles(other.url)), cache, healthy)
+        region, _ = go(Options((REGION,), source=OfferFiles(other.url)), cache, healthy)
     assert set(healthy.questions) == {"ELB application", "Route 53"}
     assert region.failed == {}
 
@@ -301,7 +301,7 @@ def test_a_failed_question_keeps_its_older_answer_and_only_it_is_asked_again(
 def test_permission_withdrawn_half_way_ends_the_refresh(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     before = files(cache)
     server.fail(
         aws.error("AccessDeniedException"),
@@ -309,7 +309,7 @@ def test_permission_withdrawn_half_way_ends_the_refresh(
         when=lambda call: len(server.calls) > 6,
     )
     with pytest.raises(NoPermission):
-        go(Order((REGION,), source=api), cache)
+        go(Options((REGION,), source=api), cache)
     assert files(cache) == before
 
 
@@ -318,7 +318,7 @@ def test_a_slow_aws_does_not_hold_back_who_cancels(
 ) -> None:
     server.fail(aws.slow, times=100)
     patient = PriceListApi(Timing(connect_seconds=30, read_seconds=30, attempts=8))
-    run = Refresh(Order((REGION,), source=patient), cache, NOW, Ears())
+    run = Refresh(Options((REGION,), source=patient), cache, NOW, Ears())
     ended = threading.Event()
 
     def start() -> None:
@@ -346,24 +346,24 @@ def test_a_crash_while_writing_never_leaves_half_a_file(
             raise StorageError("The disk is full.")
         write_file(path, text)
 
-    order = Order((REGION,), queries_for(["NAT", "EBS", "EKS"]), api)
+    options = Options((REGION,), queries_for(["NAT", "EBS", "EKS"]), api)
     with contextlib.suppress(StorageError):
-        go(order, PriceCache(folder, crashing))
+        go(options, PriceCache(folder, crashing))
     cache = PriceCache(folder, write_file)
     for path in folder.rglob("*.json"):
         json.loads(path.read_bytes())
     assert catalog(cache).region(REGION).service("NAT", "data_gb")
     assert catalog(cache).damaged_prices() == ()
-    (region,) = go(order, cache)
+    (region,) = go(options, cache)
     assert region.failed == {}
-    assert len(cache.served(REGION)) == len(order.queries)
+    assert len(cache.served(REGION)) == len(options.queries)
 
 
 def test_contradictions_are_told_and_the_bundled_price_stays(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
     server.items.append(item("AmazonEC2", "NAT Gateway", "NatGateway-Hours", "0.06"))
-    (region,) = go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    (region,) = go(Options((REGION,), queries_for(["NAT"]), api), cache)
     assert "NAT/gateway_hour" in region.notes[0]
     price = catalog(cache).region(REGION).service("NAT", "gateway_hour")
     assert price
@@ -373,10 +373,10 @@ def test_contradictions_are_told_and_the_bundled_price_stays(
 def test_an_answer_without_prices_replaces_nothing(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     before = files(cache)
     server.items = []
-    (region,) = go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    (region,) = go(Options((REGION,), queries_for(["NAT"]), api), cache)
     assert region.missing == ["NAT/gateway_hour", "NAT/data_gb"]
     assert files(cache) == before
 
@@ -384,10 +384,10 @@ def test_an_answer_without_prices_replaces_nothing(
 def test_an_answer_to_a_question_nobody_asks_any_more_is_dropped(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     (part,) = cache.served(REGION).values()
     cache.publish(REGION, {"Once upon a time": part}, {"NAT", "Once upon a time"})
-    go(Order((REGION,), queries_for(["NAT"]), api), cache)
+    go(Options((REGION,), queries_for(["NAT"]), api), cache)
     assert list(cache.served(REGION)) == ["NAT"]
 
 

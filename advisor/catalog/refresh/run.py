@@ -137,7 +137,7 @@ class EksSource(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Order:
+class Options:
     """What to refresh: the questions about each region, and what else there is a source for."""
 
     regions: tuple[str, ...]
@@ -207,8 +207,10 @@ class _Task:
 class Refresh:
     """One run. May be run again to go on where it was interrupted."""
 
-    def __init__(self, order: Order, cache: PriceCache, now: datetime, listener: Listener) -> None:
-        self._order = order
+    def __init__(
+        self, options: Options, cache: PriceCache, now: datetime, listener: Listener
+    ) -> None:
+        self._options = options
         self._cache = cache
         self._now = now
         self._today = now.astimezone(UTC).date()
@@ -252,9 +254,9 @@ class Refresh:
         return list(self._results.values())
 
     def _regions(self) -> list[str]:
-        anywhere = any(query.everywhere for query in self._order.queries)
-        alike = (anywhere and self._order.source) or self._order.eks
-        return [*self._order.regions, *([EVERYWHERE] if alike else [])]
+        anywhere = any(query.everywhere for query in self._options.queries)
+        alike = (anywhere and self._options.source) or self._options.eks
+        return [*self._options.regions, *([EVERYWHERE] if alike else [])]
 
     def _plan(self, region: str) -> None:
         """Queue what is to be asked about a region and is not answered yet."""
@@ -273,21 +275,21 @@ class Refresh:
                 self._tasks.put((task, ""))
 
     def _tasks_of(self, region: str) -> list[_Task]:
-        source = self._order.source
+        source = self._options.source
         tasks = []
         if source is not None:
-            here = [q for q in self._order.queries if q.everywhere == (region == EVERYWHERE)]
+            here = [q for q in self._options.queries if q.everywhere == (region == EVERYWHERE)]
             if source.needs_location and here and all(query.by_location for query in here):
                 here.insert(0, _NAMES_THE_REGION)
             tasks = [_Task(region, job) for job in source.jobs(here)]
-        if self._order.spot is not None and region != EVERYWHERE:
+        if self._options.spot is not None and region != EVERYWHERE:
             tasks.append(_Task(region, (), SPOT))
-        if self._order.eks is not None and region == EVERYWHERE:
+        if self._options.eks is not None and region == EVERYWHERE:
             tasks += [_Task(region, (), each) for each in (EKS_VERSIONS, EKS_ADDONS)]
         return tasks
 
     def _must_wait(self, task: _Task) -> bool:
-        source = self._order.source
+        source = self._options.source
         return source is not None and source.needs_location and task.waits_for_location
 
     def _work(self) -> None:
@@ -300,15 +302,15 @@ class Refresh:
 
     def _ask(self, task: _Task, location: str) -> dict[str, Part]:
         if task.other == SPOT:
-            assert self._order.spot is not None, "there is such a task only with a source"
-            return {SPOT: self._order.spot.ask(task.region, self._now, self._stop)}
+            assert self._options.spot is not None, "there is such a task only with a source"
+            return {SPOT: self._options.spot.ask(task.region, self._now, self._stop)}
         if task.other:
-            assert self._order.eks is not None, "there is such a task only with a source"
-            there = self._order.regions[0]
-            return {task.other: self._order.eks.ask(task.other, there, self._now, self._stop)}
-        assert self._order.source is not None, "there is such a task only with a source"
+            assert self._options.eks is not None, "there is such a task only with a source"
+            there = self._options.regions[0]
+            return {task.other: self._options.eks.ask(task.other, there, self._now, self._stop)}
+        assert self._options.source is not None, "there is such a task only with a source"
         as_of = self._today.isoformat()
-        return self._order.source.ask(task.queries, task.region, location, as_of, self._stop)
+        return self._options.source.ask(task.queries, task.region, location, as_of, self._stop)
 
     def _hear(self) -> None:
         """Take one answer; look up now and then, for Ctrl-C does not interrupt every wait."""

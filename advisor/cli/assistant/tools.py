@@ -15,9 +15,9 @@ from advisor.actions.repair import Repair, offer
 from advisor.availability import Answer as Minutes_
 from advisor.cli.assistant import answers
 from advisor.cli.assistant.answers import Found
+from advisor.cli.context import AppContext
 from advisor.cli.options import day
 from advisor.cli.rulebook import find_rule
-from advisor.cli.workbench import Workbench
 from advisor.compare import compare
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.evaluate import Evaluation
@@ -40,14 +40,14 @@ class Desk:
     Every method raises ``AdvisorError`` for what cannot be answered, with a hint on what to do.
     """
 
-    def __init__(self, root: Path, bench: Workbench) -> None:
+    def __init__(self, root: Path, context: AppContext) -> None:
         self._root = root.resolve()
-        self._bench = bench
+        self._context = context
 
     # --- what to read --------------------------------------------------------------------------
 
-    def _at(self, at: str | None) -> Workbench:
-        return replace(self._bench, today=day(at))
+    def _at(self, at: str | None) -> AppContext:
+        return replace(self._context, today=day(at))
 
     def _reference(self, design: str) -> str:
         """A preset, or the absolute path of what lies below the root."""
@@ -77,9 +77,9 @@ class Desk:
             )
         return found
 
-    def _open(self, design: str, bench: Workbench) -> tuple[Source, Evaluation]:
-        found = bench.load(self._reference(design))
-        return found, bench.evaluate(found.design)
+    def _open(self, design: str, context: AppContext) -> tuple[Source, Evaluation]:
+        found = context.load(self._reference(design))
+        return found, context.evaluate(found.design)
 
     # --- questions -----------------------------------------------------------------------------
 
@@ -88,9 +88,9 @@ class Desk:
 
         Each has its fix and what that costs a month. ``explain`` has reasons and sources.
         """
-        bench = self._at(at)
-        found, evaluation = self._open(design, bench)
-        session, where = Session(found.design, bench.evaluate), None
+        context = self._at(at)
+        found, evaluation = self._open(design, context)
+        session, where = Session(found.design, context.evaluate), None
         if found.imported is not None:
             from advisor.formats.imported import where as place_of  # a design pays for no importer
             from advisor.formats.imported import with_file_findings
@@ -100,7 +100,7 @@ class Desk:
         by_severity: dict[Severity, list[Found]] = {severity: [] for severity in Severity}
         for finding in evaluation.findings.fired:
             mark = where(finding) if where else None
-            told = _found(finding, session, bench, mark.line if mark else None)
+            told = _found(finding, session, context, mark.line if mark else None)
             by_severity[finding.severity].append(told)
         return answers.Checked(
             design=evaluation.design.name,
@@ -166,12 +166,12 @@ class Desk:
         """Two to five designs side by side: dollars, minutes, and the decisions that differ."""
         if not 2 <= len(designs) <= 5:
             raise AdvisorError("Name two to five designs to compare.")
-        bench = self._at(at)
-        found = compare([self._open(each, bench)[1] for each in designs])
+        context = self._at(at)
+        found = compare([self._open(each, context)[1] for each in designs])
         judged = found.evaluations
         return answers.Compared(
             designs=[each.design.name for each in judged],
-            as_of=bench.today.isoformat(),
+            as_of=context.today.isoformat(),
             usd_month=[f"{each.bill.total:f}" for each in judged],
             api_minutes=[round(each.availability.api.own.base, 3) for each in judged],
             serving_minutes=[_own(each.availability.serving) for each in judged],
@@ -192,10 +192,10 @@ class Desk:
         self, design: str, lost: list[str], incident: str | None = None, at: str | None = None
     ) -> answers.Loss:
         """What still serves when parts are lost: ``zone:a``, ``nat:b``, ``region``, a node."""
-        bench = self._at(at)
-        _, evaluation = self._open(design, bench)
-        found = what_if(evaluation, bench.catalog, bench.parameters, lost, incident)
-        helping = helps(found, evaluation, bench.catalog, bench.evaluate)
+        context = self._at(at)
+        _, evaluation = self._open(design, context)
+        found = what_if(evaluation, context.catalog, context.parameters, lost, incident)
+        helping = helps(found, evaluation, context.catalog, context.evaluate)
         return answers.Loss(
             design=evaluation.design.name,
             as_of=evaluation.today.isoformat(),
@@ -215,13 +215,13 @@ class Desk:
         self, rule: str, design: str | None = None, at: str | None = None
     ) -> answers.Explained:
         """Why a rule exists, what to do, who says so; with ``design`` also why it fires there."""
-        bench = self._at(at)
-        told = find_rule(bench.rules, rule)
+        context = self._at(at)
+        told = find_rule(context.rules, rule)
         session = None
         if design is not None:
-            session = Session(self._open(design, bench)[0].design, bench.evaluate)
-        on = explain(bench.rules, told, session.evaluation if session else None).on_design
-        fix = offer(session, bench.rules, on.finding) if session and on and on.finding else None
+            session = Session(self._open(design, context)[0].design, context.evaluate)
+        on = explain(context.rules, told, session.evaluation if session else None).on_design
+        fix = offer(session, context.rules, on.finding) if session and on and on.finding else None
         made = fix if isinstance(fix, Repair) else None
         return answers.Explained(
             id=told.id,
@@ -243,11 +243,11 @@ class Desk:
         from advisor.cli.upgrading import plan_for
         from advisor.report.upgrade import upgrade_data
 
-        bench = self._at(at)
+        context = self._at(at)
         reference = self._reference(design)
-        if origin := bench.load(reference).design.origin.file:
+        if origin := context.load(reference).design.origin.file:
             self._inside(Path(reference).parent / origin)  # the file that its steps would change
-        data = upgrade_data(plan_for(reference, to, bench))
+        data = upgrade_data(plan_for(reference, to, context))
         if step is not None and not 1 <= step <= len(data["steps"]):
             raise NotFoundError(f"The way has {len(data['steps'])} steps.")
         effort = data["effort"]
@@ -276,9 +276,9 @@ class Desk:
         from advisor.explore import fronts
         from advisor.report.explored import explored_data
 
-        bench = self._at(at)
-        _, evaluation = self._open(design, bench)
-        data = explored_data(evaluation, list(fronts(evaluation, bench.judgement, (), ())))
+        context = self._at(at)
+        _, evaluation = self._open(design, context)
+        data = explored_data(evaluation, list(fronts(evaluation, context.judgement, (), ())))
         savings, now = data["savings"], data["now"]
         points = [
             each | {"platform": f["platform"]} for f in data["fronts"] for each in f["points"]
@@ -314,14 +314,14 @@ class Desk:
         from advisor.explore import proposals
         from advisor.report.explored import proposals_data
 
-        bench = self._at(at)
+        context = self._at(at)
         load = stated(pods, vcpus, memory_gib)
         wishes = wishes_for(
-            load, bench, region, budget_usd, availability_percent, tool, survive_zone=survive_zone
+            load, context, region, budget_usd, availability_percent, tool, survive_zone=survive_zone
         )
         guessed = {"vcpus": load.without_cpu, "memory": load.without_memory}
-        found = proposals.propose(wishes, bench.judgement)
-        data = proposals_data(wishes, found, guessed, bench.today)
+        found = proposals.propose(wishes, context.judgement)
+        data = proposals_data(wishes, found, guessed, context.today)
         titles = [title for each in data["proposals"] for title in each["best_in"]]
         if take is not None and take not in titles:
             raise NotFoundError(
@@ -362,8 +362,8 @@ def _proposed(each: Mapping[str, Any], wanted: str | None) -> answers.Proposed:
     )
 
 
-def _found(finding: Finding, session: Session, bench: Workbench, line: int | None) -> Found:
-    fix = offer(session, bench.rules, finding)
+def _found(finding: Finding, session: Session, context: AppContext, line: int | None) -> Found:
+    fix = offer(session, context.rules, finding)
     made = fix if isinstance(fix, Repair) else None
     return Found(
         id=finding.rule,

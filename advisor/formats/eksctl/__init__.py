@@ -19,7 +19,7 @@ from advisor.formats.eksctl.cluster import cluster_config
 from advisor.formats.eksctl.coverage import table
 from advisor.formats.eksctl.draft import Draft
 from advisor.formats.eksctl.header import companions, header, title
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.manifests import Companion, as_export
 from advisor.formats.releases import release_for
 from advisor.formats.writing import Export
@@ -108,11 +108,11 @@ class Eksctl:
         record = read_config(documents, catalog, self.release)
         return record.tree, record.readings
 
-    def objections(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+    def diagnostics(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
         """What eksctl refuses in it, and what it takes and does otherwise; see ``Reader``."""
         from advisor.formats.eksctl import checks
 
-        return checks.objections(documents, catalog, self.release)
+        return checks.diagnostics(documents, catalog, self.release)
 
 
 def by_release(release: str) -> Eksctl:

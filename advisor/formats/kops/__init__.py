@@ -15,7 +15,7 @@ from typing import Any
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.coverage import Coverage, assess
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.kops.cluster import cluster
 from advisor.formats.kops.coverage import table
 from advisor.formats.kops.draft import Draft
@@ -83,13 +83,13 @@ class Kops:
         record = read_case(documents, catalog, self.release).record
         return record.tree, record.readings
 
-    def objections(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+    def diagnostics(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
         """What kops refuses in them, and what it takes and does not do; see ``Reader``."""
         from advisor.formats.kops import checks
         from advisor.formats.kops.releases import unknown_keys
 
         yield from unknown_keys(documents, self.release)
-        yield from checks.objections(documents, catalog, self.release)
+        yield from checks.diagnostics(documents, catalog, self.release)
 
 
 def by_release(release: str) -> Kops:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.kops.manifest import LABEL, own
 from advisor.formats.yaml.documents import Foreign, Text, Tree
 from advisor.rules import Severity
@@ -19,7 +19,7 @@ _LINE = "---"
 _ENDS = "\r\n\x85\u2028\u2029"
 
 
-def stream_objections(foreign: Foreign) -> Iterator[Objection]:
+def stream_diagnostics(foreign: Foreign) -> Iterator[Diagnostic]:
     """Documents that kops does not see, and parts of the file without a document."""
     yield from _listed(foreign)
     first = 0
@@ -29,9 +29,9 @@ def stream_objections(foreign: Foreign) -> Iterator[Objection]:
         first += len(text.starts)
 
 
-def _listed(foreign: Foreign) -> Iterator[Objection]:
+def _listed(foreign: Foreign) -> Iterator[Diagnostic]:
     for place in foreign.lists:
-        yield Objection(
+        yield Diagnostic(
             "KOPS-005",
             Severity.WARNING,
             place,
@@ -42,7 +42,7 @@ def _listed(foreign: Foreign) -> Iterator[Objection]:
         )
 
 
-def _unseen(text: Text, first: int) -> Iterator[Objection]:
+def _unseen(text: Text, first: int) -> Iterator[Diagnostic]:
     """Documents whose separator is none for kops, which ends lines at line feeds alone.
 
     YAML also ends them at a carriage return and at three characters of Unicode; ``splitlines``
@@ -55,7 +55,7 @@ def _unseen(text: Text, first: int) -> Iterator[Objection]:
         if not number or not line.startswith(_LINE):
             continue
         if line.rstrip(_ENDS) != _LINE:
-            yield Objection(
+            yield Diagnostic(
                 "KOPS-003",
                 Severity.ERROR,
                 (first + number,),
@@ -67,7 +67,7 @@ def _unseen(text: Text, first: int) -> Iterator[Objection]:
         elif not (before.endswith("\n") and line in (_LINE, f"{_LINE}\n", f"{_LINE}\r\n")):
             foreign_ends = foreign_ends or number
     if foreign_ends:
-        yield Objection(
+        yield Diagnostic(
             "KOPS-003",
             Severity.ERROR,
             (first + foreign_ends,),
@@ -79,7 +79,7 @@ def _unseen(text: Text, first: int) -> Iterator[Objection]:
         )
 
 
-def _empty(text: Text, first: int) -> Iterator[Objection]:
+def _empty(text: Text, first: int) -> Iterator[Diagnostic]:
     parts = text.content.replace("\r\n", "\n").split(f"\n{_LINE}\n")
     before = 0
     for part in parts if len(parts) > 1 else ():
@@ -88,7 +88,7 @@ def _empty(text: Text, first: int) -> Iterator[Objection]:
             before += 1
             continue
         place: Place = (first + min(before, len(text.starts) - 1),)
-        yield Objection(
+        yield Diagnostic(
             "KOPS-004",
             Severity.ERROR,
             place,

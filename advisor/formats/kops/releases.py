@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.releases import release_for
 from advisor.formats.schema import Fields, Schema
 from advisor.formats.yaml.documents import Foreign, Tree
@@ -75,7 +75,7 @@ def newer_fields(documents: Sequence[Tree]) -> Iterator[tuple[Place, str]]:
             yield place, since
 
 
-def unknown_keys(documents: Sequence[Tree], release: str) -> Iterator[Objection]:
+def unknown_keys(documents: Sequence[Tree], release: str) -> Iterator[Diagnostic]:
     """A finding for each key that ``release`` of kops drops, with what was probably meant."""
     types = field_types()
     schema = Schema("kops", types, {kind: kind for kind in _DOCUMENTS})
@@ -84,9 +84,11 @@ def unknown_keys(documents: Sequence[Tree], release: str) -> Iterator[Objection]
         if key not in types[kind]:
             document = str(documents[int(place[0])]["kind"])
             found = schema.meant(key, section[key], kind, section.keys(), document)
-            yield _objection(place, found.remedy or "Remove it, or look up its name.", found.rename)
+            yield _diagnostic(
+                place, found.remedy or "Remove it, or look up its name.", found.rename
+            )
         elif (since := _since().get(kind, {}).get(key)) and number(since) > number(release):
-            yield _objection(place, f"kops has it from {since} on; the file is one for {release}.")
+            yield _diagnostic(place, f"kops has it from {since} on; the file is one for {release}.")
 
 
 def _keys(documents: Sequence[Tree]) -> Iterator[tuple[Place, Tree, str]]:
@@ -115,8 +117,8 @@ def number(release: str) -> tuple[int, ...]:
     return tuple(int(part) for part in release.split("."))
 
 
-def _objection(place: Place, remedy: str, rename: str = "") -> Objection:
-    return Objection(
+def _diagnostic(place: Place, remedy: str, rename: str = "") -> Diagnostic:
+    return Diagnostic(
         CHECK,
         Severity.WARNING,
         place,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.yaml.documents import Tree
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ def read(documents: Sequence[Tree], catalog: Catalog) -> tuple[dict[str, Any], S
     return record.tree, record.readings
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
     """What has to change on the way to a maintained tool; see ``Reader``."""
     from advisor.formats.kube_aws.migration import obstacles
 

@@ -10,7 +10,7 @@ from advisor.decisions.consequences import Patch, for_pools, to_cni
 from advisor.decisions.handover import to_managed, to_tool
 from advisor.errors import AdvisorError
 from advisor.formats.context import View
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.formats.yaml.documents import Tree
 from advisor.model import paths
 from advisor.model.infrastructure import WITHOUT_NAT
@@ -361,7 +361,7 @@ _LOST: Final = (
 # What the successor has no equal for, each at its line in the file.
 
 
-def obstacles(documents: Sequence[Tree]) -> Iterator[Objection]:
+def obstacles(documents: Sequence[Tree]) -> Iterator[Diagnostic]:
     """What to change on the way to a maintained tool."""
     root = View(documents[0], (0,), set())
     yield from _etcd(root)
@@ -378,7 +378,7 @@ def obstacles(documents: Sequence[Tree]) -> Iterator[Objection]:
     )
 
 
-def _etcd(root: View) -> Iterator[Objection]:
+def _etcd(root: View) -> Iterator[Diagnostic]:
     yield _step(
         "KUBEAWS-011",
         root.get("etcd"),
@@ -388,7 +388,7 @@ def _etcd(root: View) -> Iterator[Objection]:
     )
 
 
-def _controllers(root: View) -> Iterator[Objection]:
+def _controllers(root: View) -> Iterator[Diagnostic]:
     stated = root.get("controller", "count")
     count = stated.whole()
     if count is not None and count > 0 and count % 2 == 0:
@@ -401,7 +401,7 @@ def _controllers(root: View) -> Iterator[Objection]:
         )
 
 
-def _obstacles_network(root: View) -> Iterator[Objection]:
+def _obstacles_network(root: View) -> Iterator[Diagnostic]:
     kind = root.get("kubernetes", "networking", "selfHosting", "type")
     if kind.text() == "canal":
         yield _step(
@@ -413,7 +413,7 @@ def _obstacles_network(root: View) -> Iterator[Objection]:
         )
 
 
-def _keys(root: View) -> Iterator[Objection]:
+def _keys(root: View) -> Iterator[Diagnostic]:
     key = root.get("kmsKeyArn")
     if key:
         yield _step(
@@ -425,5 +425,5 @@ def _keys(root: View) -> Iterator[Objection]:
         )
 
 
-def _step(check: str, view: View, message: str, remedy: str, title: str) -> Objection:
-    return Objection(check, Severity.WARNING, view.place, message, remedy, title=title)
+def _step(check: str, view: View, message: str, remedy: str, title: str) -> Diagnostic:
+    return Diagnostic(check, Severity.WARNING, view.place, message, remedy, title=title)

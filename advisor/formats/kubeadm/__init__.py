@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Final
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.coverage import Coverage, assess
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.kubeadm import cluster as etcd
 from advisor.formats.kubeadm import cluster as security
 from advisor.formats.kubeadm import nodes
@@ -139,13 +139,13 @@ class Kubeadm:
         record, _ = read_configurations(documents, catalog, self.titles)
         return record.tree, record.readings
 
-    def objections(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+    def diagnostics(self, documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
         """What kubeadm refuses in them, and what it takes and does otherwise; see ``Reader``."""
         from advisor.formats.kubeadm import checks
         from advisor.formats.kubeadm.configurations import configurations
 
         found = configurations(documents, self.titles)
-        return checks.objections(documents, found, catalog)
+        return checks.diagnostics(documents, found, catalog)
 
 
 def by_comments(foreign: Foreign) -> Kubeadm:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.formats.checks import Check, Kind, checks, kind_of
 from advisor.formats.context import Record
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.kubeadm.configurations import Configurations, own
 from advisor.formats.kubeadm.placement import read_ground
 from advisor.formats.kubeadm.settings import Case, release, word
@@ -67,9 +67,9 @@ _LISTED: Final = "v1beta4"
 """The version from which on flags are a list."""
 
 
-def objections(
+def diagnostics(
     documents: Sequence[Tree], found: Configurations, catalog: Catalog
-) -> Iterator[Objection]:
+) -> Iterator[Diagnostic]:
     """All that is against the documents of one cluster."""
     version = release(found.cluster.get("kubernetesVersion"))
     for number, document in enumerate(documents):
@@ -81,7 +81,7 @@ def objections(
     yield from _provider(found, version, catalog)
 
 
-def stream_objections(foreign: Foreign) -> Iterator[Objection]:
+def stream_diagnostics(foreign: Foreign) -> Iterator[Diagnostic]:
     """Kinds that stand twice in one file; the files of a folder are read one by one."""
     first = 0
     for text in foreign.texts:
@@ -92,13 +92,15 @@ def stream_objections(foreign: Foreign) -> Iterator[Objection]:
             if seen[kind] == 2:
                 message = f"{printable(kind)} stands twice in this file; kubeadm reads neither."
                 remedy = "Give each machine a file of its own."
-                yield _objection(3, (number, "kind"), message, remedy)
+                yield _diagnostic(3, (number, "kind"), message, remedy)
         first += len(text.starts)
 
 
-def _objection(number: int, place: Place, message: str, remedy: str, rename: str = "") -> Objection:
-    found = CATALOGUE[number].objection(place, message, remedy, _READ)
-    return found if not rename else Objection(
+def _diagnostic(
+    number: int, place: Place, message: str, remedy: str, rename: str = ""
+) -> Diagnostic:
+    found = CATALOGUE[number].diagnostic(place, message, remedy, _READ)
+    return found if not rename else Diagnostic(
         found.check, found.severity, place, message, remedy, title=found.title, rename=rename
     )  # fmt: skip
 
@@ -112,7 +114,7 @@ def _api(document: Tree) -> str:
 
 def _version(
     document: Tree, number: int, version: str | None, catalog: Catalog
-) -> Iterator[Objection]:
+) -> Iterator[Diagnostic]:
     """kubeadm is as new as the Kubernetes that it installs, or by one minor newer."""
     api, find = _api(document), catalog.limits.find
     last, first = find(f"kubeadm.api_until.{api}"), find(f"kubeadm.api_from.{api}")
@@ -123,10 +125,10 @@ def _version(
             f"The kubeadm of Kubernetes {version} no longer reads {api}; {last.text} was the last."
         )
         remedy = f"Let kubeadm {last.text} write it anew: kubeadm config migrate --old-config FILE"
-        yield _objection(4, (number, "apiVersion"), message, remedy)
+        yield _diagnostic(4, (number, "apiVersion"), message, remedy)
     elif first and not version_at_least(_next(version), first.text):
         message = f"kubeadm reads {api} from {first.text} on; this is one for Kubernetes {version}."
-        yield _objection(4, (number, "apiVersion"), message, "Write it in an older version.")
+        yield _diagnostic(4, (number, "apiVersion"), message, "Write it in an older version.")
 
 
 def _minor(version: str) -> str:
@@ -156,7 +158,7 @@ def _bounds(name: str) -> Mapping[str, Fields]:
     return {row["type"]: row.get(name, {}) for row in _rows()}
 
 
-def _below(value: Any, place: Place, kind: str, document: Tree) -> Iterator[Objection]:
+def _below(value: Any, place: Place, kind: str, document: Tree) -> Iterator[Diagnostic]:
     """What is wrong with the keys of a section, and below it."""
     if kind.startswith(_LIST):
         for i, each in enumerate(value if isinstance(value, list) else ()):
@@ -175,40 +177,40 @@ def _below(value: Any, place: Place, kind: str, document: Tree) -> Iterator[Obje
                 yield _unknown(at, value, kind, document)
 
 
-def _of_version(place: Place, kind: str, document: Tree) -> Iterator[Objection]:
+def _of_version(place: Place, kind: str, document: Tree) -> Iterator[Diagnostic]:
     """Fields that came later, or are gone; v1beta3 comes before v1beta4."""
     api, key = _api(document), str(place[-1])
     since, until = (_bounds(name)[kind].get(key) for name in ("since", "until"))
     if since and api < since:
         message = f"{key} came with {since}; in {api} kubeadm drops it with a warning."
-        yield _objection(2, place, message, f"Write the document in {since}.")
+        yield _diagnostic(2, place, message, f"Write the document in {since}.")
     elif until and api > until:
         message = f"{key} was there up to {until}; in {api} kubeadm drops it with a warning."
-        yield _objection(2, place, message, "kubeadm config migrate writes what took its place.")
+        yield _diagnostic(2, place, message, "kubeadm config migrate writes what took its place.")
 
 
-def _unknown(place: Place, section: Tree, kind: str, document: Tree) -> Objection:
+def _unknown(place: Place, section: Tree, kind: str, document: Tree) -> Diagnostic:
     key = str(place[-1])
     schema = Schema("kubeadm", _types(), {each: each for each in _ROOTS})
     meant = schema.meant(key, section[key], kind, section.keys(), str(document["kind"]))
     message = f"kubeadm has no field {printable(key)} here and drops it with a warning."
     remedy = meant.remedy or "Remove it, or look up its name."
-    return _objection(2, place, message, remedy, meant.rename)
+    return _diagnostic(2, place, message, remedy, meant.rename)
 
 
-def _flags(value: Any, place: Place, document: Tree) -> Iterator[Objection]:
+def _flags(value: Any, place: Place, document: Tree) -> Iterator[Diagnostic]:
     api = _api(document)
     if isinstance(value, dict) and api >= _LISTED and value:
         message = f"In {api} flags are a list of names and values; kubeadm refuses a mapping."
-        yield _objection(5, place, message, "Write each as - name: FLAG, and value: below it.")
+        yield _diagnostic(5, place, message, "Write each as - name: FLAG, and value: below it.")
     elif isinstance(value, list) and api < _LISTED and value:
         message = f"In {api} flags are a mapping; kubeadm refuses a list."
-        yield _objection(5, place, message, "Write each as FLAG: VALUE.")
+        yield _diagnostic(5, place, message, "Write each as FLAG: VALUE.")
     else:
         for at, each in _values(value, place):
             if each is not None and not isinstance(each, str):
                 message = f"{kind_of(each).capitalize()} is no text, and kubeadm wants one."
-                yield _objection(6, at, message, "Put it in quotes.")
+                yield _diagnostic(6, at, message, "Put it in quotes.")
 
 
 def _values(value: Any, place: Place) -> Iterator[tuple[Place, Any]]:
@@ -222,30 +224,30 @@ def _values(value: Any, place: Place) -> Iterator[tuple[Place, Any]]:
 # The cluster as a whole
 
 
-def _etcd(found: Configurations) -> Iterator[Objection]:
+def _etcd(found: Configurations) -> Iterator[Diagnostic]:
     etcd = found.cluster.get("etcd")
     if etcd.has("local") and etcd.has("external"):
         message = "etcd is told to run here and elsewhere: kubeadm takes one of local and external."
-        yield _objection(7, etcd.get("external").place, message, "Remove one of the two.")
+        yield _diagnostic(7, etcd.get("external").place, message, "Remove one of the two.")
 
 
-def _endpoint(found: Configurations) -> Iterator[Objection]:
+def _endpoint(found: Configurations) -> Iterator[Diagnostic]:
     if found.cluster and found.planes and not found.cluster.get("controlPlaneEndpoint").word():
         message = "Without controlPlaneEndpoint kubeadm lets no further control-plane machine join."
         remedy = "State controlPlaneEndpoint: a name that outlives every machine."
-        yield _objection(8, found.planes[0].place, message, remedy)
+        yield _diagnostic(8, found.planes[0].place, message, remedy)
 
 
-def _provider(found: Configurations, version: str | None, catalog: Catalog) -> Iterator[Objection]:
+def _provider(found: Configurations, version: str | None, catalog: Catalog) -> Iterator[Diagnostic]:
     ground = read_ground(Case(catalog, Record()), found)
     name, gone = word(ground.provider), catalog.limit("kubernetes.in_tree_aws_gone_in").text
     if name == "aws" and version and version_at_least(version, gone):
         message = f"Kubernetes {version} has no AWS provider of its own: it went with {gone}."
         remedy = "Write external, and install the AWS cloud controller."
-        yield _objection(9, ground.provider.place, message, remedy)
+        yield _diagnostic(9, ground.provider.place, message, remedy)
     elif not ground.aws and name != "external":
         where = f"The cloud is {printable(name)}" if name else "Nothing here names a cloud"
-        yield Objection(
+        yield Diagnostic(
             "KUBEADM-010",
             Severity.ADVICE,
             ground.provider.place if name else found.cluster.place,

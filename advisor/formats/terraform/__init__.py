@@ -10,7 +10,7 @@ from advisor.errors import AdvisorError
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
-    from advisor.formats.imported import Objection, Reading
+    from advisor.formats.imported import Diagnostic, Reading
     from advisor.formats.yaml.documents import Tree
 
 
@@ -23,12 +23,12 @@ def read(documents: Sequence[Tree], catalog: Catalog) -> tuple[dict[str, Any], S
     return record.tree, record.readings
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
     """What the next apply does to the cluster that runs; see ``advisor.formats.sources.Reader``."""
     from advisor.formats.terraform import changes
 
     with _keeping_secrets():
-        found = list(changes.objections([each for tree in documents for each in tree["changes"]]))
+        found = list(changes.diagnostics([each for tree in documents for each in tree["changes"]]))
         for tree in documents:
             if tree.get("before"):
                 from advisor.formats.terraform.cost_change import difference

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.terraform.configuration import Tree, without_key
 from advisor.rules import Severity
 
@@ -29,7 +29,7 @@ _ROLLS: Final = ("version", "release_version", "launch_template")
 
 PLAN: Final = "terraform plan -out=plan && terraform show -json plan > plan.json"
 """What gives the full answer; tofu takes the same words."""
-NEVER_PLANNED: Final = Objection(
+NEVER_PLANNED: Final = Diagnostic(
     "TF-008", Severity.ADVICE, (0,),
     "These files were judged by what they say in so many words; what functions, data sources and "
     "modules of your own decide is not known.",
@@ -40,7 +40,7 @@ NEVER_PLANNED: Final = Objection(
 
 SYNTAX: Final = "syntax"
 """The place of the first line that is no HCL."""
-BROKEN: Final = Objection(
+BROKEN: Final = Diagnostic(
     "TF-010", Severity.WARNING, (0, SYNTAX),
     "This is not understood as HCL, so that what stands behind it may be missing here.",
     "Run terraform validate, which says what is wrong.",
@@ -110,7 +110,7 @@ def _paths(paths: Any) -> Iterator[str]:
         yield ".".join(str(part) for part in path if isinstance(part, str))
 
 
-def objections(changes: Sequence[Change]) -> Iterator[Objection]:
+def diagnostics(changes: Sequence[Change]) -> Iterator[Diagnostic]:
     """What somebody should know before the apply."""
     groups: dict[tuple[Any, ...], list[Change]] = {}
     for each in changes:
@@ -130,7 +130,7 @@ def _because(change: Change) -> str:
     return f", because {' and '.join(change.because)} changes" if change.because else ""
 
 
-def _cluster_goes(change: Change) -> Objection:
+def _cluster_goes(change: Change) -> Diagnostic:
     if change.destroyed:
         what = "This apply deletes the cluster, and everything in it."
         remedy = "Stop, unless it is meant; deletion_protection and prevent_destroy refuse it."
@@ -140,33 +140,33 @@ def _cluster_goes(change: Change) -> Objection:
             "Put the old value back, or name the argument in lifecycle.ignore_changes where it is "
             "only read when a cluster is made."
         )
-    return Objection(
+    return Diagnostic(
         "TF-001", Severity.ERROR, change.place, what, remedy, title="The cluster is replaced"
         if change.replaced else "The cluster is deleted",
     )  # fmt: skip
 
 
-def _groups_go(alike: Sequence[Change]) -> Objection:
+def _groups_go(alike: Sequence[Change]) -> Diagnostic:
     """Groups of one resource to which the same happens."""
     change, number = alike[0], len(alike)
     what = "A node group is" if number == 1 else f"{number} node groups are"
     which = "" if number == 1 else f" These are {_listed(alike)}."
     if change.destroyed:
-        return Objection(
+        return Diagnostic(
             "TF-002", Severity.WARNING, change.place,
             f"This apply deletes what its pods run on; they need room on other groups.{which}",
             "See that the other groups have it, and drain the nodes before.",
             title=f"{what} deleted",
         )  # fmt: skip
     if change.actions[0] == "delete":
-        return Objection(
+        return Diagnostic(
             "TF-003", Severity.ERROR, change.place,
             f"All nodes of a group go before the first new one comes{_because(change)}.{which}",
             "Set lifecycle.create_before_destroy and node_group_name_prefix in place of a fixed "
             "name.",
             title=f"{what} replaced, the old one first",
         )  # fmt: skip
-    return Objection(
+    return Diagnostic(
         "TF-004", Severity.WARNING, change.place,
         f"A new group comes, then all nodes of the old one go at once{_because(change)}.{which}",
         "Apply when a full move of its pods is fine; PodDisruptionBudgets slow it down.",
@@ -184,7 +184,7 @@ def _minor(version: Any) -> int | None:
     return int(parts[1]) if len(parts) > 1 and parts[0] == "1" and parts[1].isdecimal() else None
 
 
-def _version(change: Change) -> Iterator[Objection]:
+def _version(change: Change) -> Iterator[Diagnostic]:
     before, after = _minor(change.before.get("version")), _minor(change.after.get("version"))
     if before is None or after is None or before <= after <= before + 1:
         return
@@ -195,28 +195,28 @@ def _version(change: Change) -> Iterator[Objection]:
         if after > before
         else f"Write {change.before['version']}: it is what runs."
     )
-    yield Objection(
+    yield Diagnostic(
         "TF-005", Severity.ERROR, (*change.place, "version"),
         f"The version changes {names}; EKS {what}, so that the apply fails half-way.",
         remedy, title="A version that EKS refuses",
     )  # fmt: skip
 
 
-def _endpoint(change: Change) -> Iterator[Objection]:
+def _endpoint(change: Change) -> Iterator[Diagnostic]:
     before, after = (_block(tree.get("vpc_config")) for tree in (change.before, change.after))
     public, private = "endpoint_public_access", "endpoint_private_access"
     if before.get(public) is not True or after.get(public) is not False:
         return
     place = (*change.place, "vpc_config", public)
     if after.get(private) is True:
-        yield Objection(
+        yield Diagnostic(
             "TF-006", Severity.WARNING, place,
             "The API stops answering on the internet: kubectl, pipelines and providers outside "
             "the VPC are shut out, this Terraform run among them if it has any.",
             "Have a way into the VPC first, and try it.", title="The public endpoint closes",
         )  # fmt: skip
         return
-    yield Objection(
+    yield Diagnostic(
         "TF-006", Severity.ERROR, place,
         "The public endpoint closes and no private one opens: EKS refuses that.",
         f"Set {private} to true, and have a way into the VPC.",
@@ -229,11 +229,11 @@ def _block(value: Any) -> Tree:
     return found if isinstance(found, dict) else {}
 
 
-def _together(groups: Iterable[Change]) -> Iterator[Objection]:
+def _together(groups: Iterable[Change]) -> Iterator[Diagnostic]:
     rolling = [each for each in groups if each.replaced or each.differs(*_ROLLS)]
     if len(rolling) < 2:
         return
-    yield Objection(
+    yield Diagnostic(
         "TF-007", Severity.WARNING, rolling[0].place,
         f"{len(rolling)} node groups replace their nodes at the same time: {_listed(rolling)}.",
         "Apply with -parallelism=1: one group after the other.",

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from advisor import plan
 from advisor.cost.bill import bill
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.formats.reading import designed
 from advisor.formats.terraform.reader import read_resources
 from advisor.rules import Severity
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from advisor.model.design import Design
 
 
-def difference(after: Tree, before: Tree, catalog: Catalog) -> Objection | None:
+def difference(after: Tree, before: Tree, catalog: Catalog) -> Diagnostic | None:
     """The dollars a month between the two, under the same load; None where it is less than one."""
     becomes, was = _design(after, catalog), _design(before, catalog)
     now, then = (
@@ -28,7 +28,7 @@ def difference(after: Tree, before: Tree, catalog: Catalog) -> Objection | None:
     if abs(then - now) < 1:
         return None
     verb = "adds" if then > now else "takes off"
-    return Objection(
+    return Diagnostic(
         "TF-009", Severity.ADVICE, (0,),
         f"This apply {verb} about ${abs(then - now):,.0f} a month: ${now:,.0f} now, "
         f"${then:,.0f} after it, at list prices.",

@@ -82,7 +82,7 @@ class PriceRefresh:
 
         try:
             with price_cache() as cache:
-                self._run = self._order(cache)
+                self._run = self._options(cache)
                 if self._cancelled:
                     raise Cancelled
                 self._run.run()
@@ -95,16 +95,16 @@ class PriceRefresh:
         else:
             self._post(Ended())
 
-    def _order(self, cache: object) -> Refresh:
+    def _options(self, cache: object) -> Refresh:
         from advisor.catalog.refresh.account import SpotHistory
         from advisor.catalog.refresh.client import ENDPOINTS, PriceListApi
         from advisor.catalog.refresh.items import queries_for
-        from advisor.catalog.refresh.run import Order, PriceCache, Refresh
+        from advisor.catalog.refresh.run import Options, PriceCache, Refresh
 
         assert isinstance(cache, PriceCache)
         source = PriceListApi(endpoints=ENDPOINTS)
-        order = Order((self._region,), queries_for(()), source, SpotHistory())
-        return Refresh(order, cache, datetime.now(UTC), self)
+        options = Options((self._region,), queries_for(()), source, SpotHistory())
+        return Refresh(options, cache, datetime.now(UTC), self)
 
 
 _BAR: Final = 40

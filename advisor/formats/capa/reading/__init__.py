@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.formats.capa.reading import checks
 from advisor.formats.capa.reading.cluster import read_case, readings_of
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.yaml.documents import Tree
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ def read(documents: Sequence[Tree], catalog: Catalog) -> tuple[dict[str, Any], S
     return case.record.tree, readings_of(case)
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
     """What Cluster API refuses in them, beyond what the rules say; see ``Reader``."""
     del catalog
-    return checks.objections(documents)
+    return checks.diagnostics(documents)

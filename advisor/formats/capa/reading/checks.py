@@ -10,7 +10,7 @@ from advisor.formats.capa.header import new_keys
 from advisor.formats.capa.reading.objects import NUMBERS, name_of, own
 from advisor.formats.capa.self_managed import ENCRYPTION_KEY
 from advisor.formats.context import View, part
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.yaml.documents import Tree
 from advisor.rules import Severity
 
@@ -18,7 +18,7 @@ _EKS: Final = "AWSManagedControlPlane"
 _KUBEADM: Final = "KubeadmControlPlane"
 
 
-def objections(documents: Sequence[Tree]) -> Iterator[Objection]:
+def diagnostics(documents: Sequence[Tree]) -> Iterator[Diagnostic]:
     """All of them, in the order of the files."""
     secrets = {name_of(each) for each in documents if each.get("kind") == "Secret"}
     for number, document in enumerate(documents):
@@ -31,27 +31,27 @@ def objections(documents: Sequence[Tree]) -> Iterator[Objection]:
                 yield from _secrets(view, secrets)
 
 
-def _quoted(value: Any, place: Place) -> Iterator[Objection]:
+def _quoted(value: Any, place: Place) -> Iterator[Diagnostic]:
     """Numbers that stand there as text: read as they are meant, and refused by Kubernetes."""
     if isinstance(value, dict | list):
         pairs = value.items() if isinstance(value, dict) else enumerate(value)
         for key, inner in pairs:
             yield from _quoted(inner, (*place, key))
     elif isinstance(value, str) and place[-1] in NUMBERS and value.isdecimal():
-        yield Objection(
+        yield Diagnostic(
             "CAPA-004", Severity.ERROR, place,
             f"{place[-1]} is a text, {value!r}; Kubernetes takes a number alone.",
             "Leave the quotes out.", refused="any", title="Number in quotes",
         )  # fmt: skip
 
 
-def _versions(plane: View) -> Iterator[Objection]:
+def _versions(plane: View) -> Iterator[Diagnostic]:
     """Add-ons with the words that an export has for a version until somebody asks AWS for it."""
     listed = [*plane.get("spec", "addons").items()]
     found = [each for each in listed if (each.get("version").text() or "").startswith(VERSION_OF)]
     if found:
         names = ", ".join(each.get("name").text() or "" for each in found)
-        yield Objection(
+        yield Diagnostic(
             "CAPA-002", Severity.ERROR, found[0].get("version").place,
             f"No version yet for {names}; the provider takes exact ones alone.",
             "Ask AWS, as the head of an export says: aws eks describe-addon-versions; or let "
@@ -60,7 +60,7 @@ def _versions(plane: View) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _secrets(plane: View, known: set[str]) -> Iterator[Objection]:
+def _secrets(plane: View, known: set[str]) -> Iterator[Diagnostic]:
     """Files that machines are given from a Secret: without it the first new one never starts."""
     for each in plane.get("spec", "kubeadmConfigSpec", "files").items():
         secret = each.get("contentFrom", "secret", "name")
@@ -74,7 +74,7 @@ def _secrets(plane: View, known: set[str]) -> Iterator[Objection]:
             remedy = (
                 f"Make it in the management cluster first: {'; '.join(new_keys(name, cluster))}"
             )
-        yield Objection(
+        yield Diagnostic(
             "CAPA-003", Severity.WARNING, secret.place,
             f"Machines get {each.get('path').text()} from the Secret {name}, which is not here; "
             "without it no new one starts.",

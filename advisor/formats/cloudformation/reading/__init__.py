@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
-from advisor.formats.imported import Objection, Reading
+from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.yaml.documents import Tree
 
 if TYPE_CHECKING:
@@ -20,8 +20,8 @@ def read(documents: Sequence[Tree], catalog: Catalog) -> tuple[dict[str, Any], S
     return record.tree, record.readings
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
     """What CloudFormation or EKS refuses in them; see ``Reader``."""
     from advisor.formats.cloudformation.reading import checks
 
-    return checks.objections(documents, catalog)
+    return checks.diagnostics(documents, catalog)

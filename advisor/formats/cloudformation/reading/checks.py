@@ -23,14 +23,14 @@ from advisor.formats.cloudformation.reading.template import (
     by_eksctl,
 )
 from advisor.formats.cloudformation.reading.template_checks import (
-    name_objections,
-    part_objections,
+    name_diagnostics,
+    part_diagnostics,
     refused,
     replaced_by,
-    schema_objections,
+    schema_diagnostics,
     trap,
 )
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.formats.yaml.documents import SpeltFloat, SpeltInt, Tree, parse_foreign
 from advisor.model.text import printable
 
@@ -47,7 +47,7 @@ _HALVES: Final = {
 }  # fmt: skip
 
 
-def cluster_objections(templates: Templates) -> Iterator[Objection]:
+def cluster_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """Everything about clusters."""
     for cluster in templates.of(EKS_CLUSTER):
         yield from _version(cluster)
@@ -58,7 +58,7 @@ def cluster_objections(templates: Templates) -> Iterator[Objection]:
         yield from _logs(templates, cluster)
 
 
-def _version(cluster: Resource) -> Iterator[Objection]:
+def _version(cluster: Resource) -> Iterator[Diagnostic]:
     version = cluster.get("Version")
     value = version.value
     if isinstance(value, SpeltFloat | SpeltInt) and f"{float(value):g}" != value.text:
@@ -74,7 +74,7 @@ def _version(cluster: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _subnets(cluster: Resource) -> Iterator[Objection]:
+def _subnets(cluster: Resource) -> Iterator[Diagnostic]:
     listed = cluster.get("ResourcesVpcConfig", "SubnetIds")
     count = len(list(listed.items()))
     if isinstance(listed.value, list) and count < _LEAST_SUBNETS:
@@ -84,7 +84,7 @@ def _subnets(cluster: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _auto_mode(cluster: Resource) -> Iterator[Objection]:
+def _auto_mode(cluster: Resource) -> Iterator[Diagnostic]:
     found = {name: cluster.get(*keys) for name, keys in _HALVES.items()}
     flags = {name: node.flag() for name, node in found.items()}
     if any(node.open for node in found.values()):
@@ -98,7 +98,7 @@ def _auto_mode(cluster: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _addresses(cluster: Resource) -> Iterator[Objection]:
+def _addresses(cluster: Resource) -> Iterator[Diagnostic]:
     stated = cluster.get("KubernetesNetworkConfig")
     service = stated.get("ServiceIpv4Cidr")
     if stated.get("IpFamily").word() == "ipv6" and service:
@@ -108,7 +108,7 @@ def _addresses(cluster: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _entries(templates: Templates, cluster: Resource) -> Iterator[Objection]:
+def _entries(templates: Templates, cluster: Resource) -> Iterator[Diagnostic]:
     mode = cluster.get("AccessConfig", "AuthenticationMode")
     if mode.open or mode.word() not in (None, "CONFIG_MAP"):
         return
@@ -122,7 +122,7 @@ def _entries(templates: Templates, cluster: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _logs(templates: Templates, cluster: Resource) -> Iterator[Objection]:
+def _logs(templates: Templates, cluster: Resource) -> Iterator[Diagnostic]:
     if not cluster.get("Logging", "ClusterLogging", "EnabledTypes"):
         return
     for group in templates.of("AWS::Logs::LogGroup"):
@@ -153,7 +153,7 @@ def _logs(templates: Templates, cluster: Resource) -> Iterator[Objection]:
 _TEMPLATE: Final = "AWS::EC2::LaunchTemplate"
 
 
-def group_objections(templates: Templates) -> Iterator[Objection]:
+def group_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """Everything about groups of machines."""
     for group in templates.of(NODEGROUP):
         stated = group.get("ScalingConfig")
@@ -168,7 +168,7 @@ def group_objections(templates: Templates) -> Iterator[Objection]:
         yield from _sizes(group.get("MinSize"), group.get("DesiredCapacity"), group.get("MaxSize"))
 
 
-def _sizes(least: Node, wanted: Node, most: Node) -> Iterator[Objection]:
+def _sizes(least: Node, wanted: Node, most: Node) -> Iterator[Diagnostic]:
     low, middle, high = least.whole(), wanted.whole(), most.whole()
     if low is not None and high is not None and low > high:
         yield refused(
@@ -187,7 +187,7 @@ def _sizes(least: Node, wanted: Node, most: Node) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _named(group: Resource) -> Iterator[Objection]:
+def _named(group: Resource) -> Iterator[Diagnostic]:
     name = group.get("NodegroupName")
     if name:
         listed = [each for each in replaced_by(NODEGROUP) if each != "NodegroupName"]
@@ -200,7 +200,7 @@ def _named(group: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _budget(group: Resource) -> Iterator[Objection]:
+def _budget(group: Resource) -> Iterator[Diagnostic]:
     update = group.get("UpdateConfig")
     if update.get("MaxUnavailable") and update.get("MaxUnavailablePercentage"):
         yield refused(
@@ -209,7 +209,7 @@ def _budget(group: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _image(group: Resource) -> Iterator[Objection]:
+def _image(group: Resource) -> Iterator[Diagnostic]:
     """Amazon Linux 2, which has ended whatever version the cluster has."""
     kind = group.get("AmiType")
     if (kind.word() or "").startswith("AL2_"):
@@ -223,7 +223,7 @@ def _image(group: Resource) -> Iterator[Objection]:
         yield replace(found, rules=("NODE-015", "NODE-076"))
 
 
-def _launch_template(templates: Templates, group: Resource) -> Iterator[Objection]:
+def _launch_template(templates: Templates, group: Resource) -> Iterator[Diagnostic]:
     stated = group.get("LaunchTemplate")
     if not stated:
         return
@@ -239,7 +239,7 @@ def _launch_template(templates: Templates, group: Resource) -> Iterator[Objectio
         yield from _forbidden(group, template)
 
 
-def _forbidden(group: Resource, template: Resource) -> Iterator[Objection]:
+def _forbidden(group: Resource, template: Resource) -> Iterator[Diagnostic]:
     data = template.get("LaunchTemplateData")
     for name, why in (
         ("IamInstanceProfile", "the node role of the group is the profile"),
@@ -273,7 +273,7 @@ _DRIVER: Final = ("ebs-csi", "EBSCSI")
 """In the names of the driver for volumes: its add-on, chart, service account and policy."""
 
 
-def addon_objections(templates: Templates) -> Iterator[Objection]:
+def addon_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """Everything about add-ons."""
     addons = templates.of(_ADDON)
     groups = templates.of(NODEGROUP)
@@ -286,7 +286,7 @@ def addon_objections(templates: Templates) -> Iterator[Objection]:
         yield from _no_volumes(templates, cluster, groups)
 
 
-def _values(addon: Resource) -> Iterator[Objection]:
+def _values(addon: Resource) -> Iterator[Diagnostic]:
     told = addon.get("ConfigurationValues")
     text = told.word()
     if text is None:
@@ -301,7 +301,7 @@ def _values(addon: Resource) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _waits(addon: Resource, groups: list[Resource]) -> Iterator[Objection]:
+def _waits(addon: Resource, groups: list[Resource]) -> Iterator[Diagnostic]:
     names = {group.name for group in groups}
     waiting = [name for name in addon.depends_on() if name in names]
     if waiting:
@@ -316,7 +316,7 @@ def _waits(addon: Resource, groups: list[Resource]) -> Iterator[Objection]:
 
 def _no_network(
     cluster: Resource, addons: list[Resource], groups: list[Resource]
-) -> Iterator[Objection]:
+) -> Iterator[Diagnostic]:
     bootstrap = cluster.get("BootstrapSelfManagedAddons")
     auto = cluster.get("ComputeConfig", "Enabled").flag()
     names = {addon.get("AddonName").text() for addon in addons}
@@ -333,7 +333,7 @@ def _no_network(
 
 def _no_volumes(
     templates: Templates, cluster: Resource, groups: list[Resource]
-) -> Iterator[Objection]:
+) -> Iterator[Diagnostic]:
     """Nothing that attaches EBS volumes: no add-on, and no role for a driver that a chart brings.
 
     A template of eksctl has its add-ons in other stacks.
@@ -353,7 +353,7 @@ def _no_volumes(
         yield replace(found, rules=("STO-002",))
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnostic]:
     """All of them, one for each place and check."""
     del catalog
     seen = set()
@@ -364,10 +364,10 @@ def objections(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Objectio
             yield each
 
 
-def _all(templates: Templates) -> Iterator[Objection]:
-    yield from name_objections(templates)
-    yield from schema_objections(templates)
-    yield from cluster_objections(templates)
-    yield from group_objections(templates)
-    yield from addon_objections(templates)
-    yield from part_objections(templates)
+def _all(templates: Templates) -> Iterator[Diagnostic]:
+    yield from name_diagnostics(templates)
+    yield from schema_diagnostics(templates)
+    yield from cluster_diagnostics(templates)
+    yield from group_diagnostics(templates)
+    yield from addon_diagnostics(templates)
+    yield from part_diagnostics(templates)

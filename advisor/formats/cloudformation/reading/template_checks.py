@@ -14,16 +14,16 @@ from typing import Any, Final
 from advisor.formats.cloudformation.reading.functions import Functions, function_of
 from advisor.formats.cloudformation.reading.template import Resource, Templates, dangling, namings
 from advisor.formats.cloudformation.reading.values import NO_VALUE, known
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.yaml.documents import Tree
 from advisor.model.text import printable
 from advisor.resources import folder
 from advisor.rules import Severity
 
 
-def refused(check: str, place: Place, message: str, remedy: str, title: str = "") -> Objection:
+def refused(check: str, place: Place, message: str, remedy: str, title: str = "") -> Diagnostic:
     """CloudFormation, or the service it asks, refuses the template for this."""
-    return Objection(
+    return Diagnostic(
         f"CFN-{check}", Severity.ERROR, place, message, remedy, refused="any",
         title=title or "AWS refuses this when the stack is deployed",
     )  # fmt: skip
@@ -31,10 +31,10 @@ def refused(check: str, place: Place, message: str, remedy: str, title: str = ""
 
 def trap(
     check: str, place: Place, message: str, remedy: str, *, title: str, error: bool = False
-) -> Objection:
+) -> Diagnostic:
     """It is taken, and does not do what it seems to say."""
     severity = Severity.ERROR if error else Severity.WARNING
-    return Objection(f"CFN-{check}", severity, place, message, remedy, title=title)
+    return Diagnostic(f"CFN-{check}", severity, place, message, remedy, title=title)
 
 
 _MOST_WORDS: Final = 12
@@ -51,7 +51,7 @@ def replaced_by(kind: str) -> tuple[str, ...]:
     return tuple(_types().get(kind, {}).get("replaced", ()))
 
 
-def schema_objections(templates: Templates) -> Iterator[Objection]:
+def schema_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """What the schemas of the types say of the properties."""
     spelt = {kind.lower(): kind for kind in _types()}
     for resource in templates.resources:
@@ -62,7 +62,7 @@ def schema_objections(templates: Templates) -> Iterator[Objection]:
                 f"Write {meant}.", "A type that does not exist",
             )  # fmt: skip
         if resource.kind in _types() and resource.kind == resource.tree["Type"]:
-            yield from _Section(templates.functions, resource).objections()
+            yield from _Section(templates.functions, resource).diagnostics()
 
 
 class _Section:
@@ -72,7 +72,7 @@ class _Section:
         self._functions = functions
         self._resource = resource
 
-    def objections(self) -> Iterator[Objection]:
+    def diagnostics(self) -> Iterator[Diagnostic]:
         place: Place = (*self._resource.place, "Properties")
         properties = self._resource.tree.get("Properties")
         if function_of(properties) or not isinstance(properties, dict):
@@ -80,7 +80,7 @@ class _Section:
             place = self._resource.place
         yield from self._mapping(properties, self._resource.kind, place)
 
-    def _mapping(self, value: dict[str, Any], kind: str, place: Place) -> Iterator[Objection]:
+    def _mapping(self, value: dict[str, Any], kind: str, place: Place) -> Iterator[Diagnostic]:
         row = _types()[kind]
         fields: dict[str, str] = row["fields"]
         for name, inner in value.items():
@@ -95,7 +95,7 @@ class _Section:
                     f"State {name}.",
                 )  # fmt: skip
 
-    def _unknown(self, name: str, kind: str, fields: dict[str, str], place: Place) -> Objection:
+    def _unknown(self, name: str, kind: str, fields: dict[str, str], place: Place) -> Diagnostic:
         near = get_close_matches(name, fields, 1, 0.75)
         lower = {each.lower(): each for each in fields}
         meant = lower.get(name.lower()) or (near[0] if near else "")
@@ -107,7 +107,7 @@ class _Section:
 
     def _value(
         self, value: Any, kind: str, field: tuple[str, str], place: Place
-    ) -> Iterator[Objection]:
+    ) -> Iterator[Diagnostic]:
         found = self._functions.resolve(value, place)
         if found.value is NO_VALUE or not known(found.value):
             return
@@ -164,7 +164,7 @@ _WORDS: Final = {
 }  # fmt: skip
 
 
-def name_objections(templates: Templates) -> Iterator[Objection]:
+def name_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """Everything about names, of each template."""
     for number, document in enumerate(templates.documents):
         if not _has_loops(document) and "Transform" not in document:
@@ -183,7 +183,7 @@ def _has_loops(document: Tree) -> bool:
     )
 
 
-def _dangling(document: Tree, number: int) -> Iterator[Objection]:
+def _dangling(document: Tree, number: int) -> Iterator[Diagnostic]:
     for each in dangling(document, number):
         yield refused(
             "005", each.place, f"There is {_WORDS[each.kind]} called {printable(each.name)}.",
@@ -192,7 +192,7 @@ def _dangling(document: Tree, number: int) -> Iterator[Objection]:
         )  # fmt: skip
 
 
-def _functions(value: Any, place: Place) -> Iterator[Objection]:
+def _functions(value: Any, place: Place) -> Iterator[Diagnostic]:
     if isinstance(value, dict):
         for key, inner in value.items():
             name = str(key)
@@ -207,7 +207,7 @@ def _functions(value: Any, place: Place) -> Iterator[Objection]:
             yield from _functions(inner, (*place, i))
 
 
-def _circles(document: Tree, number: int) -> Iterator[Objection]:
+def _circles(document: Tree, number: int) -> Iterator[Diagnostic]:
     """Resources that wait for one another."""
     resources = document.get("Resources")
     if not isinstance(resources, dict):
@@ -262,7 +262,7 @@ _HARMLESS: Final = ("AWS::LanguageExtensions",)
 _TITLE: Final = "A part that is not read"
 
 
-def part_objections(templates: Templates) -> Iterator[Objection]:
+def part_diagnostics(templates: Templates) -> Iterator[Diagnostic]:
     """Macros, loops, modules and nested stacks."""
     for number, document in enumerate(templates.documents):
         yield from _macros(document, number)
@@ -284,11 +284,11 @@ def part_objections(templates: Templates) -> Iterator[Objection]:
             )  # fmt: skip
 
 
-def _unread(place: Place, message: str, remedy: str) -> Objection:
+def _unread(place: Place, message: str, remedy: str) -> Diagnostic:
     return trap("040", place, message, remedy, title=_TITLE)
 
 
-def _macros(document: Tree, number: int) -> Iterator[Objection]:
+def _macros(document: Tree, number: int) -> Iterator[Diagnostic]:
     stated = document.get("Transform")
     for each in stated if isinstance(stated, list) else [stated]:
         name = each.get("Name") if isinstance(each, dict) else each
@@ -301,7 +301,7 @@ def _macros(document: Tree, number: int) -> Iterator[Objection]:
             )  # fmt: skip
 
 
-def _loops(value: Any, place: Place) -> Iterator[Objection]:
+def _loops(value: Any, place: Place) -> Iterator[Diagnostic]:
     if isinstance(value, dict):
         for key, inner in value.items():
             name = str(key)

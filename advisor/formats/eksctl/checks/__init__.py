@@ -14,14 +14,14 @@ from advisor.catalog import Catalog
 from advisor.formats.checks import within
 from advisor.formats.eksctl.checks import declared
 from advisor.formats.eksctl.checks.config import Config
-from advisor.formats.eksctl.checks.schema import Decoded, header, objection
-from advisor.formats.imported import Objection
+from advisor.formats.eksctl.checks.schema import Decoded, diagnostic, header
+from advisor.formats.imported import Diagnostic
 from advisor.formats.yaml.documents import Foreign, Tree
 
 _NOT_A_CONFIG: Final = 9
 
 
-def objections(documents: Sequence[Tree], catalog: Catalog, release: str) -> Iterator[Objection]:
+def diagnostics(documents: Sequence[Tree], catalog: Catalog, release: str) -> Iterator[Diagnostic]:
     """What this release of eksctl, or a reader who knows it, has against a file.
 
     eksctl stops at the first refusal; these are all of them, those it would meet first in front.
@@ -31,30 +31,30 @@ def objections(documents: Sequence[Tree], catalog: Catalog, release: str) -> Ite
     document = documents[0]
     yield from header(document)
     decoded = Decoded(document, release)
-    yield from decoded.objections
-    broken = {each.place for each in decoded.objections}
+    yield from decoded.diagnostics
+    broken = {each.place for each in decoded.diagnostics}
     config = Config(decoded.tree, catalog, release)
-    for found in declared.objections(config):
+    for found in declared.diagnostics(config):
         if not within(found.place, broken):
             yield found
     yield from _further(documents)
 
 
-def _further(documents: Sequence[Tree]) -> Iterator[Objection]:
+def _further(documents: Sequence[Tree]) -> Iterator[Diagnostic]:
     for i in range(1, len(documents)):
-        found = objection(
+        found = diagnostic(
             10, (), "eksctl reads the first document of a file and drops this one in silence.",
             "Put it into a file of its own.",
         )  # fmt: skip
-        yield Objection(
+        yield Diagnostic(
             found.check, found.severity, (i,), found.message, found.remedy, title=found.title
         )
 
 
-def stream_objections(foreign: Foreign) -> Iterator[Objection]:
+def stream_diagnostics(foreign: Foreign) -> Iterator[Diagnostic]:
     """Configs that stand in a list (ParseConfig in pkg/eks/api.go of eksctl 0.230)."""
     if foreign.lists:
-        yield objection(
+        yield diagnostic(
             _NOT_A_CONFIG,
             (),
             "The config stands in a list; eksctl takes a file of one config alone.",

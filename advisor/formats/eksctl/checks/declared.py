@@ -15,15 +15,15 @@ from advisor.formats.eksctl.checks.schema import (
     EKSCTL,
     ENTRIES,
     at_least,
+    diagnostic,
     fields,
     is_arn,
     is_cidr,
-    objection,
     version,
     words,
 )
 from advisor.formats.eksctl.draft import QUEUE_HEARD
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.model.labels import is_key, is_reserved, is_value
 from advisor.rules import Severity
 from advisor.rules.functions import version_at_least
@@ -88,7 +88,7 @@ _CHECKS: Final = Declared(
 )  # fmt: skip
 
 
-def objections(config: Config) -> Iterator[Objection]:
+def diagnostics(config: Config) -> Iterator[Diagnostic]:
     """What the data has against a config."""
     tree = _WHOLE(config.tree, "ClusterConfig")
     groups = list(config.groups)
@@ -96,7 +96,7 @@ def objections(config: Config) -> Iterator[Objection]:
     for check, place, message, remedy in _CHECKS.said(config, tree, _facts(config, tree)):
         if place[0] == "groups":
             place = (*groups[int(place[1])].place, *place[2:])
-        found = objection(check.number, place, message, remedy)
+        found = diagnostic(check.number, place, message, remedy)
         yield replace(found, severity=Severity.ADVICE) if check.number == _ADVICE else found
 
 

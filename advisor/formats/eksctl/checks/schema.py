@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from advisor.errors import DocumentError
 from advisor.formats.checks import STATED, Entries, kind_of, shown
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.schema import Fields, Schema
 from advisor.formats.yaml.documents import Tree, parse_foreign
 from advisor.resources import folder
@@ -31,9 +31,9 @@ ENTRIES: Final = Entries(
 )  # fmt: skip
 
 
-def objection(number: int, path: Place, message: str, remedy: str = "") -> Objection:
+def diagnostic(number: int, path: Place, message: str, remedy: str = "") -> Diagnostic:
     """What check ``number`` has against the value at ``path`` of the first document."""
-    return ENTRIES.by_number[number].objection((0, *path), message, remedy, EKSCTL)
+    return ENTRIES.by_number[number].diagnostic((0, *path), message, remedy, EKSCTL)
 
 
 _VERSION: Final = re.compile(
@@ -177,7 +177,7 @@ class Decoded:
 
     def __init__(self, document: Tree, release: str) -> None:
         self._release = release
-        self.objections: list[Objection] = []
+        self.diagnostics: list[Diagnostic] = []
         self.tree: Tree = self._object(document, _ROOT, ())
 
     def _value(self, value: Any, kind: str, path: Place) -> Any:
@@ -197,7 +197,7 @@ class Decoded:
 
     def _wrong(self, value: Any, wanted: str, path: Place) -> _Nothing:
         message = f"{dotted(path)} is {kind_of(value)}; eksctl takes {wanted}."
-        self.objections.append(objection(5, path, message, _remedy(value, wanted, path)))
+        self.diagnostics.append(diagnostic(5, path, message, _remedy(value, wanted, path)))
         return _NOTHING
 
     def _scalar(self, value: Any, kind: str, path: Place) -> Any:
@@ -219,8 +219,8 @@ class Decoded:
         found = []
         for i, item in enumerate(value):
             if item is None and kind in _POINTERS:
-                self.objections.append(
-                    objection(
+                self.diagnostics.append(
+                    diagnostic(
                         12 if kind in _USED_LATE else 11, (*path, i),
                         f"{dotted((*path, i))} is empty.",
                         "Fill the entry in or take its dash away.",
@@ -284,19 +284,19 @@ class Decoded:
     def _in_form(self, value: Any, kind: str, name: str, path: Place) -> bool:
         if (kind, name) in _CIDRS and not is_cidr(value):
             message = f"{dotted(path)} is {shown(value)}, which is no CIDR range."
-            self.objections.append(objection(6, path, message, "Write it like 10.0.0.0/16."))
+            self.diagnostics.append(diagnostic(6, path, message, "Write it like 10.0.0.0/16."))
             return False
         if (kind, name) in _ARNS and not is_arn(value):
             message = f"{dotted(path)} is {shown(value)}, which is no ARN."
             remedy = "Give the whole ARN, such as arn:aws:iam::111122223333:role/name."
-            self.objections.append(objection(7, path, message, remedy))
+            self.diagnostics.append(diagnostic(7, path, message, remedy))
             return False
         return True
 
     def _provider(self, found: Tree, path: Place) -> None:
         stated = shown(found.get("type") or "")
         message = f"The type of identity provider is {stated}; eksctl knows {_OIDC} alone."
-        self.objections.append(objection(8, path, message, f"Write type: {_OIDC}."))
+        self.diagnostics.append(diagnostic(8, path, message, f"Write type: {_OIDC}."))
 
     def _unknown(self, key: str, section: Tree, kind: str, path: Place) -> None:
         place = (*path, key)
@@ -304,40 +304,40 @@ class Decoded:
         remedy = meant.remedy or _LOOK_UP
         if kind in _LENIENT:
             message = f"{dotted(place)}: eksctl knows no such field here and drops it in silence."
-            found = objection(4, place, message, remedy)
+            found = diagnostic(4, place, message, remedy)
         else:
             message = (
                 f"{dotted(place)}: eksctl knows no field {shown(key)} here and refuses the file."
             )
-            found = objection(3, place, message, remedy)
-        self.objections.append(replace(found, rename=meant.rename))
+            found = diagnostic(3, place, message, remedy)
+        self.diagnostics.append(replace(found, rename=meant.rename))
 
     def _too_new(self, key: str, since: str, path: Place) -> None:
         place = (*path, key)
         message = f"{dotted(place)}: eksctl {self._release} knows no such field and refuses it."
         remedy = f"Take eksctl {since} or later, or leave it out."
-        self.objections.append(objection(3, place, message, remedy))
+        self.diagnostics.append(diagnostic(3, place, message, remedy))
 
     def _dropped(self, key: str, name: str, path: Place) -> None:
         place = (*path, key)
         message = f"{dotted(place)}: eksctl drops this in silence; the field is written {name}."
-        found = objection(4, place, message, f"Write {name}, in these capitals.")
-        self.objections.append(replace(found, rename=name))
+        found = diagnostic(4, place, message, f"Write {name}, in these capitals.")
+        self.diagnostics.append(replace(found, rename=name))
 
 
-def header(document: Tree) -> Iterator[Objection]:
+def header(document: Tree) -> Iterator[Diagnostic]:
     """What kind of document it is; eksctl decodes no other."""
     lower = {key.lower(): value for key, value in document.items()}  # read apart from the rest
     kind, version = lower.get("kind"), lower.get("apiversion")
     if kind != _ROOT:
         stated = f"is {shown(kind)}" if kind else "is missing"
-        yield objection(
+        yield diagnostic(
             9, ("kind",), f"kind {stated}; eksctl reads ClusterConfig alone.",
             "Write kind: ClusterConfig.",
         )  # fmt: skip
     if version not in words(_ROOT, "apiVersion"):
         stated = f"is {shown(version)}" if version else "is missing"
-        yield objection(
+        yield diagnostic(
             2, ("apiVersion",), f"apiVersion {stated}; eksctl 0.230 reads eksctl.io/v1alpha5.",
             "Write apiVersion: eksctl.io/v1alpha5, and mind that fields have moved since alpha4.",
         )  # fmt: skip

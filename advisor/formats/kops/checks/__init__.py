@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from advisor.catalog import Catalog
 from advisor.formats.checks import within
-from advisor.formats.imported import Objection
+from advisor.formats.imported import Diagnostic
 from advisor.formats.kops.checks import declared, documents
 from advisor.formats.kops.checks.catalogue import as_of
 from advisor.formats.kops.checks.manifests import (
@@ -26,7 +26,7 @@ from advisor.formats.kops.checks.manifests import (
 from advisor.formats.yaml.documents import Tree
 
 
-def objections(given: Sequence[Tree], catalog: Catalog, release: str) -> Iterator[Objection]:
+def diagnostics(given: Sequence[Tree], catalog: Catalog, release: str) -> Iterator[Diagnostic]:
     """What this release of kops, or a reader who knows it, has against manifests.
 
     kops stops at the first document it refuses; these are all refusals, those it would meet first
@@ -37,13 +37,13 @@ def objections(given: Sequence[Tree], catalog: Catalog, release: str) -> Iterato
         yield from header(number, document)
         if is_sound(document):
             decoded[number] = Decoded(number, document)
-            yield from decoded[number].objections
-    broken = {each.place for one in decoded.values() for each in one.objections}
-    yield from documents.objections(decoded)
+            yield from decoded[number].diagnostics
+    broken = {each.place for one in decoded.values() for each in one.diagnostics}
+    yield from documents.diagnostics(decoded)
     cluster = _cluster(decoded, catalog, release)
     if cluster is None:
         return
-    for found in declared.objections(cluster):
+    for found in declared.diagnostics(cluster):
         if not within(found.place, broken):
             yield as_of(release, found)
 

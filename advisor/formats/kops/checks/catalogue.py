@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.checks import Entries, Kind, sections
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.kops.releases import number as version
 from advisor.rules import Severity
 
@@ -29,12 +29,12 @@ ENTRIES: Final = Entries(
 )  # fmt: skip
 
 
-def objection(number: int, place: Place, message: str, remedy: str) -> Objection:
+def diagnostic(number: int, place: Place, message: str, remedy: str) -> Diagnostic:
     """What the check ``number`` has to say about ``place``."""
-    return ENTRIES.by_number[number].objection(place, message, remedy, KOPS)
+    return ENTRIES.by_number[number].diagnostic(place, message, remedy, KOPS)
 
 
-def as_of(release: str, found: Objection) -> Objection:
+def as_of(release: str, found: Diagnostic) -> Diagnostic:
     """``found`` as ``release`` of kops means it: it may refuse what one before it took."""
     since = ENTRIES.by_number[int(found.check.rpartition("-")[2])].since
     if not since or version(release) < version(since):

@@ -8,7 +8,7 @@ from posixpath import dirname
 from typing import Any, Final
 
 from advisor.formats.checks import STATED, Declared, Tree, Whole, shown
-from advisor.formats.imported import Objection, Place
+from advisor.formats.imported import Diagnostic, Place
 from advisor.formats.kops.checks import forms
 from advisor.formats.kops.checks.catalogue import ENTRIES, KOPS
 from advisor.formats.kops.checks.forms import Network, kubernetes, network, semver, tolerant
@@ -116,7 +116,7 @@ _CHECKS: Final = Declared(
 )  # fmt: skip
 
 
-def objections(cluster: Cluster) -> Iterator[Objection]:
+def diagnostics(cluster: Cluster) -> Iterator[Diagnostic]:
     """What the data has against a cluster and its groups."""
     tree = _WHOLE(cluster.spec.tree, "ClusterSpec")
     tree |= {
@@ -125,7 +125,7 @@ def objections(cluster: Cluster) -> Iterator[Objection]:
         STATED: [*tree[STATED], "metadata", "groups"],
     }
     for check, place, message, remedy in _CHECKS.said(cluster, tree, _facts(cluster, tree)):
-        yield check.objection(_place(cluster, place), message, remedy, KOPS)
+        yield check.diagnostic(_place(cluster, place), message, remedy, KOPS)
 
 
 def _place(cluster: Cluster, place: Place) -> Place:

@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.formats.checks import kind_of, shown
-from advisor.formats.imported import Objection, Place
-from advisor.formats.kops.checks.catalogue import KOPS, objection
+from advisor.formats.imported import Diagnostic, Place
+from advisor.formats.kops.checks.catalogue import KOPS, diagnostic
 from advisor.formats.kops.checks.forms import (
     Network,
     Version,
@@ -348,7 +348,7 @@ class Decoded:
     """
 
     def __init__(self, number: int, document: Tree) -> None:
-        self.objections: list[Objection] = []
+        self.diagnostics: list[Diagnostic] = []
         self.kind = str(document.get("kind"))
         self.types = field_types()
         self.tree: Tree = {}
@@ -401,16 +401,16 @@ class Decoded:
 
     def _wrong(self, value: Any, wanted: str, place: Place) -> _Nothing:
         message = f"{dotted(place)} is {kind_of(value)}; kops takes {wanted}."
-        self.objections.append(objection(10, place, message, _remedy(value, wanted, place)))
+        self.diagnostics.append(diagnostic(10, place, message, _remedy(value, wanted, place)))
         return _NOTHING
 
 
-def header(number: int, document: Tree) -> Iterator[Objection]:
+def header(number: int, document: Tree) -> Iterator[Diagnostic]:
     """What kind of document it is; kops decodes no other."""
     kind, version = document.get("kind"), document.get("apiVersion")
     if not isinstance(version, str) or not isinstance(kind, str):
         key = "apiVersion" if not isinstance(version, str) else "kind"
-        yield objection(
+        yield diagnostic(
             12 if key == "apiVersion" else 11, (number, key),
             f"The document states no {key}, so that kops cannot tell what it is.",
             f"State {key}.",
@@ -420,14 +420,14 @@ def header(number: int, document: Tree) -> Iterator[Objection]:
     if group not in _GROUPS:
         return  # kops keeps it beside the cluster, as an add-on
     if kind not in KINDS:
-        yield objection(
+        yield diagnostic(
             11, (number, "kind"), f"kops has no kind {shown(kind)}.",
             f"Take one of {', '.join(KINDS)}.",
         )  # fmt: skip
     if version == _OTHER_VERSION:
         yield from _other_version(number, document)
     elif release != VERSION:
-        yield objection(
+        yield diagnostic(
             12, (number, "apiVersion"), f"kops does not read {shown(version)}.",
             f"Write apiVersion: kops.k8s.io/{VERSION}.",
         )  # fmt: skip
@@ -448,11 +448,11 @@ def dotted(place: Place) -> str:
     return text.removeprefix(".")
 
 
-def _other_version(number: int, document: Tree) -> Iterator[Objection]:
+def _other_version(number: int, document: Tree) -> Iterator[Diagnostic]:
     spec = document.get("spec")
     provider = spec.get("cloudProvider") if isinstance(spec, dict) else None
     if isinstance(provider, str):
-        yield objection(
+        yield diagnostic(
             13, (number, "spec", "cloudProvider"),
             f"cloudProvider is {shown(provider)}, as v1alpha2 writes it; v1alpha3 takes a mapping.",
             f"Write apiVersion: kops.k8s.io/{VERSION}.",

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Workbench:
+class AppContext:
     """Everything needed to judge designs by name."""
 
     catalog: Catalog
@@ -45,13 +45,13 @@ class Workbench:
     release: str | None = None
     """The release of the tool by which designs and files are judged; their own by default."""
     warning: str = ""
-    """Settings that could not be used; whoever opened the workbench says it."""
+    """Settings that could not be used; whoever opened the context says it."""
 
     @classmethod
     def open(
         cls, at: str | None = None, *, rules: bool = True, judging: Judging | None = None
-    ) -> Workbench:
-        """The workbench as of ``at`` (an ISO date), or today.
+    ) -> AppContext:
+        """The context as of ``at`` (an ISO date), or today.
 
         Without ``rules`` none are loaded: prices and minutes do not wait for them. ``judging``
         adds packs, and goes before the profile of the settings.
@@ -138,8 +138,8 @@ class Workbench:
                     hint=problem.hint,
                 ) from None
 
-    def with_present_prices(self) -> Workbench:
-        """The same workbench over the prices that lie on this machine now."""
+    def with_present_prices(self) -> AppContext:
+        """The same context over the prices that lie on this machine now."""
         discounts = self.catalog.discounts
         return replace(self, catalog=price_catalog().with_discounts(discounts))
 
