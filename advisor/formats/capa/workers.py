@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.capa import self_managed as kubeadm
@@ -36,7 +35,7 @@ from advisor.formats.capa.machines import (
     worker,
 )
 from advisor.formats.capa.self_managed import control_plane_name, repair_of_workers
-from advisor.formats.drafting import cluster_autoscaler, compact, private_nodes
+from advisor.formats.drafting import Share, cluster_autoscaler, compact, private_nodes
 from advisor.formats.eks.pools import labels, taints
 from advisor.formats.eksctl.nodes import fargate_profiles
 from advisor.model.infrastructure import NodePool
@@ -44,21 +43,6 @@ from advisor.plan.layout import pool_zones
 from advisor.plan.nodes import node_counts, spot_counts
 
 # Groups of a pool: one for each zone, and for spot beside on demand, as the plan deals them.
-
-
-@dataclass(frozen=True, slots=True)
-class Share:
-    """What of a pool falls to one group of machines."""
-
-    name: str
-    zones: tuple[str, ...]
-    min: int
-    desired: int
-    max: int
-    on_demand_base: int = 0
-    spot: bool = False
-    first: bool = True
-    """Whether the reasons stand beside it; the groups after it repeat the values."""
 
 
 def shares(draft: Draft, pool: NodePool) -> Iterator[Share]:
