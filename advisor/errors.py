@@ -73,3 +73,7 @@ def did_you_mean(name: str, known: Iterable[str], *, otherwise: str) -> str:
     """A hint naming the nearest known names, or ``otherwise`` when nothing is near."""
     close = nearest(name, known)
     return f"Did you mean {' or '.join(close)}?" if close else otherwise
+
+
+class OtherControlPlaneError(ExportError):
+    """The target makes EKS clusters and the design runs its own control plane, or the reverse."""

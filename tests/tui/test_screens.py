@@ -60,8 +60,9 @@ async def test_the_start_screen(wizard: Wizard, screens: SnapshotAssertion, size
 
 
 def _previewed(text: str) -> bool:
-    """Whether the figures below the cursor are there, and the price of the last preset."""
-    return "A month" in text and "2018-eks                $" in text
+    """Whether the figures below the cursor are there, and the price of every preset in sight."""
+    last = "2018-eks" if "2018-eks" in text else "2018-kops"
+    return "A month" in text and f"{last:24}$" in text
 
 
 @pytest.mark.slow

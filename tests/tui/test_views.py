@@ -538,3 +538,26 @@ async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wiz
         await pilot.click(offset=(tabs.index(tab), 1))
         await settled(pilot)
         assert app.screen.query_one(f"#{tab.lower()}") in app.focused.ancestors_with_self
+
+
+@pytest.mark.slow
+async def test_the_next_command_is_shown_whole(
+    wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    async with wizard("eks-standard").run_test(size=(60, 24)) as pilot:
+        await pilot.press("e")
+        await settled(pilot)
+        await pilot.press("enter", "enter")
+        shown = " ".join((await settled(pilot)).split())
+    assert "$ cd eks-standard-cloudformation && aws cloudformation deploy" in shown
+    assert "eks-standard.yaml --capabilities CAPABILITY_IAM then 5 more commands" in shown
+
+
+@pytest.mark.slow
+async def test_a_target_that_makes_eks_is_not_said_to_make_none(wizard: Wizard) -> None:
+    async with wizard("eks-auto").run_test(size=WIDE) as pilot:
+        await pilot.press("e")
+        shown = " ".join((await until(pilot, lambda text: "✖ cannot" in text)).split())
+    assert "kops ✖ no EKS" in shown
+    assert "capa ✖ cannot" in shown, "it makes EKS, but not Auto Mode"

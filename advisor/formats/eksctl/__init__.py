@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
+from advisor.errors import OtherControlPlaneError
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.eksctl.cluster import cluster_config
 from advisor.formats.eksctl.coverage import table
@@ -75,7 +75,7 @@ def documents(design: Design, catalog: Catalog) -> tuple[dict[str, Any], dict[st
         ExportError: as ``export``.
     """
     if not design.control_plane.managed:
-        raise ExportError(
+        raise OtherControlPlaneError(
             f"The design {design.name!r} runs its own control plane (control_plane.managed); "
             "eksctl creates EKS clusters.",
             hint="Export it to kops, or set control_plane.managed to true.",

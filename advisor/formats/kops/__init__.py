@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
+from advisor.errors import OtherControlPlaneError
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.kops.cluster import cluster
@@ -52,7 +52,7 @@ def manifests(design: Design, catalog: Catalog) -> list[dict[str, Any]]:
         ExportError: as ``export``.
     """
     if design.control_plane.managed:
-        raise ExportError(
+        raise OtherControlPlaneError(
             f"The control plane of {design.name!r} is EKS (control_plane.managed); "
             "kops runs its own.",
             hint="Export it to a target that creates EKS clusters, "

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
+from advisor.errors import OtherControlPlaneError
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.imported import Diagnostic, Reading
 from advisor.formats.kubeadm import cluster as etcd
@@ -72,7 +72,7 @@ def documents(
         ExportError: as ``export``.
     """
     if design.control_plane.managed:
-        raise ExportError(
+        raise OtherControlPlaneError(
             f"The design {design.name!r} lets AWS run the control plane (control_plane.managed); "
             "kubeadm installs control planes of its own.",
             hint="Export it to eksctl or cloudformation, or set control_plane.managed to false.",

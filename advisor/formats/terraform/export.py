@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
+from advisor.errors import OtherControlPlaneError
 from advisor.formats.cloudformation.eks.capabilities import queue, with_entries, with_oidc
 from advisor.formats.cloudformation.eks.header import PARTS, companions
 from advisor.formats.cloudformation.eks.identities import Way, identities, way
@@ -78,7 +78,7 @@ def export(design: Design, catalog: Catalog) -> Export:
             the machines of a pool.
     """
     if not design.control_plane.managed:
-        raise ExportError(
+        raise OtherControlPlaneError(
             f"The design {design.name!r} runs its own control plane (control_plane.managed), for "
             "which kops writes Terraform itself.",
             hint=f"k8s-advisor export kops {word(design.name)} -o cluster.yaml, then: kops create "

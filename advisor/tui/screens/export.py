@@ -23,7 +23,7 @@ from advisor.actions.export import (
     prepare,
     write_folder,
 )
-from advisor.errors import AdvisorError, StorageError
+from advisor.errors import AdvisorError, OtherControlPlaneError, StorageError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import elsewhere
 from advisor.formats.coverage import State
@@ -217,9 +217,11 @@ class Exports:
         try:
             found = export(target, design, self._opening.catalog)
             self._about[target] = True, count(len(files_of(found)), "file")
-        except AdvisorError:
+        except OtherControlPlaneError:
             only = "no EKS" if design.control_plane.managed else "only EKS"
             self._about[target] = False, f"✖ {only}"
+        except AdvisorError:
+            self._about[target] = False, "✖ cannot"
         view.list_products(tuple(self._products()))
         self._screen.set_timer(_REST_SECONDS, partial(self._look_at_next, view, design))
 
@@ -236,7 +238,9 @@ class Exports:
             ready, remark = in_its_file(ready, self._work.imported_text(), opening.catalog)
         self.ready = ready
         text, said = ready.export.text, count(len(ready.export.text.splitlines()), "line")
-        if ready.export.files:
+        if ready.export.apart:
+            said += f", as a folder {count(len(files_of(ready.export)), 'file')}"
+        elif ready.export.files:
             said += f", {count(len(ready.export.files), 'more file')}"
         language = _LANGUAGES.get(target, "yaml")
         own = self._work.file

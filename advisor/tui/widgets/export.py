@@ -162,6 +162,7 @@ class ExportView(Vertical, can_focus=False):
         if isinstance(row, Remark) and row.path:
             said += "\nEnter: its question"
         done = "" if said else preview.done
+        self._note.set_class(bool(done), "-done")  # a command that is cut cannot be typed
         self._note.say(said or done or preview.action, "" if done else _MUTED)
 
     def on_resize(self, event: events.Resize) -> None:

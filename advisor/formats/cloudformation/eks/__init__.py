@@ -8,7 +8,7 @@ and add-ons that need nodes.
 from __future__ import annotations
 
 from advisor.catalog import Catalog
-from advisor.errors import ExportError
+from advisor.errors import OtherControlPlaneError
 from advisor.formats.cloudformation.eks.coverage import table
 from advisor.formats.cloudformation.eks.header import PARTS, companions, header, title
 from advisor.formats.cloudformation.eks.stack import stack
@@ -51,7 +51,7 @@ def template(design: Design, catalog: Catalog) -> Template:
             machines of a pool, or no machine is there for the add-ons to run on.
     """
     if not design.control_plane.managed:
-        raise ExportError(
+        raise OtherControlPlaneError(
             f"The design {design.name!r} runs its own control plane (control_plane.managed); "
             "this is the stack of an EKS cluster.",
             hint="Export it to kops, or set control_plane.managed to true.",
