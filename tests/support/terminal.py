@@ -8,7 +8,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import mkdtemp
 
@@ -56,4 +56,5 @@ def terminal(
     try:
         yield found
     finally:
-        found.tmux("kill-server")
+        with suppress(subprocess.CalledProcessError):  # it ends by itself with its program
+            found.tmux("kill-server")

@@ -28,7 +28,7 @@ def test_from_the_start_to_a_file(private_home: Path, tmp_path: Path) -> None:
         shown.press("w")
         shown.shows("Write the export for kops")
         shown.press("Enter")
-        shown.shows("Written: ")
+        shown.shows("Written:")
     (written,) = tmp_path.glob("*.yaml")
     assert "kind: Cluster" in written.read_text(encoding="utf-8")
 
