@@ -19,6 +19,7 @@ from advisor.formats.coverage import Coverage, assess
 from advisor.formats.drafting import Draft
 from advisor.formats.eks.features import kubernetes_minor, public_endpoint
 from advisor.formats.heading import losses, other_notes, title
+from advisor.formats.manifests import Companion, companion_files
 from advisor.formats.shell import word
 from advisor.formats.terraform.addons import Addons, interruptions
 from advisor.formats.terraform.cluster import cluster
@@ -37,7 +38,7 @@ from advisor.formats.terraform.import_blocks import FILE, adopted
 from advisor.formats.terraform.machines import Machines, families
 from advisor.formats.terraform.vpc import Ground, ground
 from advisor.formats.writing import Export, ExportFile
-from advisor.formats.yaml.comments import noted_paths, stream
+from advisor.formats.yaml.comments import noted_paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
 
@@ -87,11 +88,14 @@ def export(design: Design, catalog: Catalog) -> Export:
     draft = Draft(design, catalog)
     files = _files(draft)
     covered = coverage(design, catalog)
-    objects = companions(draft)
+    beside = [
+        Companion(part, PARTS[part], title(design, PARTS[part]), found)
+        for part, found in companions(draft).items()
+    ]
     noted = {*noted_fields(block for blocks in files.values() for block in blocks)}
-    noted |= {path for documents in objects.values() for path in noted_paths(documents)}
+    noted.update(noted_paths(beside))
     notes = other_notes(draft.notes, noted)
-    told = header(draft, [draft.file(part) for part in objects])
+    told = header(draft, [draft.file(each.part) for each in beside])
     policies: dict[str, Any] = {}
     apart = [
         ExportFile(name, written(_with_policies(blocks, policies)), _ABOUT[name])
@@ -108,10 +112,7 @@ def export(design: Design, catalog: Catalog) -> Export:
         "terraform",
         written(whole, [*told, *losses(covered), *notes]),
         covered,
-        tuple(
-            ExportFile(draft.file(part), stream(documents, title(design, PARTS[part])), PARTS[part])
-            for part, documents in objects.items()
-        ),
+        companion_files(draft, beside),
         file="main.tf",
         header=(*told, *notes),
         apart=tuple(apart),

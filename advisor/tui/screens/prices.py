@@ -82,7 +82,7 @@ class PriceRefresh:
 
         try:
             with price_cache() as cache:
-                self._run = self._options(cache)
+                self._run = self._new_refresh(cache)
                 if self._cancelled:
                     raise Cancelled
                 self._run.run()
@@ -95,7 +95,7 @@ class PriceRefresh:
         else:
             self._post(Ended())
 
-    def _options(self, cache: object) -> Refresh:
+    def _new_refresh(self, cache: object) -> Refresh:
         from advisor.catalog.refresh.account import SpotHistory
         from advisor.catalog.refresh.client import ENDPOINTS, PriceListApi
         from advisor.catalog.refresh.items import queries_for
