@@ -46,6 +46,8 @@ class ExportFile:
     text: str
     about: str = ""
     """A short description of the content."""
+    is_user_owned: bool = False
+    """Whether the file is for the user to edit. It is written once and never replaced."""
 
     @property
     def is_executable(self) -> bool:
