@@ -70,6 +70,8 @@ class ClusterCapacity(NamedTuple):
     """The same requests at peak. The volume count does not grow."""
     bounds: ShapeBounds | None = None
     """None if the design has no pod shapes."""
+    growing: frozenset[str] | None = None
+    """The only node groups that may grow. If None, the suitable ones are chosen."""
 
     @property
     def nodes(self) -> int:
@@ -206,6 +208,8 @@ class ClusterCapacity(NamedTuple):
 
     def _choose_growing(self, names: frozenset[str], *, limited: bool, spread: bool) -> set[str]:
         """Return which of the named node groups are suitable to grow."""
+        if self.growing is not None:
+            names &= self.growing
         pools = [p for p in self.pools if p.name in names and not (spread and len(p.zones) < 2)]
         if spread or not limited or self.bounds:
             # Only pod shapes can tell that pods need the accelerated nodes.

@@ -52,16 +52,20 @@ class RequiredSizes:
         return found
 
 
-def compute_required_sizes(design: Design, catalog: Catalog) -> RequiredSizes | None:
+def compute_required_sizes(
+    design: Design, catalog: Catalog, *, growing: frozenset[str] | None = None
+) -> RequiredSizes | None:
     """Return the smallest sizes that fit the workload, or None if an instance type is unknown.
 
     The desired size must fit the requests, and the maximum must fit the peak. To survive an AZ
     outage, the minimum must fit the peak without any one AZ, because launches may fail during the
-    outage. Without an autoscaler, the desired size must fit the peak.
+    outage. Without an autoscaler, the desired size must fit the peak. If ``growing`` names node
+    groups, all others keep their sizes.
     """
     room = compute_cluster_capacity(design, catalog)
     if room is None:
         return None
+    room = room._replace(growing=growing)
     alone = design.autoscaling.engine == NodeAutoscaler.NONE
     least = {pool.name: pool.minimum for pool in room.pools}
     fleets = []
