@@ -20,7 +20,7 @@ from advisor.explore.fleets import Fleets, Pools, plan_fleets, with_node_groups
 from advisor.explore.group_sizing import SAMPLE_PODS, PackingOverheads
 from advisor.explore.platforms import apply_automatic_fixes
 from advisor.explore.ranking import Proposal, select_proposals
-from advisor.explore.requirements import DesignRequirements, PodRequests
+from advisor.explore.requirements import DesignRequirements, NetworkAccess, PodRequests
 from advisor.explore.resizing import grow_node_groups
 from advisor.explore.search import DesignSearch
 from advisor.explore.starting_designs import (
@@ -336,7 +336,8 @@ def _build_search(fleets: Fleets, wishes: DesignRequirements, by: SearchContext)
     """Create a search over the usual settings, in which the node groups change as a whole."""
     start = by.evaluate(fleets.design)
     start = apply_automatic_fixes(start, (), by.evaluate, by.rules, keep=("workload.", _POOLS))
-    hold = {MACHINES, "pool-spot", *(["nat"] if needs_one_nat_gateway(wishes) else [])}
+    fixed_nat = needs_one_nat_gateway(wishes) or wishes.network is NetworkAccess.ISOLATED
+    hold = {MACHINES, "pool-spot", *(["nat"] if fixed_nat else [])}
     options = tuple(map(_build_fleet_option, (*fleets.on_demand, *fleets.with_spot)))
     settings = (
         VariableSetting(MACHINES, "Node groups", options),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from enum import StrEnum
 from typing import Any, Final, NamedTuple
 
 from advisor.model.design import Application, Workload
@@ -15,6 +16,17 @@ LARGEST_POD: Final = "largest pod"
 
 _DEFAULT_PERCENT: Final = 99.9
 _DEVELOPMENT_PERCENT: Final = 99.0
+
+
+class NetworkAccess(StrEnum):
+    """How a cluster is connected to the internet."""
+
+    PUBLIC = "public"
+    """The API and the ingress are reachable from the internet. Nodes are in private subnets."""
+    PRIVATE = "private"
+    """The API and the ingress are internal. Nodes reach the internet through NAT."""
+    ISOLATED = "isolated"
+    """Like private, but nodes reach only AWS services, through VPC endpoints."""
 
 
 class PodRequests(NamedTuple):
@@ -59,6 +71,7 @@ class DesignRequirements:
     """Whether stateless pods may run on Spot Instances."""
     graviton: bool = False
     """Whether pods that select no CPU architecture can run on arm64."""
+    network: NetworkAccess = NetworkAccess.PUBLIC
 
     @property
     def part_time(self) -> bool:

@@ -11,7 +11,7 @@ from pydantic import ValidationError
 from advisor import presets
 from advisor.catalog import Catalog
 from advisor.explore.platforms import apply_decision, get_platform_name
-from advisor.explore.requirements import DesignRequirements
+from advisor.explore.requirements import DesignRequirements, NetworkAccess
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Environment, NodeAutoscaler, Tool
@@ -63,6 +63,8 @@ def find_closest_workload_profile(pods: int, catalog: Catalog) -> str:
 
 def needs_one_nat_gateway(requirements: DesignRequirements) -> bool:
     """Return whether a NAT gateway in each AZ would protect against nothing that is required."""
+    if requirements.network is NetworkAccess.ISOLATED:
+        return False
     return requirements.environment == Environment.DEVELOPMENT and not requirements.survive_zone
 
 
@@ -85,7 +87,24 @@ def iter_starting_designs(requirements: DesignRequirements, catalog: Catalog) ->
             continue  # the tool does not support this platform
         if needs_one_nat_gateway(requirements):
             design = apply_decision(design, "nat", "single")
+        design = _restrict_network(design, requirements.network)
         yield paths.replace(design, requirements.workload)
+
+
+def _restrict_network(design: Design, network: NetworkAccess) -> Design:
+    if network is NetworkAccess.PUBLIC:
+        return design
+    if design.control_plane.managed:
+        design = apply_decision(design, "endpoint-public", False)
+    else:
+        design = apply_decision(design, "api-scheme", "internal")
+    design = apply_decision(design, "load-balancer-scheme", "internal")
+    if network is NetworkAccess.ISOLATED:
+        # ExternalDNS would need a Route 53 VPC endpoint, which none of the tools create.
+        design = paths.replace(
+            apply_decision(design, "nat", "none"), {"load_balancing.dns": "manual"}
+        )
+    return design
 
 
 def _list_preset_changes(requirements: DesignRequirements, *, managed: bool) -> dict[str, Any]:
