@@ -80,11 +80,15 @@ def test_a_summary_fits_the_terminal(
     assert [line for line in lines if len(line) > width and "k8s-advisor " not in line] == []
 
 
-def test_check_shows_every_finding_in_two_lines(run: Run) -> None:
-    expected = list_rules(run("check", "2018-kops", "--format", "json").out)
-    lines = run("check", "2018-kops").out.split("\n\n")[1].splitlines()
-    assert [line.split()[1] for line in lines[::2]] == expected
-    assert len(lines) == 2 * len(expected) > 40
+@pytest.mark.parametrize("design", ["2018-kops", "shop.yaml"])
+def test_check_wraps_the_whole_remediation_of_every_finding(run: Run, design: str) -> None:
+    findings = json.loads(run("check", design, "--format", "json").out)["findings"]
+    fired = [each for each in findings if each["state"] == State.FIRES]
+    listed = re.sub(r"shop\.yaml:\d+", "", run("check", design).out.split("\n\n")[1])
+    blocks = re.split(r"\n(?=\S)", listed)
+    assert [block.split()[1] for block in blocks] == [each["rule"] for each in fired]
+    for block, finding in zip(blocks, fired, strict=True):
+        assert "".join(block.split()).endswith("".join(finding["remedy"].replace("`", "").split()))
 
 
 def test_check_locates_findings_and_marks_those_that_advise_fixes(run: Run) -> None:

@@ -1,8 +1,7 @@
-"""Summarize findings in two lines each: the problem and its location, then what to do."""
+"""Summarize each finding: the problem and its location, then what to do."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Final
 
@@ -11,8 +10,8 @@ from advisor.actions.fixable import build_fix_arguments, list_fixable_findings
 from advisor.inputs import STDIN, InputKind
 from advisor.model.text import printable
 from advisor.report.findings import describe_platform, format_position
-from advisor.report.summary.screen import Screen, Style, clip_text, join_blocks
-from advisor.report.text import format_count
+from advisor.report.summary.screen import Screen, Style, join_blocks
+from advisor.report.text import format_count, wrap_text
 from advisor.report.unknown_inputs import describe_unknown_inputs
 from advisor.rules import Finding, Severity, select_findings_with_questions
 
@@ -23,10 +22,9 @@ _SEVERITY_TAGS: Final = {
 }
 _INDENT: Final = " " * 6
 _FIXABLE_MARK: Final = "[*]"
-_MIN_REMEDY_WIDTH: Final = 20
+_MIN_GAP: Final = 2
+_MAX_REMEDY_LENGTH: Final = 2_000
 _MAX_TEXT_LENGTH: Final = 500
-_ASIDE: Final = re.compile(r" \([^()]*\)")
-_SENTENCE_END: Final = re.compile(r"(?<=\.) (?=[A-Z])")
 
 
 def summarize_check(result: CheckResult, screen: Screen, rule_options: Sequence[str] = ()) -> str:
@@ -86,27 +84,31 @@ def describe_problem(finding: Finding) -> str:
 def format_finding(
     finding: Finding, screen: Screen, location: str = "", *, fixable: bool = False
 ) -> list[str]:
-    """Format a finding in two lines. Text that does not fit is clipped; the location never is."""
+    """Format a finding: its problem and location, then its remediation. Long text wraps."""
     tag, style = _SEVERITY_TAGS[finding.severity]
     rule = f"{finding.rule:<8} {_FIXABLE_MARK}" if fixable else f"{finding.rule:<8}"
-    room = screen.width - len(_INDENT) - len(rule) - 1
-    problem = clip_text(describe_problem(finding), room)
-    first = f"{screen.paint(tag, style)}{_INDENT[len(tag) :]}{rule} {problem}"
-    remedy = _SENTENCE_END.split(" ".join(finding.remedy.split()))[0].replace("`", "")
-    remedy, remedy_room = printable(remedy, _MAX_TEXT_LENGTH), screen.width - len(_INDENT)
-    if location and len(problem) + 2 + len(location) <= room:
-        first += " " * (room - len(problem) - len(location)) + screen.paint(location, Style.DIM)
-    elif location:
-        remedy_room -= len(location) + 2
-        remedy = _shorten(remedy, remedy_room) if remedy_room >= _MIN_REMEDY_WIDTH else ""
-        padded = f"{remedy:<{remedy_room}}  " if remedy else ""
-        return [first, f"{_INDENT}{padded}{screen.paint(location, Style.DIM)}"]
-    return [first, f"{_INDENT}{_shorten(remedy, remedy_room)}".rstrip()]
+    margin = " " * (len(_INDENT) + len(rule) + 1)
+    remedy = printable(" ".join(finding.remedy.split()), _MAX_REMEDY_LENGTH)
+    lines = [
+        *wrap_text(describe_problem(finding), margin, screen.width),
+        # The backticks stay until the text is wrapped, because they keep a command on one line.
+        *(line.replace("`", "") for line in screen.wrap(remedy, indent=_INDENT)),
+    ]
+    if location:
+        lines = _add_location(lines, location, screen)
+    label = f"{screen.paint(tag, style)}{_INDENT[len(tag) :]}{rule} "
+    return [label + lines[0].removeprefix(margin), *lines[1:]]
 
 
-def _shorten(sentence: str, width: int) -> str:
-    """Fit a sentence into ``width`` columns, dropping its asides in parentheses first."""
-    return sentence if len(sentence) <= width else clip_text(_ASIDE.sub("", sentence), width)
+def _add_location(lines: Sequence[str], location: str, screen: Screen) -> list[str]:
+    """Right-align ``location`` on the first or the last line, or else on a line below."""
+    column, placed = screen.width - len(location), list(lines)
+    index = next((i for i in (0, -1) if len(lines[i]) + _MIN_GAP <= column), None)
+    if index is None:
+        placed.append(_INDENT)
+        index = -1
+    placed[index] = placed[index].ljust(column) + screen.paint(location, Style.DIM)
+    return placed
 
 
 def _describe_coverage(result: CheckResult) -> list[str]:
