@@ -10,7 +10,7 @@ from advisor.decisions import Step
 from advisor.decisions.placeholders import list_example_bucket_paths
 from advisor.model.design import Design
 from advisor.rules import Finding, State
-from advisor.tui.questions import POOLS
+from advisor.tui.node_groups import POOLS
 
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _NODE_GROUP: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")

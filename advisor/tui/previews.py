@@ -5,21 +5,17 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Iterator
 from time import perf_counter
-from typing import Any, Final
+from typing import Final
 
-from textual.screen import Screen
 from textual.timer import Timer
+from textual.widget import Widget
 
 from advisor.errors import AdvisorError
 from advisor.report.effects import describe_effect
 from advisor.rules import RuleBook
 from advisor.session import ChangeEffect, Session
-from advisor.tui.questions import (
-    WizardQuestion,
-    build_answer_changes,
-    build_choice_changes,
-    parse_typed_answer,
-)
+from advisor.tui.answers import build_answer_changes, build_choice_changes, parse_typed_answer
+from advisor.tui.questions import WizardQuestion
 
 IDLE_SECONDS: Final = 0.05
 _FINDINGS_NAMED: Final = 3
@@ -46,7 +42,7 @@ class AnswerPreviews:
 
     def __init__(
         self,
-        screen: Screen[Any],
+        screen: Widget,
         show: ShowEffects,
         show_typed: ShowTyped | None = None,
         rules: RuleBook | None = None,

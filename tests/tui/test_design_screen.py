@@ -348,21 +348,6 @@ async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizar
 
 
 @pytest.mark.slow
-async def test_the_last_step_lists_what_was_decided(wizard: Wizard) -> None:
-    app = wizard()
-    async with app.run_test(size=WIDE) as pilot:
-        assert isinstance(app.screen, DesignScreen)
-        app.screen.go_to(Step.REVIEW)
-        assert "Changes in this session" not in await settled(pilot)
-        app.screen.work.apply({"workload.pods": 77}, "Pods")
-        await until(pilot, lambda text: "Changes in this session" in text)
-        await pilot.press("home", "down")
-        assert "Previously: 100 pods" in await settled(pilot)
-        await pilot.press("enter")
-        await settled(pilot)
-        assert shown(app).look.step is Step.WHAT_FOR
-
-
 async def test_enter_leads_from_the_first_question_to_the_export(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:

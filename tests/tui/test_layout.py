@@ -14,21 +14,16 @@ from advisor import cost, decisions, plan, presets
 from advisor.catalog import bundled
 from advisor.decisions import Step, StepInfo
 from advisor.report.cost_estimate import count_stale_lines
+from advisor.tui.answers import InvalidAnswerError, get_value_after_choice, parse_typed_answer
 from advisor.tui.field_lookup import locate_question
-from advisor.tui.questions import (
-    InvalidAnswerError,
+from advisor.tui.node_groups import (
     PoolAction,
-    QuestionFilter,
-    QuestionKind,
-    WizardQuestion,
     build_node_group_action_changes,
-    build_question,
-    build_step_questions,
     find_unused_node_group_name,
-    get_value_after_choice,
-    parse_typed_answer,
 )
+from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
 from advisor.tui.screens.start import format_relative_time
+from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.cost_and_downtime_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
 from advisor.tui.widgets.frame import make_step_header_renderer

@@ -217,8 +217,8 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(
         await pilot.press("e")
         await settled(pilot)
         assert isinstance(app.screen, DesignScreen)
-        assert app.screen.exports is not None
-        ready = app.screen.exports.ready
+        assert app.screen.views.exports is not None
+        ready = app.screen.views.exports.ready
         assert ready is not None
         assert ready.export.text.endswith("# ours\n")
         assert "name: mine" in ready.export.text
@@ -554,7 +554,8 @@ async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
         app.focused.scroll_end(animate=False)
         text = await settled(pilot)
         assert all(
-            line[:100] in text for line in app.screen.exports.ready.export.text.splitlines()[-20:]
+            line[:100] in text
+            for line in app.screen.views.exports.ready.export.text.splitlines()[-20:]
         )
 
 

@@ -14,7 +14,7 @@ from textual.app import App, SuspendNotSupported
 from advisor import decisions
 from advisor.errors import AdvisorError
 from advisor.model.document import read_design, write_design
-from advisor.tui.questions import describe_rejection
+from advisor.tui.answers import describe_rejection
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
 
 if TYPE_CHECKING:

@@ -39,7 +39,7 @@ from advisor.tui.widgets.export import ExportListItem, ExportNote, ExportPreview
 
 if TYPE_CHECKING:
     from textual.app import App
-    from textual.screen import Screen
+    from textual.widget import Widget
 
     from advisor.formats.writing import Export
     from advisor.model.design import Design
@@ -187,7 +187,7 @@ _LANGUAGES: Final = {"terraform": "terraform"}
 class ExportController:
     """The state of the Export view: the selected target, its preview and target support."""
 
-    def __init__(self, screen: Screen[Any], work: OpenDesign, opening: WizardContext) -> None:
+    def __init__(self, screen: Widget, work: OpenDesign, opening: WizardContext) -> None:
         self._screen, self._work, self._opening = screen, work, opening
         own = str(work.design.provisioner.tool)
         self._product = opening.export_target or (own if own in targets() else targets()[0])

@@ -23,8 +23,8 @@ from advisor.model.validation_errors import explain_validation_error
 from advisor.report.effects import describe_effect
 from advisor.rules import BROKEN_RULE, Finding, State
 from advisor.session import Session, apply_changes
+from advisor.tui.answers import describe_rejection
 from advisor.tui.previews import IDLE_SECONDS
-from advisor.tui.questions import describe_rejection
 from advisor.tui.widgets.footer import KeyHints
 
 if TYPE_CHECKING:

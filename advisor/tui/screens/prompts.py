@@ -20,14 +20,8 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import zones_in_use
 from advisor.session import Changes, apply_changes
-from advisor.tui.questions import (
-    QuestionKind,
-    WizardQuestion,
-    build_answer_changes,
-    build_question,
-    describe_rejection,
-    parse_typed_answer,
-)
+from advisor.tui.answers import build_answer_changes, describe_rejection, parse_typed_answer
+from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
 from advisor.tui.screens.dialogs import AskLine
 from advisor.tui.widgets.footer import KeyHints
 

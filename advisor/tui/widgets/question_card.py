@@ -16,13 +16,12 @@ from textual.geometry import Size
 from textual.widget import Widget
 from textual.widgets import Input
 
-from advisor import decisions
 from advisor.tui.messages import CardPressed, TextEntered, Typing
-from advisor.tui.questions import PoolAction, QuestionChoice, QuestionKind, WizardQuestion
+from advisor.tui.node_groups import PoolAction
+from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.theme import (
     CHOSEN,
     CURSOR,
-    DONE,
     ONE_WAY,
     OPEN,
     TICKED,
@@ -206,9 +205,6 @@ def _wrap_indented(text: str, indent: str, style: str, width: int) -> list[Conte
 
 
 def _get_choice_symbol(question: WizardQuestion, choice: QuestionChoice) -> str:
-    if question.kind is QuestionKind.NOTE:
-        decision = decisions.find_decision_by_path(choice.value) if choice.value else None
-        return DONE if decision is None else ONE_WAY if decision.one_way else CHOSEN
     if question.kind is QuestionKind.ENTRY:
         return "-" if _is_below_current_value(question, choice) else "+"
     if isinstance(choice.value, PoolAction):

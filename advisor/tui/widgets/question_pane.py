@@ -12,17 +12,17 @@ from textual.binding import Binding, BindingType
 from textual.containers import VerticalScroll
 from textual.geometry import Region
 
+from advisor.tui.answers import get_value_after_choice
 from advisor.tui.messages import (
     Answered,
     CardPressed,
     Focused,
-    JumpWanted,
     MoreWanted,
     PickerWanted,
     StepLeft,
     SubnetFormWanted,
 )
-from advisor.tui.questions import QuestionKind, WizardQuestion, get_value_after_choice
+from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.widgets.question_card import Card, CardState
 
 _ROOMY_LINES: Final = 35
@@ -266,8 +266,6 @@ class QuestionPane(VerticalScroll, can_focus=True):
 
     def _is_already_selected(self, question: WizardQuestion) -> bool:
         """Return whether the highlighted option is the current answer or a confirmation."""
-        if question.kind is QuestionKind.NOTE:
-            return not question.choices[self.cursor].value
         given = (
             question.kind in (QuestionKind.ONE, QuestionKind.POOLS)
             and question.choices[self.cursor].chosen
@@ -288,11 +286,6 @@ class QuestionPane(VerticalScroll, can_focus=True):
             return
         if question.kind is QuestionKind.MORE:
             self.post_message(MoreWanted())
-        elif question.kind is QuestionKind.NOTE:
-            if path := question.choices[max(position, 0)].value:
-                self.post_message(JumpWanted(path))
-            else:
-                self.advance()
         elif question.kind is QuestionKind.LIST:
             self.post_message(PickerWanted(question))
         elif question.kind is QuestionKind.SUBNETS:

@@ -1,0 +1,119 @@
+"""Converts what the user selects or types into an answer, and explains rejected answers."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Final
+
+from advisor import decisions
+from advisor.decisions import Decision, Input
+from advisor.decisions.notation import (
+    STRUCTURED_INPUTS,
+    parse_structured_answer,
+)
+from advisor.errors import AdvisorError
+from advisor.model.design import Design
+from advisor.model.validation_errors import InvalidDesign
+from advisor.session import Changes
+from advisor.tui.questions import (
+    QuestionChoice,
+    WizardQuestion,
+    format_number,
+    get_decision_field_path,
+)
+
+_THOUSANDS: Final = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?")
+
+_MAX_DEPENDENT_CHANGES_SHOWN: Final = 3
+"""The maximum number of dependent changes listed in a notification."""
+
+
+class InvalidAnswerError(AdvisorError):
+    """The typed text is not a valid answer to the question."""
+
+
+def get_value_after_choice(question: WizardQuestion, choice: QuestionChoice) -> Any:
+    """Return the field's value after ``choice`` is selected, or toggled in a multi-select."""
+    if not question.several:
+        return choice.value
+    return [
+        each.value
+        for each in question.choices
+        if (not each.chosen if each is choice else each.chosen)
+    ]
+
+
+def build_choice_changes(question: WizardQuestion, position: int, design: Design) -> Changes:
+    """Return the changes that selecting the option at ``position`` would make."""
+    value = get_value_after_choice(question, question.choices[position])
+    return build_answer_changes(question, value, design)
+
+
+def build_answer_changes(question: WizardQuestion, value: Any, design: Design) -> Changes:
+    """Return the design changes that set ``value`` as the answer to ``question``."""
+    if question.decision is None:
+        return {}
+    return decisions.build_offered_answer_patch(question.decision, value, design, question.pool)
+
+
+def describe_dependent_changes(question: WizardQuestion, changes: Changes) -> str:
+    """Describe the dependent fields that an answer changes. Empty if there are none."""
+    own = get_decision_field_path(question.decision, question.pool) if question.decision else ""
+    said = []
+    for path, value in changes.items():
+        decision = decisions.find_decision_by_path(path)
+        if path != own and decision is not None:
+            said.append(f"{decision.title}: {decisions.label(decision.path, value)}")
+    more = (
+        f"\nand {len(said) - _MAX_DEPENDENT_CHANGES_SHOWN} more"
+        if len(said) > _MAX_DEPENDENT_CHANGES_SHOWN
+        else ""
+    )
+    return "\n".join(said[:_MAX_DEPENDENT_CHANGES_SHOWN]) + more
+
+
+def parse_typed_answer(question: WizardQuestion, text: str, design: Design) -> Any:
+    """Parse ``text`` as an answer to ``question``, raising an error if it is invalid."""
+    decision = question.decision
+    if decision is None:
+        raise InvalidAnswerError("Cannot enter a typed answer for this question.")
+    stripped = text.strip()
+    if not stripped and decision.optional:
+        return None
+    if decision.input in STRUCTURED_INPUTS:
+        return parse_structured_answer(decision.input, stripped, design)
+    if decision.input == Input.NUMBER:
+        return _parse_number(decision, stripped)
+    if decision.input in (Input.RANGES, Input.MANY):
+        return [word for word in re.split(r"[,\s]+", stripped) if word]
+    return stripped
+
+
+def _parse_number(decision: Decision, text: str) -> int | float:
+    plain = text.replace(",", "") if _THOUSANDS.fullmatch(text) else text
+    try:
+        number = float(plain)
+    except ValueError:
+        number = float("nan")
+    low, high = decision.minimum, decision.maximum
+    too_small = low is not None and number < low
+    if number != number or too_small or (high is not None and number > high):
+        raise InvalidAnswerError(
+            f'Invalid value "{text}": expected a number{_describe_number_range(low, high)}.'
+        )
+    return int(number) if number.is_integer() else number
+
+
+def _describe_number_range(low: float | None, high: float | None) -> str:
+    if low is not None and high is not None:
+        return f" from {format_number(low)} to {format_number(high)}"
+    if low is not None:
+        return f" of at least {format_number(low)}"
+    return f" up to {format_number(high)}" if high is not None else ""
+
+
+def describe_rejection(error: AdvisorError) -> str:
+    """Return why a change was rejected, in one line and without the design's name."""
+    if isinstance(error, InvalidDesign):
+        return "; ".join(problem.text() for problem in error.problems[:2])
+    return error.message

@@ -1,0 +1,188 @@
+"""Shows one view of the design at a time, and handles the requests of all but the Design view."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from textual import work as in_background
+from textual.widgets import ContentSwitcher
+
+from advisor import decisions
+from advisor.decisions import Decision
+from advisor.errors import AdvisorError
+from advisor.tui import messages
+from advisor.tui.answers import (
+    describe_rejection,
+)
+from advisor.tui.navigation import DECIDE
+
+if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
+    from advisor.tui import WizardContext
+    from advisor.tui.background import Result
+    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.screens.export import ExportController
+    from advisor.tui.screens.failure_simulation import FailureSimulation
+    from advisor.tui.screens.finding_actions import FindingActions
+
+
+_BILL: Final = "bill"
+_EXPORT: Final = "export"
+_TOPOLOGY: Final = "topology"
+
+
+class ViewSwitcher(ContentSwitcher):
+    """The container of the views. Each view except Design is imported and created on first use."""
+
+    BLANK = True  # its child covers it
+
+    def __init__(self, work: OpenDesign, opening: WizardContext) -> None:
+        super().__init__(initial=DECIDE, id="views")
+        self.work = work
+        self.exports: ExportController | None = None
+        self._opening = opening
+        self._shown = work.evaluation
+        self._losses: FailureSimulation | None = None
+
+    def show(self, name: str, evaluation: Evaluation) -> None:
+        """Switch to the view ``name`` and draw ``evaluation`` in it."""
+        self._shown = evaluation
+        if name != DECIDE:
+            self._draw_view(name)
+        self.current = name
+
+    def _redraw(self) -> None:
+        self.show(self.current or DECIDE, self._shown)
+
+    def _draw_view(self, name: str) -> None:
+        from advisor.tui.screens import views  # the first paint needs none
+
+        if not self.query(f"#{name}"):
+            view = views.build_view(name)
+            view.display = False
+            self.screen.call_next(self.mount(view))  # the view must be mounted to get focus
+        view = self.get_child_by_id(name)
+        if name == _EXPORT:
+            from advisor.tui.screens.export import ExportController
+
+            self.exports = self.exports or ExportController(self, self.work, self._opening)
+            views.show_exports(view, self.exports)
+        elif name == _TOPOLOGY:
+            from advisor.tui.screens.failure_simulation import FailureSimulation
+
+            self._losses = self._losses or FailureSimulation(self.work.session, self._opening)
+            views.show_topology(view, self._shown, self._losses.report(self._shown))
+        else:
+            views.update_list_view(view, self._shown, self._finding_actions, self._opening)
+
+    def focus_view(self) -> None:
+        """Move the focus to the current view."""
+        from advisor.tui.screens import views
+
+        views.focus_view(self.query_one(f"#{self.current}"))
+
+    def select_row(self, view: str, row: str) -> None:
+        """Move the cursor of a list view to ``row``."""
+        from advisor.tui.widgets.detail_list import Detailed
+
+        self.query_one(f"#{view}", Detailed).select(row)
+
+    def clear_failures(self) -> bool:
+        """End the failures that the current view simulates, and return whether there were any."""
+        if self.current != _TOPOLOGY or self._losses is None or not self._losses.restore():
+            return False
+        self._redraw()
+        return True
+
+    @cached_property
+    def _finding_actions(self) -> FindingActions:
+        from advisor.tui.screens.finding_actions import FindingActions  # the first paint needs none
+
+        return FindingActions(self.screen, self.work, self._opening)
+
+    def on_finding_shown(self, event: messages.FindingShown) -> None:
+        """Preview the fix for the highlighted finding."""
+        event.stop()
+        if self._shown.design == self.work.design:
+            self._finding_actions.preview_fix(event.finding)
+
+    def on_finding_opened(self, event: messages.FindingOpened) -> None:
+        """Open the question for a finding, or explain why there is none."""
+        event.stop()
+        from advisor.tui.field_lookup import find_finding_field  # the first paint needs none
+
+        if event.finding.about_file:
+            self.notify("This finding concerns the imported file. Fix it there.", timeout=4)
+        elif path := find_finding_field(event.finding, self.work.design):
+            self.post_message(messages.JumpWanted(path))
+        else:
+            self.notify("No single setting causes this finding. See its Fix text.", timeout=4)
+
+    @in_background(exclusive=True, group="dialog")
+    async def on_fill_wanted(self, event: messages.FillWanted) -> None:
+        """Prompt for the values of placeholders, and stay in the Export view."""
+        event.stop()
+        from advisor.tui.screens.prompts import prompt_for_fields  # the first paint needs none
+
+        await prompt_for_fields(self.app, self.work, self._opening.catalog, event.paths)
+
+    def on_fix_wanted(self, event: messages.FixWanted) -> None:
+        """Apply the fix for a finding."""
+        event.stop()
+        self._finding_actions.fix(event.finding)
+
+    def on_waiver_wanted(self, event: messages.WaiverWanted) -> None:
+        """Add or remove a waiver."""
+        event.stop()
+        self._finding_actions.waive(event.rule)
+
+    def on_product_shown(self, event: messages.ProductShown) -> None:
+        """Preview the highlighted export target or report."""
+        event.stop()
+        if self.exports is not None:
+            self.exports.choose(event.product)
+            self._redraw()
+
+    def on_result(self, event: Result) -> None:
+        """Show the report that was generated in the background."""
+        event.stop()
+        if self.exports is not None:
+            self.exports.store_report(event.value)
+            if self.current == _EXPORT:
+                self._redraw()
+
+    @in_background(exclusive=True, group="dialog")
+    async def on_write_wanted(self, event: messages.WriteWanted) -> None:
+        """Write the previewed export or report to disk."""
+        event.stop()
+        if self.exports is not None:
+            await self.exports.write()
+            self._redraw()
+
+    def on_loss_wanted(self, event: messages.LossWanted) -> None:
+        """Simulate the failure of the next component of the requested kind."""
+        event.stop()
+        if self._losses is not None:
+            self._losses.fail_next_component(event.kind)
+            self._redraw()
+
+    def on_loss_fix_wanted(self, event: messages.LossFixWanted) -> None:
+        """Apply the suggested fix for the simulated failure."""
+        event.stop()
+        if self._losses is not None and self._losses.fix:
+            try:
+                self.work.apply(self._losses.fix, "Fix for the simulated failure")
+            except AdvisorError as problem:
+                self.notify(describe_rejection(problem), severity="warning", markup=False)
+
+    def get_highlighted_cost_decision(self) -> Decision | None:
+        """Return the decision behind the highlighted cost line, if a search may vary it."""
+        from advisor.explore.variable_settings import can_vary_decision
+        from advisor.tui.widgets.detail_list import Detailed
+
+        if self.current != _BILL:
+            return None
+        row = self.query_one(f"#{_BILL}", Detailed).current_row
+        decision = decisions.find_decision_by_path(row.path) if row is not None else None
+        return decision if decision is not None and can_vary_decision(decision) else None

@@ -1,0 +1,124 @@
+"""Selects the steps and questions that the wizard shows for a design."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from advisor import decisions
+from advisor.catalog import Catalog
+from advisor.decisions import Decision, Step
+from advisor.model.design import Design
+from advisor.rules import Finding, Severity
+from advisor.tui.node_groups import build_node_group_selector, get_selected_node_group
+from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
+
+MORE: Final = "more"
+
+
+@dataclass(frozen=True, slots=True)
+class QuestionFilter:
+    """The selected node group, and which questions are shown."""
+
+    pool: str | None = None
+    everything: bool = False
+    short_path: bool = False
+    """Whether only the questions that shape the architecture are shown, unless ``everything``."""
+    pinned: str = ""
+    """The ID of a question that the user jumped to, which is shown regardless."""
+
+    @property
+    def is_short(self) -> bool:
+        """Whether the short path is in effect."""
+        return self.short_path and not self.everything
+
+
+def find_highest_severity(findings: Sequence[Finding]) -> Severity | None:
+    """Return the highest severity among ``findings``, or None if there are none."""
+    found = {finding.severity for finding in findings}
+    return next((severity for severity in Severity if severity in found), None)
+
+
+def map_severity_by_decision(findings: Sequence[Finding]) -> dict[str, Severity]:
+    """Map each decision ID to the highest severity among its findings."""
+    by_decision: dict[str, list[Finding]] = {}
+    for finding in findings:
+        decision = decisions.find_decision_by_path(finding.path) if finding.path else None
+        if decision is not None:
+            by_decision.setdefault(decision.id, []).append(finding)
+    return {
+        name: found for name, each in by_decision.items() if (found := find_highest_severity(each))
+    }
+
+
+def list_route_steps(design: Design, sight: QuestionFilter) -> tuple[Step, ...]:
+    """Return the steps that Enter and Tab lead through, in order."""
+    steps = {Step.REVIEW}
+    for each in decisions.registry():
+        wanted = not sight.is_short or decisions.is_on_short_path(each, design)
+        if wanted and each.step not in steps and decisions.is_offered(each, design):
+            steps.add(each.step)
+    return tuple(step for step in Step if step in steps)
+
+
+def _filter_questions(
+    asked: Sequence[Decision], design: Design, sight: QuestionFilter, marked: Mapping[str, Severity]
+) -> Sequence[Decision]:
+    """Select a step's visible questions. A step off the short path shows its main questions."""
+    if sight.everything:
+        return asked
+    if sight.short_path and any(decisions.is_on_short_path(each, design) for each in asked):
+        is_shown = decisions.is_on_short_path
+        flagged = {name for name, severity in marked.items() if severity is Severity.ERROR}
+    else:
+        is_shown, flagged = decisions.is_main_question, set(marked)
+    flagged.add(sight.pinned)
+    return [each for each in asked if each.id in flagged or is_shown(each, design)]
+
+
+def build_step_questions(
+    design: Design,
+    catalog: Catalog,
+    step: Step,
+    sight: QuestionFilter,
+    marked: Mapping[str, Severity],
+) -> tuple[WizardQuestion, ...]:
+    """Build the questions of ``step`` that apply to ``design``.
+
+    Node group questions follow a node group selector.
+    """
+    asked = [
+        each
+        for each in decisions.registry()
+        if each.step == step and decisions.is_offered(each, design)
+    ]
+    shown = _filter_questions(asked, design, sight, marked)
+    own = [
+        build_question(each, design, catalog, None, marked.get(each.id))
+        for each in shown
+        if not each.pool
+    ]
+    pool_questions: list[WizardQuestion] = []
+    if step is Step.NODES:
+        pool = get_selected_node_group(design, sight.pool)
+        pool_questions.append(build_node_group_selector(design, pool))
+        pool_questions += [
+            build_question(each, design, catalog, pool.name, marked.get(each.id))
+            for each in shown
+            if each.pool and pool and decisions.applies_to(each, design, pool.name)
+        ]
+    more = (
+        [_build_advanced_toggle(len(asked) - len(shown))]
+        if len(asked) > len(shown) or sight.everything
+        else []
+    )
+    # Node group questions come first because they are the main subject of their step.
+    return (*pool_questions, *own, *more)
+
+
+def _build_advanced_toggle(hidden: int) -> WizardQuestion:
+    if hidden:
+        noun = "question" if hidden == 1 else "questions"
+        return WizardQuestion(MORE, QuestionKind.MORE, f"Show {hidden} more {noun} (m)")
+    return WizardQuestion(MORE, QuestionKind.MORE, "Show fewer questions (m)")
