@@ -14,12 +14,12 @@ from decimal import Decimal
 from typing import Any, Final
 
 from advisor.catalog import Catalog, InstanceType
-from advisor.catalog.instance_substitutes import instance_series
-from advisor.explore.instance_types import (
+from advisor.catalog.instance_selection import (
     TYPES_FOR_SPOT,
     InstanceFilter,
     list_instance_types_by_size,
 )
+from advisor.catalog.instance_substitutes import instance_series
 from advisor.explore.pod_groups import NodeNeeds, PodGroup
 from advisor.explore.unschedulable import (
     UnschedulableWorkloadError,

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Final
 
 from advisor.catalog import Catalog, RegionPriceBook
-from advisor.explore.instance_types import (
+from advisor.catalog.instance_selection import (
     TYPES_FOR_SPOT,
     InstanceFilter,
     list_instance_types_by_size,

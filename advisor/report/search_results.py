@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from advisor.actions.manifests import describe_gaps
+from advisor.catalog.instance_selection import LARGEST_VCPUS
 from advisor.cost import Bill
 from advisor.evaluate import Evaluation
 from advisor.explore import (
@@ -16,7 +17,6 @@ from advisor.explore import (
     find_cheapest_without_regression,
 )
 from advisor.explore.by_platform import Progress
-from advisor.explore.instance_types import LARGEST_VCPUS
 from advisor.explore.variable_settings import MACHINES
 from advisor.formats.workloads import Application, WorkloadTotals
 from advisor.model.design import Design
