@@ -54,6 +54,12 @@ class AdvisorApp(BaseApp[WizardResult]):
     ALLOW_SELECT = False
     # Theme cursor colors assume plain text. Rows with muted text need a subtler highlight.
     CSS = """
+    .pane {
+        border: round $pane-border; padding: 0 1;
+        border-title-color: $foreground; border-title-style: bold;
+        border-subtitle-color: $foreground-muted;
+    }
+    .pane:focus, .pane:focus-within { border: round $primary; }
     OptionList > .option-list--option-highlighted {
         background: $primary 15%; color: $foreground; text-style: bold;
     }
@@ -110,6 +116,10 @@ class AdvisorApp(BaseApp[WizardResult]):
         else:
             few_colours = self.console.color_system in (None, "standard")
             self.theme = (ANSI_16_COLOR if few_colours else DARK).name
+
+    def get_theme_variable_defaults(self) -> dict[str, str]:
+        """Return the variables that Textual's built-in themes lack."""
+        return {"pane-border": "#808080"}
 
     def get_line_filters(self) -> Sequence[LineFilter]:
         """Add the reverse-video cursor filter on terminals with few colors."""

@@ -33,6 +33,7 @@ DARK: Final = Theme(
         "foreground-muted": "#98a3b3",
         "foreground-disabled": "#7f8b9c",
         "text-disabled": "auto 65%",
+        "pane-border": "#3d4a60",
         "scrollbar": "#303b4d",
         "scrollbar-hover": "#41506a",
         "scrollbar-active": "#5b9bf3",
@@ -80,6 +81,7 @@ LIGHT: Final = Theme(
         "foreground-disabled": "#5d6879",
         "text-disabled": "auto 70%",
         "panel-lighten-2": "#d3dae4",
+        "pane-border": "#a9b4c4",
         "scrollbar": "#b8c2d0",
         "scrollbar-hover": "#98a5b8",
         "scrollbar-active": "#1f5fbf",
@@ -120,6 +122,7 @@ ANSI_16_COLOR: Final = Theme(
         "foreground-disabled": _QUIET,
         "border": "ansi_bright_cyan",
         "border-blurred": _QUIET,
+        "pane-border": _QUIET,
         "block-cursor-foreground": _GROUND,
         "block-cursor-background": _PLAIN,
         "input-cursor-foreground": _GROUND,
@@ -161,6 +164,13 @@ class ReverseCursorLineFilter(LineFilter):
 
 THEMES: Final = (DARK, LIGHT, COLOUR_BLIND, ANSI_16_COLOR)
 
+
+MUTED: Final = "$foreground-muted"
+FAINT: Final = "$foreground-disabled"
+FRAME: Final = "$pane-border"
+ERROR: Final = "$text-error"
+WARNING: Final = "$text-warning"
+SUCCESS: Final = "$text-success"
 
 CHOSEN: Final = "●"
 OPEN: Final = "○"

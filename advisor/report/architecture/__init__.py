@@ -2,22 +2,46 @@
 
 ``build`` turns the plan into an ``Architecture``, which says what the diagram shows. ``layout``
 positions it as a ``Drawing``, which ``svg`` and ``drawio`` write without further decisions.
-``mermaid`` writes the ``Architecture`` directly, because Mermaid does its own layout.
+``mermaid`` writes the ``Architecture`` directly, because Mermaid does its own layout. The wizard
+draws the same ``Architecture`` as text.
 """
 
 from __future__ import annotations
 
-from advisor.report.architecture.build import build_architecture
-from advisor.report.architecture.drawio import render_drawio
-from advisor.report.architecture.files import render_diagram
-from advisor.report.architecture.layout import lay_out_diagram
-from advisor.report.architecture.mermaid import render_mermaid
+import importlib
+from typing import TYPE_CHECKING, Final
+
+from advisor.report.architecture.build import build_architecture, describe_architecture
 from advisor.report.architecture.model import Architecture
-from advisor.report.architecture.svg import render_svg
+
+if TYPE_CHECKING:
+    from advisor.report.architecture.drawio import render_drawio
+    from advisor.report.architecture.files import render_diagram
+    from advisor.report.architecture.layout import lay_out_diagram
+    from advisor.report.architecture.mermaid import render_mermaid
+    from advisor.report.architecture.svg import render_svg
+
+_RENDERER_MODULES: Final = {
+    "lay_out_diagram": "layout",
+    "render_diagram": "files",
+    "render_drawio": "drawio",
+    "render_mermaid": "mermaid",
+    "render_svg": "svg",
+}
+"""Imported on first use, because the wizard's first paint needs only the model."""
+
+if not TYPE_CHECKING:
+
+    def __getattr__(name: str) -> object:
+        if name not in _RENDERER_MODULES:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        return getattr(importlib.import_module(f"{__name__}.{_RENDERER_MODULES[name]}"), name)
+
 
 __all__ = [
     "Architecture",
     "build_architecture",
+    "describe_architecture",
     "lay_out_diagram",
     "render_diagram",
     "render_drawio",

@@ -2,22 +2,30 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING, Final
+
+from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
+from advisor.model import paths
+from advisor.model.assumed_fields import is_assumed
+from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.plan.layout import deduplicate, zones_in_use
 from advisor.report import downtime
 from advisor.report.architecture import compute_parts, model, network_parts, regional_parts
 from advisor.report.architecture.connections import build_clients, build_connections
-from advisor.report.architecture.failures import mark_failure, mark_single_points_of_failure
 from advisor.report.architecture.grouping import group_resources
 from advisor.report.architecture.model import Architecture, Part, Zone
 from advisor.report.architecture.network_parts import mark_if_assumed
 from advisor.report.findings import describe_platform
 from advisor.report.import_report import format_assumed_values
 from advisor.report.totals import describe_total, format_monthly_total, format_total
-from advisor.topology import failure_graph
-from advisor.whatif import FailureSimulation
+
+if TYPE_CHECKING:
+    from advisor.whatif import FailureSimulation
+
+_SOFTWARE_FIELDS: Final = ("network.cni", "load_balancing.ingress", "autoscaling.engine")
 
 
 def build_architecture(
@@ -27,7 +35,23 @@ def build_architecture(
     *,
     max_node_groups: int | None = None,
 ) -> Architecture:
-    """Build the diagram with the impact of ``failure``, or else the single points of failure.
+    """Build the diagram with the impact of ``failure``, or else the single points of failure."""
+    # Both import networkx, which the wizard does not wait for.
+    from advisor.report.architecture.failures import mark_failure, mark_single_points_of_failure
+    from advisor.topology import failure_graph
+
+    architecture = describe_architecture(evaluation, max_node_groups=max_node_groups)
+    if failure is not None:
+        return mark_failure(architecture, failure)
+    if not has_known_instances(evaluation.design):
+        return architecture
+    return mark_single_points_of_failure(architecture, failure_graph(evaluation.design, catalog))
+
+
+def describe_architecture(
+    evaluation: Evaluation, *, max_node_groups: int | None = None
+) -> Architecture:
+    """Build the diagram without failures.
 
     If there are more than ``max_node_groups`` node groups, the last ones share a box.
     """
@@ -56,7 +80,7 @@ def build_architecture(
     zones = deduplicate([*zones_in_use(design), *(subnet.zone for subnet in plan.subnets)])
     cost = format_monthly_total(evaluation.bill)
     headline = downtime.format_labelled_headline(evaluation.availability)
-    architecture = Architecture(
+    return Architecture(
         title=design.name,
         subtitles=(describe_platform(design), f"Cost: {cost}. {headline}."),
         region=mark_if_assumed(f"Region {design.placement.region}", design, "placement.region"),
@@ -66,12 +90,17 @@ def build_architecture(
         parts=tuple(parts),
         connections=tuple(connections),
         notes=_list_notes(evaluation),
+        software=_list_software(evaluation.design),
     )
-    if failure is not None:
-        return mark_failure(architecture, failure)
-    if not known:
-        return architecture
-    return mark_single_points_of_failure(architecture, failure_graph(design, catalog))
+
+
+def _list_software(design: Design) -> tuple[str, ...]:
+    values = {path: paths.get(design, path) for path in _SOFTWARE_FIELDS}
+    return tuple(
+        decisions.label(path, value)
+        for path, value in values.items()
+        if value not in (None, "none") and not is_assumed(design.origin.assumed, path)
+    )
 
 
 def _list_notes(evaluation: Evaluation) -> tuple[str, ...]:

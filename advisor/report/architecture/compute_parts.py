@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from advisor.formats.eksctl.capabilities import uses_private_subnets
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind, SubnetRole, Tool
@@ -47,6 +46,7 @@ def build_control_plane(
             detail=detail,
             symbol=Symbol.CONTROL_PLANE,
             place=Area.MANAGED,
+            brief="EKS, managed by AWS",
             cost=group.cost,
         )
     for key, title in ((model.API_SERVERS, "API servers"), (model.CONTROL_PLANE, "Control plane")):
@@ -60,6 +60,7 @@ def build_control_plane(
                 place=nodes,
                 zones=tuple(member.zone for member in members) or zones_in_use(design),
                 members=members,
+                brief=_list_instance_types(group),
                 cost=group.cost,
             )
     if group := groups.get(model.ETCD):
@@ -76,6 +77,7 @@ def _build_etcd(group: ResourceGroup, design: Design, nodes: SubnetRole) -> Part
         title="etcd",
         detail=f"{hosts}, volumes: {volumes}",
         symbol=Symbol.DATABASE,
+        brief="external" if external else "stacked",
         place=nodes,
         zones=tuple(counts),
         members=tuple(Member(zone, n, format_count(n, "member")) for zone, n in counts.items()),
@@ -102,6 +104,7 @@ def build_node_groups(
             members=count_instances(group),
             cost=group.cost,
             node_groups=(pool.name,),
+            brief="Fargate" if pool.kind == PoolKind.FARGATE else _list_instance_types(group),
         )
     if merged:
         group = groups.get(OTHER_NODE_GROUPS, ResourceGroup())
@@ -121,10 +124,13 @@ def build_node_groups(
 
 def _overrides_private_subnets(pool: NodePool, design: Design) -> bool:
     """Return whether the design's tool moves this node group to public subnets for its IPs."""
+    if not pool.public_ip:
+        return False
     if design.provisioner.tool == Tool.EKSCTL:
+        from advisor.formats.eksctl.capabilities import uses_private_subnets  # slow to import
+
         return not uses_private_subnets(pool, design)
-    deployment = design.provisioner.tool == Tool.CAPA and not uses_auto_scaling_groups(pool, design)
-    return deployment and pool.public_ip
+    return design.provisioner.tool == Tool.CAPA and not uses_auto_scaling_groups(pool, design)
 
 
 def _describe_node_group(pool: NodePool, group: ResourceGroup) -> str:
@@ -183,9 +189,19 @@ def count_instances(group: ResourceGroup) -> tuple[Member, ...]:
             total[each.zone] += each.quantity
             spot[each.zone] += each.quantity if each.size.spot else 0
     return tuple(
-        Member(zone, n, format_count(n, "node") + (f" ({spot[zone]} Spot)" if spot[zone] else ""))
+        Member(
+            zone,
+            n,
+            format_count(n, "node") + (f" ({spot[zone]} Spot)" if spot[zone] else ""),
+            spot=spot[zone],
+        )
         for zone, n in total.items()
     )
+
+
+def _list_instance_types(group: ResourceGroup) -> str:
+    sizes = (each.size for each in group.resources if isinstance(each.size, InstanceSize))
+    return ", ".join(deduplicate([size.instance_type for size in sizes if size.instance_type]))
 
 
 def _describe_instances(group: ResourceGroup) -> str:

@@ -168,5 +168,5 @@ def _count_lost(graph: FailureGraph, part: Part, member: Member, down: Collectio
 def _mark_lost_member(member: Member, counts: Mapping[str, int]) -> Member:
     lost = counts[member.zone]
     if lost == member.count:
-        return replace(member, status=Status(lost=True, note="lost"))
-    return replace(member, status=Status(note=f"{lost} lost")) if lost else member
+        return replace(member, status=Status(lost=True, note="lost"), lost=lost)
+    return replace(member, status=Status(note=f"{lost} lost"), lost=lost) if lost else member

@@ -106,6 +106,10 @@ class Member:
     count: int
     text: str
     status: Status = NORMAL
+    spot: int = 0
+    """How many of them are Spot Instances."""
+    lost: int = 0
+    """How many of them a simulated failure takes down."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +130,8 @@ class Part:
     """The names of the node groups that the part stands for."""
     region: str = ""
     """The Region of a part that is outside the primary one."""
+    brief: str = ""
+    """The main fact of ``detail``, for a picture that has no room for all of it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,6 +189,8 @@ class Architecture:
     failure: str = ""
     """The heading of ``outcomes``; empty unless a failure is simulated."""
     outcomes: tuple[Outcome, ...] = ()
+    software: tuple[str, ...] = ()
+    """The CNI, ingress controller and node autoscaler, which have no AWS resources to draw."""
 
     def list_parts(self, place: Area | SubnetRole) -> list[Part]:
         """Return the parts in one place, from top to bottom."""

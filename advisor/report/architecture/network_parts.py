@@ -84,6 +84,7 @@ def build_load_balancers(
             if isinstance(size := each.size, BalancerSize):
                 scheme = "internet-facing" if size.public else "internal"
                 zones = format_count(len(size.zones), "AZ")
+                many = f"{each.quantity} x " if each.quantity > 1 else ""
                 yield Part(
                     key=key,
                     title=mark_if_assumed(title, design, field),
@@ -91,6 +92,7 @@ def build_load_balancers(
                     symbol=Symbol.BALANCER,
                     place=SubnetRole.PUBLIC if size.public else inside,
                     zones=size.zones,
+                    brief=f"{many}{size.kind.value.upper()}, {scheme}",
                     cost=group.cost,
                 )
 
@@ -121,6 +123,7 @@ def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[P
         detail=detail,
         symbol=Symbol.GATEWAY,
         place=SubnetRole.PUBLIC if members else Area.VPC_EGRESS,
+        brief="" if members else title.strip(),
         zones=tuple(member.zone for member in members),
         members=members,
         cost=group.cost,
@@ -151,6 +154,7 @@ def build_endpoints(
                 detail=", ".join(deduplicate(services)),
                 symbol=Symbol.GATEWAY,
                 place=place,
+                brief=format_count(len(set(services)), "endpoint"),
                 zones=zones_in_use(design) if place is nodes else (),
                 cost=group.cost,
             )

@@ -1,0 +1,65 @@
+"""The widget that draws a design's architecture."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+from textual.geometry import Size
+from textual.widget import Widget
+
+from advisor.report.architecture import Architecture, describe_architecture
+from advisor.tui.picture import Picture, build_picture, render_picture
+
+if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
+
+MAX_NODE_GROUPS: Final = 4
+"""Further node groups share a row."""
+
+
+class ArchitecturePicture(Widget):
+    """Components as rows, AZs as columns and costs at the right.
+
+    With ``height: auto`` it shows the main components. With any other height, it adds or drops
+    details to fit.
+    """
+
+    ALLOW_SELECT = False
+    DEFAULT_CSS = "ArchitecturePicture { height: auto; width: 1fr; text-wrap: nowrap; }"
+
+    def __init__(self, *, id: str | None = None, classes: str | None = None) -> None:  # noqa: A002
+        super().__init__(id=id, classes=classes)
+        self._picture: Picture | None = None
+
+    def show(self, evaluation: Evaluation, baseline: Evaluation | None = None) -> None:
+        """Draw a design, and mark what it adds to ``baseline`` or removes from it."""
+        self.show_architecture(
+            describe_architecture(evaluation, max_node_groups=MAX_NODE_GROUPS),
+            baseline and describe_architecture(baseline, max_node_groups=MAX_NODE_GROUPS),
+        )
+
+    def show_architecture(
+        self, architecture: Architecture, baseline: Architecture | None = None
+    ) -> None:
+        """Draw an architecture, which may be marked with a failure."""
+        picture = build_picture(architecture, baseline)
+        if picture != self._picture:
+            self._picture = picture
+            self.refresh(layout=self._has_auto_height)
+
+    @property
+    def _has_auto_height(self) -> bool:
+        return self.styles.height is None or self.styles.height.is_auto
+
+    def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
+        """Return the number of lines of the main components."""
+        return len(render_picture(self._picture, width)) if self._picture else 0
+
+    def render(self) -> Content:
+        """Render the picture for the current size."""
+        if self._picture is None:
+            return Content()
+        width, height = self.size
+        lines = render_picture(self._picture, width, None if self._has_auto_height else height)
+        return Content("\n").join(lines)
