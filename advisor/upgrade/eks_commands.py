@@ -156,7 +156,10 @@ class EksCommands:
         chart = f"{KARPENTER_CHART} --version {version}"
         lines = [
             self._select_cluster(),
-            f"helm show crds {chart} | kubectl apply --server-side --force-conflicts -f -",
+            "CHART=$(mktemp -d)",
+            # helm show crds would print its download progress to stdout along with the CRDs.
+            f'helm pull {chart} --untar --untardir "$CHART"',
+            'kubectl apply --server-side --force-conflicts -f "$CHART/karpenter/crds"',
         ]
         if not with_chart:
             return chain_commands(*lines)

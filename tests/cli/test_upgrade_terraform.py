@@ -140,7 +140,7 @@ def test_karpenter_is_upgraded_before_the_version_that_needs_it(plan):
     assert (stop["stop"], stop["nodes"]) == (True, False)
     assert '-  version = "1.5.0"' in stop["diff"]
     assert "1.34" not in stop["diff"]
-    assert any("helm show crds" in line for line in stop["commands"])
+    assert any("karpenter/crds" in line for line in stop["commands"])
     assert [each["to"] for each in steps] == ["1.34", "1.35"]
 
 

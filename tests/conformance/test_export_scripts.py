@@ -13,6 +13,7 @@ import yaml
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.writing import export
+from advisor.upgrade.eks_commands import EksCommands
 from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import PRESET_TARGETS, ExportedFolder, answer_preset, list_text
 from tests.support.oracles import cfn_lint
@@ -39,7 +40,7 @@ EVERYTHING = {
     "identity.irsa": True,
 }
 CILIUM = {"network.cni": "cilium", "network.kube_proxy": "off"}
-READS = re.compile(r"kubectl config |aws \S+ (describe|get|list|head)-")
+READS = re.compile(r"\S+ (--)?version|kubectl config |aws \S+ (describe|get|list|head)-")
 
 
 @pytest.fixture
@@ -67,8 +68,9 @@ def test_scripts_run_in_the_order_of_the_readme(tmp_path: Path, name: str, targe
         assert run.code == 0, (script, run.output)
         assert not re.search(r"\$\{[A-Z_]+\}|YOUR-", run.input + "\n".join(run.calls)), script
         for call in run.calls:
-            assert not call.startswith("helm") or " --version " in call
-            assert not call.startswith(("kubectl", "helm up")) or "context" in call
+            assert not call.startswith(("helm up", "helm pull")) or " --version " in call
+            if call.startswith(("kubectl", "helm up")):
+                assert "context" in call or call == "kubectl version --client"
 
 
 @pytest.mark.parametrize("target", ["terraform", "eksctl", "capa"])
@@ -212,7 +214,8 @@ def test_placeholders_stop_the_scripts_until_they_are_replaced(tmp_path: Path) -
     assert len(placeholders) == 6
     for script in ("preflight.sh", "prepare.sh", INSTALL):
         run = folder.run(script)
-        assert (run.code, run.calls) == (1, [])
+        assert run.code == 1
+        assert all("version" in call for call in run.calls)
         assert all(f"{each.field}:" in run.output for each in placeholders)
     for file in (each for each in folder.path.rglob("*") if each.is_file()):
         text = file.read_text()
@@ -235,6 +238,40 @@ def test_preflight_reports_the_account(folder: ExportedFolder, variables, messag
     assert run.code == 1
     assert message in run.output
     assert all(READS.match(call) for call in run.calls)
+
+
+@pytest.mark.parametrize(
+    ("variable", "version", "message"),
+    [
+        ("FAKE_KOPS_VERSION", "1.35.1", "kops is version 1.35. Install version 1.36 or later."),
+        ("FAKE_HELM_VERSION", "v3.7.2+g663a896", "helm is version 3.7. Install version 3.8"),
+        ("FAKE_KUBECTL_VERSION", "v1.9.0", "kubectl is version 1.9."),
+        ("FAKE_AWS_VERSION", "1.45.11", "aws is version 1.45."),
+    ],
+)
+def test_preflight_rejects_an_old_tool(folder: ExportedFolder, variable, version, message) -> None:
+    run = folder.run("preflight.sh", **{variable: version})
+    assert run.code == 1
+    assert f"FAILED   {message}" in run.output
+
+
+def test_preflight_warns_about_a_version_that_it_cannot_read(folder: ExportedFolder) -> None:
+    run = folder.run("preflight.sh", FAKE_HELM_VERSION="canary")
+    assert run.code == 0
+    assert "Cannot read the version of helm" in run.output
+
+
+@pytest.mark.parametrize(("version", "warns"), [("v1.34.3", True), ("v1.37.0", False)])
+def test_preflight_warns_about_kubectl_skew(folder: ExportedFolder, version, warns) -> None:
+    run = folder.run("preflight.sh", FAKE_KUBECTL_VERSION=version)
+    assert (run.code, "is not supported with Kubernetes 1.36" in run.output) == (0, warns)
+
+
+def test_the_karpenter_upgrade_applies_only_crds(folder: ExportedFolder, tmp_path: Path) -> None:
+    command = EksCommands("shop", " --region eu-west-1").upgrade_karpenter("1.9.0", with_chart=True)
+    run = folder.run_shell(command.line, TMPDIR=str(tmp_path))
+    assert run.code == 0, run.output
+    assert [crd["kind"] for crd in folder.toolbox.kubectl.objects] == ["CustomResourceDefinition"]
 
 
 def test_preflight_reports_a_version_without_known_charts(tmp_path: Path) -> None:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +13,8 @@ from advisor.catalog import bundled
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
+from tests.support.fake_tools.aws import Stack
+from tests.support.fake_tools.toolbox import ScriptRun, Toolbox
 
 PRESET_TARGETS = (
     *(
@@ -39,10 +39,6 @@ ANSWERS = {
     "platform.git_url": "https://git.acme.test/apps",
     "provisioner.state_store": "s3://acme-state",
 }
-_FAKED = (
-    "aws", "clusterawsadm", "clusterctl", "curl", "eksctl", "helm", "kops", "kubectl", "sleep",
-    "terraform", "tofu",
-)  # fmt: skip
 
 
 def answer_preset(name: str, changes: dict[str, Any] | None = None) -> Design:
@@ -70,38 +66,31 @@ def read_install_script(exported: Export) -> str:
     return list_text(exported)["addons/install.sh"]
 
 
-@dataclass(frozen=True)
-class ScriptRun:
-    """The result of a script, the calls that it made, and what it piped into the tools."""
-
-    code: int
-    output: str
-    calls: list[str]
-    input: str
-
-    def find(self, text: str) -> list[int]:
-        """Return the positions of the calls that contain ``text``."""
-        return [number for number, call in enumerate(self.calls) if text in call]
+def _list_cluster_stacks(target: str, name: str, main_file: str) -> dict[str, Stack]:
+    """Return the stacks that the scripts read, as they are once the cluster exists."""
+    if target == "cloudformation":
+        return {name: Stack(yaml.safe_load(main_file))}
+    if target != "eksctl":
+        return {}
+    accounts = yaml.safe_load(main_file).get("iam", {}).get("serviceAccounts", ())
+    prefix = f"eksctl-{name}-addon-iamserviceaccount"
+    return {
+        f"{prefix}-{metadata['namespace']}-{metadata['name']}": Stack({"Outputs": {"Role1": {}}})
+        for metadata in (account["metadata"] for account in accounts)
+    }
 
 
 class ExportedFolder:
     """An export on disk with a fake account and cluster, whose state persists between runs."""
 
     def __init__(self, root: Path, target: str, design: Design) -> None:
-        self.path, self._tools, self._state = root / "an export", root / "bin", root / "state"
-        write_export_directory(export(target, design, bundled()), self.path)
-        self._tools.mkdir()
-        self._state.mkdir()
-        fake = self._tools / "fake"
-        fake.write_text(Path(__file__).with_name("fake_tool.sh").read_text())
-        fake.chmod(0o755)
-        for name in _FAKED:
-            (self._tools / name).symlink_to(fake)
+        self.path, self.toolbox = root / "an export", Toolbox(root / "bin")
+        exported = export(target, design, bundled())
+        write_export_directory(exported, self.path)
+        self.toolbox.aws.stacks |= _list_cluster_stacks(target, design.name, exported.text)
         host = f"api.{design.name}.internal" if target == "kubeadm" else "api.test"
         pools = design.nodes.pools
-        self._environment = {
-            "PATH": f"{self._tools}:/usr/bin:/bin",
-            "FAKE_STATE": str(self._state),
+        self._settings = {
             "FAKE_CLUSTER": design.name,
             "FAKE_SERVER": f"https://{host}{'' if design.control_plane.managed else ':6443'}",
             "FAKE_NODES": "\n".join(
@@ -110,18 +99,11 @@ class ExportedFolder:
         }
 
     def run(self, script: str, *arguments: str, typed: str = "", **variables: str) -> ScriptRun:
-        """Run a script from another directory, with only the fake tools and the base system."""
-        calls, piped = self._state / "calls", self._state / "input"
-        calls.write_text("")
-        piped.write_text("")
-        done = subprocess.run(
-            [self.path / script, *arguments],
-            cwd=self._state,
-            env=self._environment | variables,
-            input=typed,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        logged = calls.read_text().splitlines()
-        return ScriptRun(done.returncode, done.stdout + done.stderr, logged, piped.read_text())
+        """Run a script from another directory."""
+        command = [self.path / script, *arguments]
+        return self.toolbox.run(command, self.path.parent, self._settings | variables, typed)
+
+    def run_shell(self, commands: str, typed: str = "", **variables: str) -> ScriptRun:
+        """Run commands, such as those of the README, in the folder until one fails."""
+        command = ["bash", "-e", "-o", "pipefail", "-c", commands]
+        return self.toolbox.run(command, self.path, self._settings | variables, typed)

@@ -102,7 +102,7 @@ def describe_deployment(draft: CapaDraft) -> Deployment:
         cluster=draft.cluster,
         distribution=Distribution.KUBEADM,
         installation=resolve_capa_installation(draft),
-        tools=("clusterctl", "clusterawsadm"),
+        tools={"clusterctl": "1.13", "clusterawsadm": "2.13"},
         guard=ContextGuard("name", '"$CLUSTER"', f"Create {kubeconfig} as in step 2.", kubeconfig),
         lookups={
             "API_HOST": "get_kubeconfig_host",

@@ -22,15 +22,29 @@ from advisor.plan.replication import backup_regions
 PREFLIGHT: Final = "preflight.sh"
 PREPARE: Final = "prepare.sh"
 
+_OLDEST_KUBECTL: Final = "1.28"
+"""The first release that can wait for a field to have any value."""
+_OLDEST_HELM: Final = "3.8"
+"""The first release that reads OCI charts by default."""
+_OLDEST_AWS_CLI: Final = "2.13"
+_AWS_CLI_WITH_DELETION_PROTECTION: Final = "2.29"
 _OLD_VERSION_DAYS: Final = 30
 _OIDC_DOCUMENTS: Final = (".well-known/openid-configuration", "openid/v1/jwks")
+
+
+def list_required_tools(deployment: Deployment) -> dict[str, str]:
+    """Return the oldest usable version of each tool that the instructions call."""
+    design = deployment.design
+    is_protected = design.control_plane.managed and design.control_plane.deletion_protection
+    aws = _AWS_CLI_WITH_DELETION_PROTECTION if is_protected else _OLDEST_AWS_CLI
+    return {**deployment.tools, "kubectl": _OLDEST_KUBECTL, "helm": _OLDEST_HELM, "aws": aws}
 
 
 def render_preflight_script(deployment: Deployment) -> ExportFile:
     """Render the script that checks tools, placeholders and the AWS account."""
     return render_script(
         PREFLIGHT,
-        "Checks the tools, placeholders and AWS account, and changes nothing",
+        "Checks the tool versions, placeholders and AWS account, and changes nothing",
         f"[EXPECTED_ACCOUNT_ID=111122223333] ./{PREFLIGHT}",
         _list_preflight_commands(deployment),
     )
@@ -39,12 +53,15 @@ def render_preflight_script(deployment: Deployment) -> ExportFile:
 def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
     design = deployment.design
     yield 'reject_arguments "$@"'
-    yield format_command("check_tools", *deployment.tools, "aws", "kubectl", "helm", "curl")
+    for tool, minimum in list_required_tools(deployment).items():
+        yield format_command("check_version", tool, minimum)
+    yield "check_tools curl"
     yield "check_placeholders"
     for addon in deployment.installation.addons:
         if addon.unsupported:
             yield format_command("problem", f"kubernetes.version: {addon.unsupported}")
     yield "stop_on_problems\n"
+    yield format_command("check_kubectl_skew", ".".join(design.kubernetes.version.split(".")[:2]))
     yield 'check_account "${EXPECTED_ACCOUNT_ID:-}"'
     yield format_command("check_zones", *design.placement.zones)
     if design.network.vpc_id:

@@ -19,6 +19,7 @@ from advisor.formats.export_result import Command, Detail, Heading, Placeholder
 from advisor.formats.shell import format_command
 from advisor.model.vocabulary import IngressController
 
+_TOOL_TITLES = {"aws": "the AWS CLI", "helm": "Helm"}
 _MIRROR_INSTRUCTIONS = {
     Distribution.EKS: export_header.eks_image_mirror_instructions,
     Distribution.KOPS: export_header.kops_asset_mirror_instructions,
@@ -118,9 +119,12 @@ def _describe_preparation(deployment: Deployment) -> Iterator[str]:
     yield from filter(None, _MIRROR_INSTRUCTIONS[deployment.distribution](deployment.design))
     lasting = account_scripts.list_lasting_resources(deployment)
     creates = f" {account_scripts.PREPARE} creates {_join_words(lasting)}." if lasting else ""
-    tools = [*(each.replace("|", " or ") for each in deployment.tools), "kubectl", "Helm", "curl"]
+    tools = [
+        f"{_TOOL_TITLES.get(tool, tool).replace('|', ' or ')} {minimum}+"
+        for tool, minimum in account_scripts.list_required_tools(deployment).items()
+    ]
     yield (
-        f"You need {_join_words([*tools, 'the AWS CLI'])}. Run all commands in one shell, in the "
+        f"You need {_join_words([*tools, 'curl'])}. Run all commands in one shell, in the "
         f"exported folder (k8s-advisor export -o DIR)."
     )
     yield f"{account_scripts.PREFLIGHT} changes nothing.{creates}"

@@ -45,8 +45,8 @@ class Deployment:
     """The name in the AWS tag ``kubernetes.io/cluster/NAME``."""
     distribution: Distribution
     installation: Installation
-    tools: tuple[str, ...]
-    """The programs that create the cluster. Alternatives are separated by ``|``."""
+    tools: Mapping[str, str]
+    """The oldest usable version of each program that creates the cluster. ``a|b`` is either one."""
     guard: ContextGuard
     lookups: Mapping[str, str]
     """The shell command that prints each value that is known only after creation."""

@@ -88,7 +88,7 @@ def _build_subnet_selector_terms(draft: ExportDraft, pool: NodePool) -> list[dic
 
 
 def describe_eks_deployment(
-    draft: ExportDraft, tools: tuple[str, ...], read_output: OutputCommand
+    draft: ExportDraft, tools: dict[str, str], read_output: OutputCommand
 ) -> Deployment:
     """Describe a cluster whose stack or root module has the IAM roles of all add-ons."""
     installation = resolve_eks_installation(draft)

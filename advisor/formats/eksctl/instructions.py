@@ -249,7 +249,7 @@ def describe_deployment(draft: EksctlExportContext) -> Deployment:
         cluster=design.name,
         distribution=Distribution.EKS,
         installation=_use_irsa_for_karpenter(installation),
-        tools=("eksctl",),
+        tools={"eksctl": draft.eksctl},
         guard=build_eks_guard(design),
         lookups={**EKS_LOOKUPS, **roles},
         granted=frozenset({*native, *bound, "karpenter"}),

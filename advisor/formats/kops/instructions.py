@@ -89,7 +89,7 @@ def describe_deployment(draft: KopsExportContext) -> Deployment:
         cluster=draft.cluster,
         distribution=Distribution.KOPS,
         installation=installation,
-        tools=("kops",),
+        tools={"kops": draft.kops},
         guard=ContextGuard("name", '"$CLUSTER"', f"Run: {_format_login_command(draft)}"),
         lookups={},
         granted=frozenset(each.name for each in installation.addons if each.native),

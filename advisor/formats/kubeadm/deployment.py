@@ -48,7 +48,7 @@ def describe_kubeadm_deployment(draft: KubeadmDraft, api_host: str) -> Deploymen
         cluster=design.name,
         distribution=Distribution.KUBEADM,
         installation=resolve_kubeadm_installation(draft),
-        tools=(),
+        tools={},
         guard=ContextGuard("cluster.server", f'"https://$API_HOST:{API_PORT}"', connect),
         lookups=lookups,
         granted=frozenset(),

@@ -37,7 +37,7 @@ _VALIDATION_SCOPE: Final = (
 
 def describe_deployment(draft: ExportDraft) -> Deployment:
     """Describe the cluster that the root module creates."""
-    return describe_eks_deployment(draft, ("tofu|terraform",), _format_output_lookup)
+    return describe_eks_deployment(draft, {"tofu|terraform": "1.6"}, _format_output_lookup)
 
 
 def build_header(deployment: Deployment) -> list[str]:

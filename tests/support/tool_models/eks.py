@@ -105,7 +105,11 @@ class EksCluster:
             case ["kubectl", "drain", "-l", selector, *_]:
                 require(self.is_current_context, "kubectl may point to another cluster")
                 self.groups[selector.removeprefix("eks.amazonaws.com/nodegroup=")].drained = True
-            case ["helm", "show", "crds", *_]:
+            case ["mktemp", "-d"]:
+                return "/charts"
+            case ["helm", "pull", "oci://public.ecr.aws/karpenter/karpenter", *rest]:
+                parse_flags(rest, "--version --untardir", "--untar")
+            case ["kubectl", "apply", "--server-side", *_, "/charts/karpenter/crds"]:
                 require(self.is_current_context, "kubectl may point to another cluster")
             case ["helm", "upgrade", "karpenter", "oci://public.ecr.aws/karpenter/karpenter", *r]:
                 flags = parse_flags(r, "--version --namespace", "--reset-then-reuse-values --wait")

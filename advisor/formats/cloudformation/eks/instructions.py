@@ -36,7 +36,7 @@ from advisor.model.design import Design
 def describe_deployment(draft: ExportDraft) -> Deployment:
     """Describe the cluster that the stack creates."""
     stack = to_stack_name(draft.design.name)
-    return describe_eks_deployment(draft, (), partial(format_command, "stack_output", stack))
+    return describe_eks_deployment(draft, {}, partial(format_command, "stack_output", stack))
 
 
 def list_deploy_commands(

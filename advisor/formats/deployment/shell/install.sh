@@ -40,14 +40,20 @@ install_chart() {
       --create-namespace --values - --timeout "$TIMEOUT"
 }
 
-# The same arguments, for a chart that is too large to be stored as a Helm release.
+# The same arguments, for a chart that is too large to be stored as a Helm release. The chart is
+# pulled first, because Helm prints its download progress to stdout, where kubectl would read it.
 apply_chart() {
   local release=$1 namespace=$2
   shift 2
+  CHART_DIRECTORY=$(mktemp -d)
+  helm pull "$@" --destination "$CHART_DIRECTORY"
   render "addons/values/$release.yaml" |
-    helm template "$release" "$@" --namespace "$namespace" --values - |
+    helm template "$release" "$CHART_DIRECTORY"/*.tgz --namespace "$namespace" --values - |
     kube apply --server-side --force-conflicts -f -
+  clean_up
 }
+
+clean_up() { [ -z "${CHART_DIRECTORY:-}" ] || rm -rf "$CHART_DIRECTORY"; }
 
 # create_secret NAMESPACE NAME KEY PREFIX BYTES SUFFIX: an existing key is never replaced.
 create_secret() {

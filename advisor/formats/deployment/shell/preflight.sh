@@ -1,3 +1,39 @@
+# Prints the version of a tool as MAJOR.MINOR.
+read_version() {
+  case $1 in
+    aws) aws --version ;;
+    clusterawsadm | clusterctl) "$1" version --output short ;;
+    helm | kops) "$1" version --short ;;
+    kubectl) kubectl version --client ;;
+    *) "$1" version ;;
+  esac | awk '!found && match($0, /[0-9]+\.[0-9]+/) { print substr($0, RSTART, RLENGTH); found = 1 }'
+}
+
+is_older() { ((${1%.*} < ${2%.*} || (${1%.*} == ${2%.*} && ${1#*.} < ${2#*.}))); }
+
+# check_version TOOL MINIMUM: a TOOL such as "tofu|terraform" accepts either one.
+check_version() {
+  local tool=${1%|*} version
+  command -v "$tool" >/dev/null || tool=${1#*|}
+  if ! command -v "$tool" >/dev/null; then
+    problem "${1/|/ or } is not installed. Install version $2 or later."
+  elif ! version=$(read_version "$tool") || [ -z "$version" ]; then
+    warn "Cannot read the version of $tool. These files need $2 or later."
+  elif is_older "$version" "$2"; then
+    problem "$tool is version $version. Install version $2 or later."
+  else
+    pass "$tool is version $version."
+  fi
+}
+
+# check_kubectl_skew KUBERNETES_VERSION
+check_kubectl_skew() {
+  local version
+  version=$(read_version kubectl) || true
+  [ -z "$version" ] || (((${version#*.} - ${1#*.}) ** 2 <= 1)) ||
+    warn "kubectl $version is not supported with Kubernetes $1. Use one within one minor version."
+}
+
 check_account() {
   if ! ACCOUNT_ID=$(get_account_id); then
     problem "The AWS CLI has no valid credentials."

@@ -1,0 +1,1 @@
+"""Fakes of the tools that exported scripts call. They reject what the real tools reject."""

@@ -1,0 +1,211 @@
+"""A fake AWS account behind the AWS CLI."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, NoReturn
+
+import yaml
+
+from tests.support.fake_tools.aws_cli import (
+    AwsCommand,
+    build_example,
+    format_response,
+    parse_command,
+)
+from tests.support.fake_tools.call import Call, ToolError
+
+_MAX_INLINE_TEMPLATE_BYTES = 51_200
+_CERTIFICATE = "arn:aws:acm:eu-central-1:111122223333:certificate/test"
+_MISSING_BUCKET_SETTINGS = {
+    "lifecycle-configuration": "NoSuchLifecycleConfiguration",
+    "policy": "NoSuchBucketPolicy",
+    "replication": "ReplicationConfigurationNotFoundError",
+}
+_IAM_NAMES = ("RoleName", "ManagedPolicyName", "InstanceProfileName", "UserName", "GroupName")
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+
+Response = dict[str, Any]
+
+
+@dataclass
+class Stack:
+    """A deployed CloudFormation stack."""
+
+    template: dict[str, Any]
+    is_protected: bool = False
+
+
+class FakeAws:
+    """Keeps buckets, certificates and stacks.
+
+    A method named after a command, such as ``s3_mb``, answers it. Any other valid command gets a
+    response in which each string is ``looked-up``.
+    """
+
+    def __init__(self) -> None:
+        self.buckets: dict[str, set[str]] = {}
+        self.stacks: dict[str, Stack] = {}
+        self._certificate: Response = {}
+        self._created: dict[str, list[Response]] = {"providers": [], "vaults": [], "workspaces": []}
+
+    def __call__(self, call: Call) -> str:
+        if call.arguments == ["--version"]:
+            version = call.settings.get("FAKE_AWS_VERSION", "2.34.0")
+            return f"aws-cli/{version} Python/3.13.11 Linux/6.12.0 exe/x86_64\n"
+        command = parse_command(call.arguments)
+        if not command.get("region", call.region):
+            raise ToolError("You must specify a region.", 253)
+        if command.name.startswith(("s3api get-bucket-", "s3api put-bucket-")):
+            response = self._access_bucket_setting(command)
+        elif handler := getattr(self, command.name.replace(" ", "_").replace("-", "_"), None):
+            response = handler(command, call)
+        elif command.operation and " wait " not in command.name:
+            response = build_example(command.operation.output_shape)
+        else:
+            response = None
+        return "" if response is None else format_response(command, response)
+
+    def sts_get_caller_identity(self, command: AwsCommand, call: Call) -> Response:
+        return {"Account": "111122223333", "Arn": "arn:aws:iam::111122223333:user/test"}
+
+    def ec2_describe_availability_zones(self, command: AwsCommand, call: Call) -> Response:
+        return {"AvailabilityZones": [{"ZoneName": call.region + letter} for letter in "abc"]}
+
+    def ec2_describe_instances(self, command: AwsCommand, call: Call) -> Response:
+        if "Name=instance-lifecycle,Values=spot" in command.options.get("filters", ()):
+            return {"Reservations": []}
+        return build_example(command.operation.output_shape)
+
+    def eks_describe_cluster(self, command: AwsCommand, call: Call) -> Response:
+        cluster = build_example(command.operation.output_shape)["cluster"]
+        return {"cluster": cluster | {"endpoint": "https://API.test"}}
+
+    def route53_list_hosted_zones_by_name(self, command: AwsCommand, call: Call) -> Response:
+        zone = {"Id": "/hostedzone/Z0TEST", "Name": command.get("dns-name")}
+        return {"HostedZones": [zone | {"Config": {"PrivateZone": False}}]}
+
+    def s3_mb(self, command: AwsCommand, call: Call) -> None:
+        self.buckets[command.positional[0].removeprefix("s3://")] = set()
+
+    def s3api_head_bucket(self, command: AwsCommand, call: Call) -> None:
+        if command.get("bucket") == call.settings.get("FAKE_FOREIGN_BUCKET"):
+            fail(command, "403", "Forbidden")
+        if command.get("bucket") not in self.buckets:
+            fail(command, "404", "Not Found")
+
+    def s3api_list_objects_v2(self, command: AwsCommand, call: Call) -> Response:
+        key = call.settings.get("FAKE_OBJECT")
+        return {"Contents": [{"Key": key}]} if key else {"KeyCount": 0}
+
+    def _access_bucket_setting(self, command: AwsCommand) -> None:
+        verb, _, setting = command.name.removeprefix("s3api ").partition("-bucket-")
+        settings = self.buckets.get(command.get("bucket"))
+        if settings is None:
+            fail(command, "NoSuchBucket", "The specified bucket does not exist")
+        if verb == "put":
+            if setting == "replication" and "versioning" not in settings:
+                fail(command, "InvalidRequest", "Versioning must be 'Enabled' on the bucket")
+            settings.add(setting)
+        elif setting not in settings and setting in _MISSING_BUCKET_SETTINGS:
+            fail(command, _MISSING_BUCKET_SETTINGS[setting], "The setting does not exist")
+
+    def acm_request_certificate(self, command: AwsCommand, call: Call) -> Response:
+        record = {"Name": "_name.test.", "Value": "_value.test."}
+        self._certificate = {
+            "CertificateArn": _CERTIFICATE,
+            "DomainName": command.get("domain-name"),
+            "SubjectAlternativeNameSummaries": command.options["subject-alternative-names"],
+            "DomainValidationOptions": [{"ResourceRecord": record}],
+            "Status": "PENDING_VALIDATION",
+        }
+        return {"CertificateArn": _CERTIFICATE}
+
+    def acm_list_certificates(self, command: AwsCommand, call: Call) -> Response:
+        return {"CertificateSummaryList": [self._certificate] if self._certificate else []}
+
+    def acm_describe_certificate(self, command: AwsCommand, call: Call) -> Response:
+        return {"Certificate": self._certificate}
+
+    def acm_wait_certificate_validated(self, command: AwsCommand, call: Call) -> None:
+        self._certificate["Status"] = "ISSUED"
+
+    def iam_create_open_id_connect_provider(self, command: AwsCommand, call: Call) -> None:
+        issuer = command.get("url").removeprefix("https://")
+        self._create(command, "providers", {"Arn": f"arn:aws:iam::1:oidc-provider/{issuer}"})
+
+    def iam_list_open_id_connect_providers(self, command: AwsCommand, call: Call) -> Response:
+        return {"OpenIDConnectProviderList": self._created["providers"]}
+
+    def backup_create_backup_vault(self, command: AwsCommand, call: Call) -> None:
+        name, region = command.get("backup-vault-name"), command.get("region", call.region)
+        self._create(command, "vaults", {"BackupVaultName": name, "Region": region})
+
+    def backup_list_backup_vaults(self, command: AwsCommand, call: Call) -> Response:
+        region = command.get("region", call.region)
+        return {"BackupVaultList": [v for v in self._created["vaults"] if v["Region"] == region]}
+
+    def amp_create_workspace(self, command: AwsCommand, call: Call) -> None:
+        self._create(command, "workspaces", {"alias": command.get("alias"), "workspaceId": "ws-1"})
+
+    def amp_list_workspaces(self, command: AwsCommand, call: Call) -> Response:
+        return {"workspaces": self._created["workspaces"]}
+
+    def _create(self, command: AwsCommand, kind: str, resource: Response) -> None:
+        if resource in self._created[kind]:
+            fail(command, "AlreadyExistsException", f"{resource} already exists")
+        self._created[kind].append(resource)
+
+    def cloudformation_deploy(self, command: AwsCommand, call: Call) -> None:
+        text = call.read_file(command.get("template-file"))
+        if len(text.encode()) > _MAX_INLINE_TEMPLATE_BYTES and not command.get("s3-bucket"):
+            raise ToolError("Templates with a size greater than 51,200 bytes need --s3-bucket", 255)
+        template = yaml.load(text, _LOADER)
+        given = {pair.partition("=")[0] for pair in command.options.get("parameter-overrides", ())}
+        for name, parameter in template.get("Parameters", {}).items():
+            if "Default" not in parameter and name not in given:
+                fail(command, "ValidationError", f"Parameters: [{name}] must have values")
+        capabilities = {*command.options.get("capabilities", ())}
+        for resource in template["Resources"].values():
+            if resource["Type"].startswith("AWS::IAM::"):
+                is_named = resource.get("Properties", {}).keys() & _IAM_NAMES
+                needed = "CAPABILITY_NAMED_IAM" if is_named else "CAPABILITY_IAM"
+                if not capabilities & {needed, "CAPABILITY_NAMED_IAM"}:
+                    fail(command, "InsufficientCapabilitiesException", f"Requires [{needed}]")
+        self.stacks.setdefault(command.get("stack-name"), Stack(template)).template = template
+
+    def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
+        outputs = [
+            {"OutputKey": name, "OutputValue": "api.test" if name == "ApiHost" else "looked-up"}
+            for name in self._get_stack(command).template.get("Outputs", {})
+        ]
+        return {"Stacks": [{"StackStatus": "CREATE_COMPLETE", "Outputs": outputs}]}
+
+    def cloudformation_describe_stack_resource(self, command: AwsCommand, call: Call) -> Response:
+        name = command.get("logical-resource-id")
+        if name not in self._get_stack(command).template["Resources"]:
+            fail(command, "ValidationError", f"Resource {name} does not exist for the stack")
+        return {"StackResourceDetail": {"PhysicalResourceId": "looked-up"}}
+
+    def cloudformation_update_termination_protection(self, command: AwsCommand, call: Call) -> None:
+        self._get_stack(command).is_protected = "enable-termination-protection" in command.options
+
+    def cloudformation_delete_stack(self, command: AwsCommand, call: Call) -> None:
+        name = command.get("stack-name")
+        if name in self.stacks and self.stacks[name].is_protected:
+            fail(command, "ValidationError", "TerminationProtection is enabled")
+        self.stacks.pop(name, None)
+
+    def _get_stack(self, command: AwsCommand) -> Stack:
+        name = command.get("stack-name")
+        if name not in self.stacks:
+            fail(command, "ValidationError", f"Stack with id {name} does not exist")
+        return self.stacks[name]
+
+
+def fail(command: AwsCommand, code: str, message: str) -> NoReturn:
+    """Fail as the CLI does when the service returns an error."""
+    operation = command.operation.name if command.operation else command.name
+    raise ToolError(
+        f"An error occurred ({code}) when calling the {operation} operation: {message}", 254
+    )

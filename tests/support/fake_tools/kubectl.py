@@ -1,0 +1,145 @@
+"""A fake of kubectl 1.34."""
+
+from __future__ import annotations
+
+import json
+import re
+from fnmatch import fnmatchcase
+from typing import Any
+
+import yaml
+
+from tests.support.fake_tools.call import Call, ToolError, parse_flags
+
+GLOBAL_FLAGS = "--context= --kubeconfig= -n,--namespace= --request-timeout="
+_SELECTION = "-A,--all-namespaces -l,--selector= --field-selector="
+COMMAND_FLAGS = {
+    "annotate": "--overwrite",
+    "apply": "-f,--filename= --server-side --force-conflicts",
+    "config current-context": "",
+    "config view": "--minify -o,--output=",
+    "create secret generic": "--from-file= --from-literal=",
+    "create": "-f,--filename=",
+    "delete": f"{_SELECTION} -f,--filename= --all --ignore-not-found --timeout= --wait",
+    "drain": "-l,--selector= --ignore-daemonsets --delete-emptydir-data --timeout=",
+    "exec": "",
+    "get": f"{_SELECTION} --raw= --ignore-not-found --no-headers -o,--output=",
+    "label": "--overwrite",
+    "patch": "-p,--patch= --type=",
+    "rollout restart": "",
+    "rollout status": "--timeout=",
+    "scale": "--replicas=",
+    "version": "--client -o,--output=",
+    "wait": f"{_SELECTION} --all --for= --timeout=",
+}
+_REQUIRED_FLAGS = {
+    "apply": "--filename",
+    "create": "--filename",
+    "patch": "--patch",
+    "scale": "--replicas",
+    "wait": "--for",
+}
+_WITHOUT_RESOURCE = ("apply", "config", "create", "version")
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+
+
+class FakeKubectl:
+    """A cluster that keeps the objects that were applied."""
+
+    def __init__(self) -> None:
+        self.objects: list[dict[str, Any]] = []
+        self._secrets: set[str] = set()
+
+    def __call__(self, call: Call) -> str:
+        words, _ = parse_flags(call.arguments, " ".join((GLOBAL_FLAGS, *COMMAND_FLAGS.values())))
+        command = next((c for c in COMMAND_FLAGS if words[: c.count(" ") + 1] == c.split()), None)
+        if command is None:
+            raise ToolError(f'error: unknown command "{" ".join(words[:2])}" for "kubectl"')
+        words, flags = parse_flags(call.arguments, f"{GLOBAL_FLAGS} {COMMAND_FLAGS[command]}")
+        names = words[len(command.split()) :]
+        _check_arguments(command, names, flags)
+        for file in flags.get("--filename", ()):
+            if not file.startswith("https://"):
+                self.objects += _read_objects(file, call.read_file(file), flags)
+        if command == "create secret generic":
+            if names[0] in self._secrets:
+                raise ToolError(f'error: failed to create secret "{names[0]}" already exists')
+            self._secrets.add(names[0])
+        if command == "get" and names[:1] == ["secret"]:
+            return f"secret/{names[1]}\n" if names[1] in self._secrets else ""
+        return _answer(" ".join(call.arguments), call)
+
+
+def _check_arguments(command: str, names: list[str], flags: dict[str, list[str]]) -> None:
+    if command in _REQUIRED_FLAGS and _REQUIRED_FLAGS[command] not in flags:
+        raise ToolError(f"error: must specify {_REQUIRED_FLAGS[command]}")
+    is_selected = names or flags.keys() & {"--raw", "--filename", "--selector"}
+    if not is_selected and not command.startswith(_WITHOUT_RESOURCE):
+        raise ToolError("error: required resource not specified")
+    is_type_only = len(names) == 1 and "/" not in names[0]
+    if (
+        command in ("delete", "wait")
+        and is_type_only
+        and not flags.keys() & {"--all", "--selector"}
+    ):
+        raise ToolError("error: resource(s) were provided, but no name was specified")
+    if "--force-conflicts" in flags and "--server-side" not in flags:
+        raise ToolError("error: --force-conflicts only works with --server-side")
+    for value in (*flags.get("--timeout", ()), *flags.get("--request-timeout", ())):
+        if not re.fullmatch(r"(\d+[smh])+|0", value):
+            raise ToolError(f'error: invalid argument "{value}" for "--timeout" flag')
+    for value in flags.get("--for", ()):
+        if not re.fullmatch(r"create|delete|condition=.+|jsonpath=\{.+\}(=.+)?", value):
+            raise ToolError(f'error: unrecognized condition: "{value}"')
+
+
+def _read_objects(file: str, text: str, flags: dict[str, list[str]]) -> list[dict[str, Any]]:
+    source = "STDIN" if file == "-" else file
+    try:
+        documents = [document for document in yaml.load_all(text, _LOADER) if document]
+    except yaml.YAMLError as error:
+        raise ToolError(f"error: error parsing {source}: {error}") from None
+    if not documents:
+        raise ToolError("error: no objects passed to apply")
+    for document in documents:
+        fields = document if isinstance(document, dict) else {}
+        if missing := [f"{key} not set" for key in ("apiVersion", "kind") if key not in fields]:
+            raise ToolError(
+                f'error: error validating "{source}": error validating data: [{", ".join(missing)}]'
+            )
+        metadata = fields.get("metadata", {})
+        if not metadata.get("name"):
+            raise ToolError("error: resource name may not be empty")
+        namespace = flags.get("--namespace", [None])[-1]
+        if namespace and metadata.get("namespace", namespace) != namespace:
+            raise ToolError(
+                f'error: the namespace from the provided object "{metadata["namespace"]}" does not '
+                f'match the namespace "{namespace}".'
+            )
+    return documents
+
+
+def _answer(line: str, call: Call) -> str:
+    settings = call.settings
+    version = {"clientVersion": {"gitVersion": settings.get("FAKE_KUBECTL_VERSION", "v1.34.3")}}
+    answers = {
+        "version *json": json.dumps(version, indent=2),
+        "version *": f"Client Version: {version['clientVersion']['gitVersion']}\n"
+        "Kustomize Version: v5.7.1",
+        "config current-context": "test",
+        "*clusters?0?.name}": settings["FAKE_CLUSTER"],
+        "*cluster.server}": settings["FAKE_SERVER"],
+        "*openid-configuration": '{"issuer":"https://issuer.test/id","jwks_uri":"https://other"}',
+        "*get nodes*instance-type*": settings["FAKE_NODES"],
+        "*get nodes*": "ip-10-0-0-1.internal",
+        "*get daemonset/*": settings.get("FAKE_DAEMONSET", "daemonset.apps/found"),
+        "*get pods*k8s-app=cilium*": settings.get("FAKE_CILIUM_NODES", ""),
+        "*get pods*hostNetwork*": settings.get("FAKE_PODS", ""),
+        "*get ciliumendpoints*": settings.get("FAKE_CILIUM_ENDPOINTS", ""),
+        "*get services*": "shop frontend",
+        "*get crd*": "customresourcedefinition.apiextensions.k8s.io/found",
+        "*get deployments*": "deployment.apps/found",
+        "* get *.status.*": "balancer.test",
+    }
+    answer = next((text for pattern, text in answers.items() if fnmatchcase(line, pattern)), "")
+    return answer and f"{answer}\n"
