@@ -13,8 +13,8 @@
 #     bucket.
 #
 # Step 1: Check and prepare the account:
-# You need clusterctl, clusterawsadm, kubectl, Helm, curl and the AWS CLI. Run all commands in
-#   one shell, in the exported folder (k8s-advisor export -o DIR).
+# You need clusterctl 1.13+, clusterawsadm 2.13+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.13+
+#   and curl. Run all commands in one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing. prepare.sh creates the S3 buckets, the AWS Backup plan with its
 #   vaults and the ACM certificate.
 # The certificate is validated through DNS. If the account has no public hosted zone for the

@@ -15,8 +15,8 @@
 #   of the charts and of your applications to ECR. With security.image_mirror, the Helm values use
 #   security.image_registry. To list a chart's images, run helm template ... | grep image:. The
 #   images of EKS and its add-ons are already in ECR.
-# You need eksctl, kubectl, Helm, curl and the AWS CLI. Run all commands in one shell, in the
-#   exported folder (k8s-advisor export -o DIR).
+# You need eksctl 0.230+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.29+ and curl. Run all commands
+#   in one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing. prepare.sh creates the S3 buckets, the AWS Backup plan with its
 #   vaults, the KMS key for Secrets and the ACM certificate.
 # The certificate is validated through DNS. If the account has no public hosted zone for the

@@ -11,8 +11,8 @@
 #     bucket.
 #
 # Step 1: Check and prepare the account:
-# You need eksctl, kubectl, Helm, curl and the AWS CLI. Run all commands in one shell, in the
-#   exported folder (k8s-advisor export -o DIR).
+# You need eksctl 0.230+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.29+ and curl. Run all commands
+#   in one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing. prepare.sh creates the S3 buckets, the AWS Backup plan with its
 #   vaults, the KMS key for Secrets and the ACM certificate.
 # The certificate is validated through DNS. If the account has no public hosted zone for the

@@ -12,8 +12,8 @@
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
 #
 # Step 1: Check and prepare the account:
-# You need kops, kubectl, Helm, curl and the AWS CLI. Run all commands in one shell, in the
-#   exported folder (k8s-advisor export -o DIR).
+# You need kops 1.36+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.13+ and curl. Run all commands in
+#   one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing. prepare.sh creates the S3 buckets and the ACM certificate.
 # The certificate is validated through DNS. If the account has no public hosted zone for the
 #   domain, the script prints the record to create and waits for it.

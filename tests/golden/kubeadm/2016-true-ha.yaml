@@ -7,8 +7,8 @@
 #     zone.
 #
 # Step 1: Check and prepare the account:
-# You need kubectl, Helm, curl and the AWS CLI. Run all commands in one shell, in the exported
-#   folder (k8s-advisor export -o DIR).
+# You need kubectl 1.28+, Helm 3.8+, the AWS CLI 2.13+ and curl. Run all commands in one shell,
+#   in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing.
 #   $ ./preflight.sh
 #
