@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from io import BytesIO
 from pathlib import Path
@@ -18,16 +18,15 @@ from advisor.errors import ExportError
 from advisor.evaluate import Evaluation
 from advisor.formats import writing
 from advisor.formats.coverage import State
-from advisor.formats.export_folder import README, REGIONS_FOLDER, list_files_with_readme
+from advisor.formats.export_folder import list_files_with_readme
 from advisor.formats.registry import get_reader
 from advisor.formats.shell import quote_shell_word
-from advisor.formats.writing import Export, ExportFile, versions
+from advisor.formats.writing import Export, versions
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.rules import Finding
 from advisor.rules.rule import Refusal
-from advisor.store.files import create_storage_error, write_file
 from advisor.store.origins import OriginalFileText
 
 _AWS: Final = "aws"
@@ -194,46 +193,6 @@ def is_directory_output(output: str) -> bool:
         return False
     path = Path(output)
     return path.is_dir() or output.endswith("/") or not (path.suffix or path.exists())
-
-
-def write_export_directory(export: Export, path: Path) -> list[str]:
-    """Write all files of ``export`` to the directory ``path`` and return their names.
-
-    The README is written last, so its presence shows that the export is complete.
-
-    Raises:
-        StorageError: A file or the directory cannot be written.
-    """
-    try:
-        path.mkdir(parents=True, exist_ok=True)
-    except (OSError, ValueError) as error:
-        raise create_storage_error(error, path, "create") from None
-    files = list_files_with_readme(export)
-    for file in files:
-        _write_export_file(file, path / file.name)
-    return [file.name for file in files]
-
-
-def find_leftover_files(path: Path, written: Collection[str]) -> list[str]:
-    """Return the add-on files, stacks, policies and Regions in ``path``, other than ``written``.
-
-    An earlier export may have left them. They are not deleted, because the user may have added or
-    edited them.
-    """
-    patterns = ("addons/*/*.yaml", "aws/*.yaml", "policies/*.json", f"{REGIONS_FOLDER}*/{README}")
-    found = {file.relative_to(path).as_posix() for each in patterns for file in path.glob(each)}
-    return sorted(found.difference(written))
-
-
-def _write_export_file(file: ExportFile, path: Path) -> None:
-    try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-        write_file(path, file.text)
-        if file.is_executable:
-            mode = path.stat().st_mode
-            path.chmod(mode | (mode & 0o444) >> 2)  # executable for everyone who can read it
-    except OSError as error:
-        raise create_storage_error(error, path, "write") from None
 
 
 def build_zip_archive(export: Export) -> bytes:

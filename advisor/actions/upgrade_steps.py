@@ -3,16 +3,28 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
+from typing import Final
 
 from advisor.actions.load import Cluster
 from advisor.actions.upgrade import UpgradeResult
 from advisor.actions.upgrade_files import StepFiles
 from advisor.errors import AdvisorError
 from advisor.store.designs import DesignStore, SavedDesignFile
-from advisor.store.files import format_path, write_file
+from advisor.store.output_folder import (
+    OutputFile,
+    OutputKind,
+    WrittenFolder,
+    open_output_folder,
+    write_output_folder,
+)
+
+_UPGRADE: Final = OutputKind(
+    "upgrade", re.compile(r"# .+: Kubernetes 1\.\d+ -\\?> 1\.\d+ \(\S+\), as of [\d-]{10}")
+)
 
 
 def select_step(result: UpgradeResult, number: int) -> StepFiles:
@@ -61,26 +73,37 @@ def apply_step(
     )
 
 
-def write_step_files(result: UpgradeResult, folder: Path) -> UpgradeResult:
-    """Write the files of each step to ``folder``, and return a result whose commands use them."""
+def write_step_files(
+    result: UpgradeResult, folder: Path, *, overwrite: bool = False
+) -> WrittenFolder:
+    """Write the files of each step to ``folder``, with a README whose commands use them.
+
+    Raises:
+        EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
+        StorageError: A file or the folder cannot be written.
+    """
+    from advisor.report.upgrade import upgrade_markdown
+
     if not result.files:
         raise AdvisorError(
             result.edit_error or "The upgrade plan has no step files to write.",
             hint=f"For the reason, run: {result.upgrade_command()}",
         )
-    copies = []
+    copies, outputs = [], []
     for number, (step, files) in enumerate(zip(result.plan.steps, result.files, strict=True), 1):
         stem = f"{number:02}-{'stop-' if step.rung.stop else ''}{step.rung.end}"
         names = _name_copies(stem, files, several_sources=bool(result.source.files))
         for source, name in names.items():
-            _create_folder((folder / name).parent)
             data = files.after[source].encode("utf-8", errors="surrogateescape")
-            write_file(folder / name, data, copy_of=Path(source))
+            outputs.append(OutputFile(name, data, copy_of=Path(source)))
         if result.source.files:
             # These commands name the source files too, so all paths start at the working directory.
             names = {source: str(folder / name) for source, name in names.items()}
         copies.append(names)
-    return replace(result, copies=tuple(copies), new_cluster=False)
+    readme = upgrade_markdown(replace(result, copies=tuple(copies), new_cluster=False))
+    outputs.append(OutputFile("README.md", readme.encode()))
+    with open_output_folder(folder):
+        return write_output_folder(folder, outputs, _UPGRADE, overwrite=overwrite)
 
 
 def _name_copies(stem: str, files: StepFiles, *, several_sources: bool) -> dict[str, str]:
@@ -92,10 +115,3 @@ def _name_copies(stem: str, files: StepFiles, *, several_sources: bool) -> dict[
         return {name: stem + Path(name).suffix for name in changed}
     top = os.path.commonpath([Path(name).absolute().resolve() for name in changed])
     return {name: str(stem / Path(name).resolve().relative_to(top)) for name in changed}
-
-
-def _create_folder(folder: Path) -> None:
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        raise AdvisorError(f"Cannot create {format_path(folder)}: {error.strerror}.") from None

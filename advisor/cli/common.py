@@ -156,6 +156,7 @@ def common_options(*options: Callable[[Callback], Callback]) -> Callable[[Callba
         @wraps(command)
         def collect(*args: Any, **values: Any) -> Any:
             _undo_interrupted_edit()
+            _undo_interrupted_folders()
             shared = {name: values.pop(name) for name in CommonOptions._fields if name in values}
             return command(*args, common=CommonOptions(**shared), **values)
 
@@ -185,6 +186,18 @@ def _undo_interrupted_edit() -> None:
             f"kept because a file of that edit has changed since. To undo it, run: k8s-advisor "
             f"designs restore {shlex.quote(format_path(path))}"
         )
+
+
+def _undo_interrupted_folders() -> None:
+    """Roll back an export that was killed, so that no folder mixes old and new files."""
+    from advisor.store.files import format_path
+    from advisor.store.folder_transaction import roll_back_interrupted_folders
+
+    try:
+        for folder in roll_back_interrupted_folders():
+            print_status(f"Restored {format_path(folder)}, because writing it was interrupted.")
+    except api.AdvisorError as error:
+        print_status(f"Warning: An output folder is incomplete. {error.message} {error.hint}")
 
 
 def report_input(*inputs: ResolvedInput) -> None:

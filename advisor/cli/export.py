@@ -15,6 +15,7 @@ from advisor.cli.options import (
     at_option,
     force_option,
     output_option,
+    overwrite_option,
     rules_option,
     tool_version_option,
 )
@@ -30,6 +31,7 @@ from advisor.errors import ExitCode
 @click.argument("design", type=DESIGN)
 @output_option
 @force_option
+@overwrite_option
 @tool_version_option
 @common_options(*INPUT_OPTIONS, rules_option, at_option)
 def export(
@@ -37,6 +39,7 @@ def export(
     design: str,
     output: str | None,
     force: bool,
+    overwrite: bool,
     tool_version: str | None,
     common: CommonOptions,
 ) -> int:
@@ -45,16 +48,19 @@ def export(
     Comments in the output explain each setting, and the header lists what TARGET does not support.
     With -o DIR, the export also has the add-ons, the scripts and a README with the commands.
 
-    Exits with 1 and writes nothing if TARGET would reject the design.
+    Exits with 1 and writes nothing if TARGET would reject the design. Exits with 2 and writes
+    nothing if that would replace a file in DIR that you wrote or edited.
     """
     from advisor.formats.writing import check_target
 
     check_target(target)
     result = api.export(common.load(design), target, tool_version=tool_version)
-    return print_export(result, output, force=force)
+    return print_export(result, output, force=force, overwrite=overwrite)
 
 
-def print_export(result: api.ExportResult, output: str | None, *, force: bool) -> int:
+def print_export(
+    result: api.ExportResult, output: str | None, *, force: bool, overwrite: bool = False
+) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
     from advisor.actions.export import is_directory_output
     from advisor.report.export import format_edit_risks
@@ -74,20 +80,18 @@ def print_export(result: api.ExportResult, output: str | None, *, force: bool) -
         )
         return ExitCode.FINDINGS
     if output is not None and is_directory_output(output):
-        _write_folder(result, Path(output))
+        _write_folder(result, Path(output), overwrite=overwrite)
     else:
         _write_main_file(result, output)
     return ExitCode.OK
 
 
-def _write_folder(result: api.ExportResult, path: Path) -> None:
-    from advisor.actions.export import find_leftover_files, write_export_directory
+def _write_folder(result: api.ExportResult, path: Path, *, overwrite: bool) -> None:
+    from advisor.actions.export_folder import write_export_directory
     from advisor.report.export import folder_lines, placeholder_lines
-    from advisor.store.files import format_path
 
-    written = write_export_directory(result.export, path)
-    leftovers = find_leftover_files(path, written)
-    summary = folder_lines(result.export, format_path(path), written, leftovers)
+    written = write_export_directory(result.export, path, overwrite=overwrite)
+    summary = folder_lines(result.export, path, written)
     for line in (*summary, *placeholder_lines(result.export)):
         print_status(line)
 

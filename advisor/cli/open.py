@@ -19,6 +19,7 @@ from advisor.cli.options import (
     force_option,
     list_design_names,
     output_option,
+    overwrite_option,
     profile_option,
     rules_option,
     tool_version_option,
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
 )
 @output_option
 @force_option
+@overwrite_option
 @tool_version_option
 @click.option("--read-only", is_flag=True, help="Disable saving designs and refreshing prices.")
 @click.pass_obj
@@ -46,6 +48,7 @@ def open_design(
     target: str | None,
     output: str | None,
     force: bool,
+    overwrite: bool,
     tool_version: str | None,
     read_only: bool,
     common: CommonOptions,
@@ -60,7 +63,12 @@ def open_design(
     require_design(design, common)
     if target is None:
         reject_options_without_export(
-            (("--output", output), ("--tool-version", tool_version), ("--force", force))
+            (
+                ("--output", output),
+                ("--tool-version", tool_version),
+                ("--force", force),
+                ("--overwrite", overwrite),
+            )
         )
         return _run_wizard(design, common, read_only=read_only).exit_code
     from advisor.formats.writing import check_target
@@ -75,7 +83,8 @@ def open_design(
         if result.design is None:
             return result.exit_code
         cluster = api.load(result.design, common.open_context(quiet=True))
-    return print_export(api.export(cluster, target, tool_version=tool_version), output, force=force)
+    exported = api.export(cluster, target, tool_version=tool_version)
+    return print_export(exported, output, force=force, overwrite=overwrite)
 
 
 def _run_wizard(

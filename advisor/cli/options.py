@@ -85,6 +85,12 @@ output_option = click.option(
     ),
 )
 
+overwrite_option = click.option(
+    "--overwrite",
+    is_flag=True,
+    help="Replace files in DIR that you wrote or edited, and keep a copy of each.",
+)
+
 force_option = click.option(
     "--force", is_flag=True, help="Export even if TARGET would reject the design."
 )

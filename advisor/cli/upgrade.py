@@ -15,6 +15,7 @@ from advisor.cli.options import (
     INPUT_OPTIONS,
     at_option,
     aws_profile_option,
+    overwrite_option,
 )
 from advisor.cli.output import (
     color_diff,
@@ -72,6 +73,7 @@ from advisor.report.text import format_count
     metavar="DIR",
     help="Write the updated cluster file for each upgrade step, and a README, to DIR.",
 )
+@overwrite_option
 @click.option(
     "--calendar",
     is_flag=True,
@@ -97,6 +99,7 @@ def upgrade(
     step: int | None,
     in_place: bool,
     output: str | None,
+    overwrite: bool,
     calendar: bool,
     output_format: str,
     common: CommonOptions,
@@ -136,7 +139,7 @@ def upgrade(
     if step is not None:
         return _print_step(cluster, result, step, in_place=in_place)
     if output is not None:
-        return _write_steps(result, Path(output))
+        return _write_steps(result, Path(output), overwrite=overwrite)
     return _print_plan(cluster, result, output_format)
 
 
@@ -180,17 +183,18 @@ def _print_step(
     return ExitCode.FINDINGS if result.plan.blocked or step.refused else ExitCode.OK
 
 
-def _write_steps(result: api.UpgradeResult, folder: Path) -> int:
+def _write_steps(result: api.UpgradeResult, folder: Path, *, overwrite: bool) -> int:
     from advisor.actions.upgrade_steps import write_step_files
-    from advisor.report.upgrade import upgrade_markdown
-    from advisor.store.files import format_path, write_file
+    from advisor.report.export import describe_existing_files
+    from advisor.store.files import format_path
 
-    written = write_step_files(result, folder)
-    write_file(folder / "README.md", upgrade_markdown(written))
+    written = write_step_files(result, folder, overwrite=overwrite)
     print_status(
-        f"Wrote {format_count(sum(map(len, written.copies)), 'file')} and a README to "
+        f"Wrote {format_count(len(written.files) - 1, 'file')} and a README to "
         f"{format_path(folder)}. Start with README.md."
     )
+    for line in describe_existing_files(folder, written):
+        print_status(line)
     return ExitCode.FINDINGS if result.plan.blocked else ExitCode.OK
 
 

@@ -24,8 +24,8 @@ from advisor.inputs.options import InputOptions
 from advisor.inputs.projects import Project, find_projects
 from advisor.inputs.resolved import STDIN, InputKind, LoadedDesign, ResolvedInput
 from advisor.model.text import MAX_PLAN_BYTES, convert_to_utf8, detect_bom_encoding, printable
-from advisor.store.designs import DesignStore, SavedDesignFile, compute_digest
-from advisor.store.files import is_spelled_as_path
+from advisor.store.designs import DesignStore, SavedDesignFile
+from advisor.store.files import compute_digest, is_spelled_as_path
 
 _DEFAULTS: Final = InputOptions()
 

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from advisor.formats.coverage import Coverage, State
 from advisor.formats.export_folder import COVERAGE, README, list_manual_steps
 from advisor.formats.writing import Export
 from advisor.model.text import printable
 from advisor.report.text import format_count, wrap_text
+from advisor.store.files import format_path
+from advisor.store.output_folder import WrittenFolder
 
 
 def coverage_lines(exported: Export) -> list[str]:
@@ -34,27 +37,41 @@ def placeholder_lines(exported: Export) -> list[str]:
     return ["Fill in before you deploy:", *lines] if lines else []
 
 
-def folder_lines(
-    exported: Export, folder: str, written: Sequence[str], leftovers: Sequence[str]
-) -> list[str]:
+def folder_lines(exported: Export, folder: Path, written: WrittenFolder) -> list[str]:
     """Summarize a folder export. Its README and coverage report have the details."""
     steps = list_manual_steps(exported)
     approximated = [
         each for each in exported.coverage if each.state is State.APPROXIMATED and each not in steps
     ]
-    lines = [f"Wrote {format_count(len(written), 'file')} to {folder}. Start with {README}."]
+    files = format_count(len(written.files) - len(written.kept), "file")
+    lines = [f"Wrote {files} to {format_path(folder)}. Start with {README}."]
     if steps:
         lines.append(f"{README} lists {format_count(len(steps), 'manual step')}.")
     if approximated:
         lines.append(
             f"{COVERAGE} explains {format_count(len(approximated), 'approximated field')}."
         )
-    if leftovers:
-        names = printable(", ".join(leftovers), 2_000)
-        lines += wrap_text(
-            f"In the folder, but not part of this export: {names}.", "", hanging="  "
+    notes = describe_existing_files(folder, written)
+    return [*lines, *(line for note in notes for line in wrap_text(note, "", hanging="  "))]
+
+
+def describe_existing_files(folder: Path, written: WrittenFolder) -> Iterator[str]:
+    """Say what happened to the files that were already in an output folder."""
+    if written.kept:
+        yield f"Kept your {_join_names(written.kept)}."
+    if written.backends:
+        yield f"Moved your Terraform backend to {_join_names(written.backends)}."
+    if written.copied:
+        yield (
+            f"Replaced {_join_names(written.copied)}. If you had edits there, take them from the "
+            f"copies in {format_path(folder / written.copies_folder)}"
         )
-    return lines
+    if written.leftovers:
+        yield f"In the folder, but not part of this output: {_join_names(written.leftovers)}."
+
+
+def _join_names(names: Sequence[str]) -> str:
+    return printable(", ".join(names), 2_000)
 
 
 def _field_lines(heading: str, fields: Sequence[Coverage]) -> list[str]:

@@ -20,6 +20,7 @@ from advisor.model.text import MAX_BYTES, MAX_FOREIGN_BYTES
 from advisor.store.edit_journal import EditJournal, InterruptedEdit, JournalEntry
 from advisor.store.files import (
     append_name_suffix,
+    compute_digest,
     create_storage_error,
     create_temporary_name,
     format_path,
@@ -480,11 +481,6 @@ def _serialize_design(design: Design) -> str:
 
 def _encode_text(text: str) -> bytes:
     return text.encode("utf-8", errors="surrogateescape")
-
-
-def compute_digest(data: bytes) -> str:
-    """Return the SHA-256 digest of a file's content."""
-    return hashlib.sha256(data).hexdigest()
 
 
 def _describe_saved_file(target: _ResolvedReference, data: bytes) -> SavedDesignFile:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import hashlib
 import os
 import re
 import stat
@@ -97,10 +98,15 @@ def write_file(
         target = path.resolve()
         temporary = target.with_name(temporary_name or create_temporary_name())
         _replace_atomically(
-            target, temporary, data, mode, _allowed_permissions(copy_of), durable=durable
+            target, temporary, data, mode, get_allowed_permissions(copy_of), durable=durable
         )
     except (OSError, ValueError, RuntimeError) as error:
         raise create_storage_error(error, path, "write") from None
+
+
+def compute_digest(data: bytes) -> str:
+    """Return the SHA-256 digest of a file's content."""
+    return hashlib.sha256(data).hexdigest()
 
 
 def create_temporary_name() -> str:
@@ -142,7 +148,8 @@ def _get_file_mode(path: Path) -> int | None:
         return None
 
 
-def _allowed_permissions(source: Path | None) -> int:
+def get_allowed_permissions(source: Path | None) -> int:
+    """Return the permissions that a copy of ``source`` may have."""
     mode = None if source is None else _get_file_mode(source)
     # The owner can always write, so that a copy of a read-only file can be regenerated.
     return 0o7777 if mode is None else stat.S_IMODE(mode) | stat.S_IRWXU

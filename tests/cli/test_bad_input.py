@@ -182,7 +182,7 @@ def test_a_folder_is_no_file(run: Run, tmp_path: Path) -> None:
     assert "No cluster configuration files found in a.yaml" in done.err
     assert run("export", "kops", "ha-kops", "-o", "a.yaml").code == ExitCode.OK
     assert {path.name for path in (tmp_path / "a.yaml").iterdir()} == {
-        "ha-kops.yaml", "README.md", "COVERAGE.md", "addons", "aws",
+        "ha-kops.yaml", "README.md", "COVERAGE.md", "addons", "aws", ".k8s-advisor-files",
         "common.sh", "preflight.sh", "prepare.sh", "smoke.sh", "teardown.sh",
     }  # fmt: skip
 

@@ -54,6 +54,7 @@ def exported(target: str, design: str) -> Texts:
     return {
         file.name: _of_any_release(file.read_text(encoding="utf-8"))
         for file in sorted(folder.rglob("*.*"))
+        if file.name != ".k8s-advisor-files"  # its digests depend on the release
     }
 
 

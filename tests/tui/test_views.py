@@ -201,7 +201,20 @@ async def test_an_export_of_several_files_is_written_to_a_folder(
         folder = tmp_path / "spot-saver-eksctl"
         written = {str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file()}
         files = (*export_.files, *export_.deployment_files)
-        assert written == {export_.file, *(file.name for file in files), "README.md", "COVERAGE.md"}
+        names = {export_.file, *(file.name for file in files), "README.md", "COVERAGE.md"}
+        assert written == {*names, ".k8s-advisor-files"}
+
+        (folder / "README.md").write_text("mine")
+        await pilot.press("enter", "enter")
+        assert "You wrote or edited 1 file" in await settled(pilot)
+        await pilot.press("enter")
+        await settled(pilot)
+        assert (folder / "README.md").read_text() == "mine", "Cancel is the default"
+        await pilot.press("enter", "enter")
+        await settled(pilot)
+        await pilot.press("r")
+        assert "Replaced README.md" in await settled(pilot)
+        assert (folder / ".k8s-advisor-copies/1/README.md.bak").read_text() == "mine"
 
 
 async def test_an_imported_design_is_exported_as_an_edit_of_its_file(

@@ -18,8 +18,8 @@ from advisor.actions.export import (
     is_directory_output,
     merge_into_original_file,
     rename_main_file_in_commands,
-    write_export_directory,
 )
+from advisor.actions.export_folder import write_export_directory
 from advisor.errors import AdvisorError, StorageError, UnsupportedControlPlaneError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import convert_to_other_platforms
@@ -28,9 +28,11 @@ from advisor.formats.diff import unified_diff
 from advisor.formats.export_folder import README, list_export_files
 from advisor.formats.writing import export, targets
 from advisor.report.effects import describe_effect
+from advisor.report.export import describe_existing_files
 from advisor.report.text import format_count
 from advisor.session import compute_effect
 from advisor.store.files import write_file
+from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError, WrittenFolder
 from advisor.tui.background import BackgroundSearch
 from advisor.tui.placeholders import list_placeholders
 from advisor.tui.screens.dialogs import Ask, AskLine, DialogChoice, show_error_dialog
@@ -76,9 +78,12 @@ async def write_export(app: App[Any], ready: ExportResult, name: str, own: str =
     if path is None:
         return ""
     folder = is_directory_output(str(path))
+    notes: list[str] = []
     try:
         if folder:
-            write_export_directory(export, path)
+            if (written := await _write_folder(app, export, path)) is None:
+                return ""
+            notes += describe_existing_files(path, written)
         else:
             write_file(path, rename_main_file_in_commands(export, path.name).text)
     except AdvisorError as problem:
@@ -87,7 +92,22 @@ async def write_export(app: App[Any], ready: ExportResult, name: str, own: str =
     next_step = (
         "" if own else _describe_next_command(export, path, folder=folder)
     )  # the cluster already exists
-    return f"✓ Written: {path.absolute()}\n{next_step}"
+    return "\n".join((f"✓ Written: {path.absolute()}", *notes, next_step))
+
+
+async def _write_folder(app: App[Any], export: Export, path: Path) -> WrittenFolder | None:
+    """Write the folder, and ask before replacing the user's files. Return None if cancelled."""
+    try:
+        return write_export_directory(export, path)
+    except EditedFilesError as conflict:
+        question = Ask(
+            f"You wrote or edited {format_count(len(conflict.names), 'file')} in {path}.",
+            f"{', '.join(conflict.names)}\n\nReplacing keeps a copy of each in {COPIES_FOLDER}.",
+            (DialogChoice("cancel", "c", "Cancel"), DialogChoice("replace", "r", "Replace")),
+        )
+    if await app.push_screen_wait(question) != "replace":
+        return None
+    return write_export_directory(export, path, overwrite=True)
 
 
 async def write_report(app: App[Any], record: DecisionRecord, page: str, name: str) -> str:
@@ -139,9 +159,7 @@ async def _prompt_for_output_path(
     if answer is None:
         return None
     path = Path(answer).expanduser()
-    if path.exists() and not await _confirm_overwrite(
-        app, path, folder=is_directory_output(str(path))
-    ):
+    if path.is_file() and not await _confirm_overwrite(app, path):
         return None
     return path
 
@@ -156,14 +174,10 @@ async def _confirm_write_despite_errors(app: App[Any], ready: ExportResult) -> b
     return await app.push_screen_wait(question) == "write"
 
 
-async def _confirm_overwrite(app: App[Any], path: Path, *, folder: bool) -> bool:
+async def _confirm_overwrite(app: App[Any], path: Path) -> bool:
     answers = (DialogChoice("replace", "r", "Replace"), DialogChoice("cancel", "c", "Cancel"))
-    lost = (
-        "Existing files with the same names as the exported files will be replaced."
-        if folder
-        else "Its content will be lost."
-    )
-    return await app.push_screen_wait(Ask(f"{path} already exists.", lost, answers)) == "replace"
+    question = Ask(f"{path} already exists.", "Its content will be lost.", answers)
+    return await app.push_screen_wait(question) == "replace"
 
 
 def _check_path(text: str) -> None:

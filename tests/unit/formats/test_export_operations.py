@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
-from advisor.actions.export import find_leftover_files, write_export_directory
+from advisor.actions.export_folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.export_folder import list_files_with_readme
 from advisor.formats.writing import Export, export
@@ -61,11 +61,11 @@ def test_files_of_an_earlier_export_are_named_and_kept(tmp_path: Path) -> None:
     first = write_export_directory(
         export_preset("kops", "dev", {"autoscaling.keda": True}), tmp_path
     )
-    assert find_leftover_files(tmp_path, first) == []
+    assert first.leftovers == ()
     second = write_export_directory(export_preset("kops", "dev"), tmp_path)
-    leftovers = find_leftover_files(tmp_path, second)
-    assert leftovers == sorted(set(first) - set(second))
-    assert "addons/values/keda.yaml" in leftovers
+    assert list(second.leftovers) == sorted(set(first.files) - set(second.files))
+    assert "addons/values/keda.yaml" in second.leftovers
+    assert all((tmp_path / name).is_file() for name in second.leftovers)
 
 
 @pytest.mark.parametrize(
@@ -214,13 +214,13 @@ def test_nothing_applies_the_files_that_an_earlier_export_left(tmp_path: Path) -
     }
     earlier = write_export_directory(export_preset("terraform", "eks-auto"), tmp_path)
     written = write_export_directory(export_preset("terraform", "eks-auto", bare), tmp_path)
-    left = set(earlier) - set(written)
+    left = set(earlier.files) - set(written.files)
     assert {"addons/gitops/velero.yaml", "aws/backups.yaml"} <= left
-    assert find_leftover_files(tmp_path, written) == sorted(left)
+    assert list(written.leftovers) == sorted(left)
     assert not any(name.endswith((".sh", ".tf")) for name in left)
     assert "resource" not in (tmp_path / "controllers.tf").read_text()
     acting = "".join(
-        (tmp_path / name).read_text() for name in written if name.endswith((".sh", ".tf"))
+        (tmp_path / name).read_text() for name in written.files if name.endswith((".sh", ".tf"))
     )
     assert [name for name in left if name in acting] == []
     assert not re.search(r"(addons|aws|policies)/\S*\*|-f addons", acting)

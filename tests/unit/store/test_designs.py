@@ -18,10 +18,11 @@ from advisor.inputs import InputKind, classify_reference, open_design
 from advisor.model.design import Design
 from advisor.model.document import read_design, write_design
 from advisor.model.text import MAX_BYTES
-from advisor.store.designs import ConflictError, DesignStore, NameTaken, compute_digest
+from advisor.store.designs import ConflictError, DesignStore, NameTaken
 from advisor.store.files import (
     MAX_DESIGN_NAME_LENGTH,
     InvalidDesignName,
+    compute_digest,
     get_data_folder,
     is_path,
     is_valid_design_name,

@@ -1,8 +1,5 @@
 """An edit of several files is all or nothing, wherever the process is killed."""
 
-import os
-import signal
-import sys
 from itertools import count
 
 import pytest
@@ -11,12 +8,12 @@ from advisor.__main__ import main
 from advisor.errors import AdvisorError, StorageError
 from advisor.store import designs
 from advisor.store.designs import DesignStore
+from tests.support.interruptions import at_operation, run_killed
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 
 OLD = {"main.tf": "old main\n", "nodes.tf": "", "prod.tfvars": "old secret\n"}
 NEW = {name: f"new {name}\n" for name in OLD}
-DISK_OPERATIONS = {"open", "write", "flush", "fchmod", "fsync", "replace", "unlink", "mkdir"}
 
 
 class Project:
@@ -39,31 +36,6 @@ class Project:
         second = self.folder / "nodes.tf"
         assert run_killed(self.edit, lambda: second.stat().st_size)
         return self
-
-
-def run_killed(action, should_kill):
-    """Run ``action`` in a child process; return whether it was killed at a disk operation."""
-
-    def watch(_frame, event, function):
-        if event == "c_call" and function.__name__ in DISK_OPERATIONS and should_kill():
-            os.kill(os.getpid(), signal.SIGKILL)
-
-    if (child := os.fork()) == 0:
-        code = 1
-        try:
-            sys.setprofile(watch)
-            action()
-            code = 0
-        finally:
-            os._exit(code)
-    code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
-    assert code in (0, -signal.SIGKILL)
-    return code != 0
-
-
-def at_operation(number):
-    operations = count()
-    return lambda: next(operations) == number
 
 
 @pytest.fixture

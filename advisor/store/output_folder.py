@@ -1,0 +1,233 @@
+"""Write generated files to a folder without losing anything that the user wrote or edited.
+
+A record in the folder has the digest of each generated file. Only a file that still matches it is
+replaced without asking.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import re
+import stat
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from itertools import count
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from advisor.errors import StorageError
+from advisor.model.text import printable
+from advisor.store.files import (
+    compute_digest,
+    create_storage_error,
+    format_path,
+    get_allowed_permissions,
+)
+from advisor.store.folder_transaction import (
+    FileReplacement,
+    lock_output_folder,
+    replace_files,
+    roll_back_folder,
+)
+
+RECORD: Final = ".k8s-advisor-files"
+COPIES_FOLDER: Final = ".k8s-advisor-copies"
+# Terraform, Argo CD and Flux select files by their suffix, the last two also in hidden folders.
+COPY_SUFFIX: Final = ".bak"
+
+_Digests = dict[str, str]
+
+
+class OutputFile(NamedTuple):
+    """A generated file. Its name is relative to the folder."""
+
+    name: str
+    data: bytes
+    is_executable: bool = False
+    is_user_owned: bool = False
+    """Whether an existing file of this name is kept as it is."""
+    copy_of: Path | None = None
+    """A source that may hold secrets. Group and others get no permission that they lack on it."""
+
+
+class OutputKind(NamedTuple):
+    """The command that writes a folder. One command never replaces another's files silently."""
+
+    name: str
+    readme_title: re.Pattern[str]
+    """Matches the first line of the README in a folder from a release that kept no record."""
+
+
+@dataclass(frozen=True, slots=True)
+class WrittenFolder:
+    """What writing a folder did. All names are relative to it."""
+
+    files: tuple[str, ...]
+    """All files of the output, including the ``kept`` ones."""
+    kept: tuple[str, ...] = ()
+    """The user's files that already existed and were left as they are."""
+    copied: tuple[str, ...] = ()
+    """Replaced files that may have had edits. Each has a copy in ``copies_folder``."""
+    copies_folder: str = ""
+    leftovers: tuple[str, ...] = ()
+    """Files that an earlier output had and this one does not. They are not deleted."""
+    backends: tuple[str, ...] = ()
+    """Files that received the Terraform backend of a replaced file."""
+
+
+class EditedFilesError(StorageError):
+    """Writing a folder would replace files that the user wrote or edited."""
+
+    def __init__(self, folder: Path, names: Sequence[str]) -> None:
+        listing = "".join(f"\n  {printable(name, 200)}" for name in names)
+        super().__init__(
+            f"Nothing was written to {format_path(folder)}, because it would replace what you "
+            f"wrote or edited in:{listing}",
+            hint=f"Choose another folder, or use --overwrite, which keeps a copy of each file in "
+            f"{COPIES_FOLDER}.",
+        )
+        self.names = tuple(names)
+
+
+@contextmanager
+def open_output_folder(folder: Path) -> Iterator[None]:
+    """Create and lock ``folder``, and undo an interrupted write, so that it can be read.
+
+    Raises:
+        StorageError: The folder cannot be created, read or locked.
+    """
+    created: list[Path] = []
+    doing = "create"
+    try:
+        created = [path for path in (folder, *folder.parents) if not path.exists()]
+        folder.mkdir(parents=True, exist_ok=True)
+        doing = "write"
+        with lock_output_folder(folder):
+            roll_back_folder(folder)
+            yield
+    except (OSError, ValueError) as error:
+        raise create_storage_error(error, folder, doing) from None
+    finally:
+        for path in created:
+            with suppress(OSError):
+                path.rmdir()  # succeeds only if nothing was written
+
+
+def write_output_folder(
+    folder: Path, files: Sequence[OutputFile], kind: OutputKind, *, overwrite: bool = False
+) -> WrittenFolder:
+    """Write all ``files`` or none to a ``folder`` that ``open_output_folder`` has opened.
+
+    Raises:
+        EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
+        StorageError: A write failed, and the folder has its old content.
+    """
+    record = _read_record(folder)
+    recorded = (record or {}).get(kind.name, {})
+    kept = [file.name for file in files if file.is_user_owned and (folder / file.name).exists()]
+    generated = [file for file in files if file.name not in kept]
+    changed = [file for file in generated if not _is_up_to_date(folder / file.name, file)]
+    edited = [file.name for file in changed if _is_edited(folder / file.name, file, recorded)]
+    if edited and not overwrite and not (record is None and _is_earlier_output(folder, kind)):
+        raise EditedFilesError(folder, edited)
+
+    copies_folder = _choose_copies_folder(folder) if edited else ""
+    copy_names = {name: f"{copies_folder}/{name}{COPY_SUFFIX}" for name in edited}
+    leftovers = _find_leftovers(folder, recorded, files)
+    digests = leftovers | {
+        file.name: _hash_content(file.data) for file in generated if not file.is_user_owned
+    }
+    bookkeeping = _list_bookkeeping_files(folder, (record or {}) | {kind.name: digests}, edited)
+    replacements = [
+        _plan_replacement(folder, file, copy_names.get(file.name, ""))
+        for file in (*changed, *bookkeeping)
+    ]
+    if replacements:
+        replace_files(folder, replacements)
+    names = tuple(file.name for file in files)
+    return WrittenFolder(names, tuple(kept), tuple(edited), copies_folder, tuple(sorted(leftovers)))
+
+
+def _read_record(folder: Path) -> dict[str, _Digests] | None:
+    """Return the digests by kind and file name, or None if the folder has no record."""
+    if not os.path.lexists(folder / RECORD):
+        return None
+    try:
+        kinds = json.loads(_read_content(folder / RECORD) or b"")["sha256"]
+        return {kind: dict(digests.items()) for kind, digests in kinds.items()}
+    except (ValueError, TypeError, KeyError, AttributeError, RecursionError):
+        return {}  # such as after a merge conflict: every file then counts as edited
+
+
+def _list_bookkeeping_files(
+    folder: Path, record: Mapping[str, _Digests], copied: Sequence[str]
+) -> Iterator[OutputFile]:
+    about = "The files that k8s-advisor generated. Commit this file with them."
+    text = json.dumps({"about": about, "sha256": record}, indent=1, sort_keys=True) + "\n"
+    if not _is_up_to_date(folder / RECORD, file := OutputFile(RECORD, text.encode())):
+        yield file
+    gitignore = f"{COPIES_FOLDER}/.gitignore"
+    if copied and not os.path.lexists(folder / gitignore):
+        yield OutputFile(gitignore, b"*\n")
+
+
+def _is_earlier_output(folder: Path, kind: OutputKind) -> bool:
+    readme = (_read_content(folder / "README.md") or b"").decode("utf-8-sig", errors="replace")
+    return kind.readme_title.fullmatch(readme.partition("\n")[0].strip()) is not None
+
+
+def _is_up_to_date(path: Path, file: OutputFile) -> bool:
+    content = _read_content(path)
+    return content == file.data and (not file.is_executable or os.access(path, os.X_OK))
+
+
+def _is_edited(path: Path, file: OutputFile, recorded: _Digests) -> bool:
+    if not os.path.lexists(path):
+        return False
+    content = _read_content(path)
+    if content is None or path.is_symlink():
+        return True
+    return _hash_content(content) not in (recorded.get(file.name), _hash_content(file.data))
+
+
+def _hash_content(data: bytes) -> str:
+    # Git may convert line endings on checkout, which is not an edit.
+    return compute_digest(data.replace(b"\r\n", b"\n"))
+
+
+def _read_content(path: Path) -> bytes | None:
+    """Return the content of a regular file, or None for anything else."""
+    try:
+        return path.read_bytes() if path.is_file() else None
+    except OSError as error:
+        raise create_storage_error(error, path, "read") from None
+
+
+def _find_leftovers(folder: Path, recorded: _Digests, files: Sequence[OutputFile]) -> _Digests:
+    names = {file.name for file in files}
+    return {
+        name: digest
+        for name, digest in recorded.items()
+        if name not in names and os.path.lexists(folder / name)
+    }
+
+
+def _choose_copies_folder(folder: Path) -> str:
+    names = (f"{COPIES_FOLDER}/{number}" for number in count(1))
+    return next(name for name in names if not os.path.lexists(folder / name))
+
+
+def _plan_replacement(folder: Path, file: OutputFile, copy_name: str) -> FileReplacement:
+    path = folder / file.name
+    exists = path.is_file()
+    if exists and not os.access(path, os.W_OK):
+        # A rename would get around the write protection.
+        raise create_storage_error(PermissionError(errno.EACCES, ""), path, "write")
+    permissions = stat.S_IMODE(path.stat().st_mode) if exists else 0o666
+    if file.is_executable:
+        permissions |= (permissions & 0o444) >> 2  # for everyone who can read it
+    permissions &= get_allowed_permissions(file.copy_of)
+    return FileReplacement(file.name, file.data, permissions, copy_name, exact_permissions=exists)
