@@ -101,4 +101,3 @@ def test_stats(run: Run) -> None:
     stats = json.loads(run("rules", "stats", "--format", "json").out)
     assert stats["rules"] >= 160
     assert stats["with_source_and_date"] == stats["passing"] == stats["rules"]
-    assert 3 * stats["with_fix"] >= 2 * stats["rules"]

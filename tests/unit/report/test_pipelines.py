@@ -3,7 +3,6 @@
 import json
 import re
 import shlex
-import shutil
 import subprocess
 from dataclasses import replace
 from datetime import date
@@ -84,7 +83,7 @@ def test_sarif_result_without_a_line_is_not_located_at_a_directory():
     assert location["physicalLocation"]["artifactLocation"]["uri"] == "infra/eks.tf"
 
 
-@pytest.mark.skipif(not shutil.which("jq"), reason="needs jq: apt-get install jq")
+@pytest.mark.needs("jq")
 def test_documented_workflow_uploads_only_new_findings():
     guide = (Path(__file__).parents[3] / "docs/ci.md").read_text("utf-8")
     command = shlex.split(re.search("run: (jq '.*')", guide)[1])

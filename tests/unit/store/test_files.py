@@ -4,8 +4,10 @@ import errno
 import os
 import stat
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import pytest
@@ -16,7 +18,24 @@ from advisor.model.text import MAX_BYTES
 from advisor.store.designs import DesignStore
 from advisor.store.files import make_folder, read_file, write_file
 
-AS_ROOT = pytest.mark.skipif(os.geteuid() == 0, reason="root may write everywhere")
+NOBODY = 65534
+
+
+@contextmanager
+def drop_root() -> Iterator[Path]:
+    """Yield a folder of the current user, who is not root meanwhile: root may write everywhere."""
+    import filelock  # noqa: F401 - another user may be unable to read the installation
+
+    with TemporaryDirectory() as folder:
+        if os.geteuid() != 0:
+            yield Path(folder)
+            return
+        os.chown(folder, NOBODY, -1)
+        os.setresuid(NOBODY, NOBODY, 0)
+        try:
+            yield Path(folder)
+        finally:
+            os.setresuid(0, 0, 0)
 
 
 def failing(number: int) -> Callable[..., Any]:
@@ -219,9 +238,13 @@ def test_paths_with_control_characters_are_shown_safely(tmp_path: Path) -> None:
     assert str(caught.value).replace("\n", "").isprintable()
 
 
-@AS_ROOT
-def test_permissions_are_respected(tmp_path: Path) -> None:
-    path = tmp_path / "a.yaml"
+def test_permissions_are_respected() -> None:
+    with drop_root() as folder:
+        check_permissions(folder)
+
+
+def check_permissions(folder: Path) -> None:
+    path = folder / "a.yaml"
     path.write_text("old")
     path.chmod(0o400)
     with pytest.raises(StorageError, match="permission denied"):
@@ -230,14 +253,14 @@ def test_permissions_are_respected(tmp_path: Path) -> None:
     with pytest.raises(StorageError, match="permission denied"):
         read_file(path)
     path.chmod(0o600)
-    tmp_path.chmod(0o500)
+    folder.chmod(0o500)
     try:
         with pytest.raises(StorageError, match="permission denied"):
             write_file(path, "new")
         with pytest.raises(StorageError, match="permission denied"):
-            DesignStore(tmp_path / "home").save("prod", Design(name="prod"))
+            DesignStore(folder / "home").save("prod", Design(name="prod"))
     finally:
-        tmp_path.chmod(0o700)
+        folder.chmod(0o700)
     assert path.read_text() == "old"
 
 

@@ -44,7 +44,7 @@ def test_addon_update_repeats_the_role_only_if_there_is_one(role):
     assert (f"--service-account-role-arn={role}" in update) == bool(role)
 
 
-@pytest.mark.skipif(not shutil.which("jq"), reason="needs jq")
+@pytest.mark.needs("jq")
 def test_new_node_group_copies_only_what_can_be_set_at_creation():
     kept = {"subnets": ["subnet-0a"], "diskSize": 80, "scalingConfig": {"minSize": 0}}
     tags = {"Team": "web", "aws:cloudformation:stack-name": "shop"}

@@ -90,10 +90,8 @@ def test_every_field_of_the_model_has_a_verdict() -> None:
     assert known - set(patterns()) == set(), "verdicts of fields that are gone"
 
 
-@pytest.mark.parametrize("name", names())
+@pytest.mark.parametrize("name", [name for name in names() if not load(name).control_plane.managed])
 def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     design = load(name)
-    if design.control_plane.managed:
-        pytest.skip("another flavour")
     found = [each.path for each in coverage_of("cloudformation", design, CATALOG)]
     assert found == [field.path for field in fields(design)]

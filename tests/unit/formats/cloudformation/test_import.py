@@ -96,10 +96,7 @@ def with_names() -> dict[str, Design]:
 @pytest.mark.parametrize("name", with_names())
 def test_an_export_gives_the_design_back(name: str) -> None:
     """What a template says of a design is in the design that is read from it."""
-    try:
-        before = exported(with_names()[name])
-    except AdvisorError:
-        pytest.skip("not a design for CloudFormation")
+    before = exported(with_names()[name])
     found = imported(before)
     assert tree(export_again(with_names()[name], found)) == tree(before)
     assert [each.finding.rule for each in found.findings] == []

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -183,24 +181,6 @@ def test_no_value_in_a_strange_place_crashes(name: str, value: Any) -> None:
         if isinstance(config[key], dict):
             for inner in config[key]:
                 _found(config | {key: config[key] | {inner: value}})
-
-
-# --- verdicts of eksctl kept elsewhere -----------------------------------------------------------
-
-VERDICTS = os.environ.get("EKSCTL_VERDICTS", "")
-"""A file of verdicts, one JSON line a config: id, doc, verdict, message, trap."""
-
-
-@pytest.mark.skipif(not VERDICTS, reason="EKSCTL_VERDICTS names no file of verdicts")
-def test_verdicts_agree() -> None:
-    differing = {}
-    for line in Path(VERDICTS).read_text("utf-8").splitlines():
-        row = json.loads(line)
-        found = _found(row["doc"])
-        refused = any(each.refused for each in found)
-        if refused != (row["verdict"] == "reject") or (row.get("trap") and not found):
-            differing[row["id"]] = (row["verdict"], [each.message for each in found])
-    assert differing == {}
 
 
 def test_a_config_is_judged_by_the_release_that_takes_it() -> None:

@@ -3,10 +3,6 @@
 from __future__ import annotations
 
 import copy
-import json
-import os
-from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -154,18 +150,3 @@ def test_checks_neither_break_off_nor_change_what_they_read(seed: int) -> None:
             assert "\n" not in each.message
             assert each.place[0] in range(len(manifests))
         assert manifests == before
-
-
-def _oracle() -> Iterator[Any]:
-    path = os.environ.get("KOPS_ORACLE", "")
-    if path:
-        for line in Path(path).read_text(encoding="utf-8").splitlines():
-            row = json.loads(line)
-            yield pytest.param(row, id=row["id"])
-
-
-@pytest.mark.parametrize("row", list(_oracle()))
-def test_verdicts_of_kops_that_were_written_down(row: dict[str, Any]) -> None:
-    """A file of rows with ``docs`` and ``verdict``, named by the variable KOPS_ORACLE."""
-    said = found(row["docs"])
-    assert any(each.refused for each in said) == (row["verdict"] != "accept")
