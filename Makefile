@@ -23,13 +23,14 @@ REQUIRE_MICROMAMBA = command -v micromamba >/dev/null || { \
 }
 
 .POSIX:
-.PHONY: help run test test-all corpus lint docs site pictures bench clean
+.PHONY: help run test test-all durations corpus lint docs site pictures bench clean
 .PHONY: oracles opentofu kubernetes checkov conformance conformance-full
 
 help:
 	@echo "make run               start the wizard; without a terminal, print results for $(DESIGN)"
-	@echo "make test              lint, types, import contracts and tests"
+	@echo "make test              lint, types, import contracts and the fast tests"
 	@echo "make test-all          the same, with slow tests and 100 examples per property"
+	@echo "make durations         measure all tests, and record which ones make test leaves out"
 	@echo "make lint              lint, types, import contracts and terminology"
 	@echo "make corpus            list changed results and record them as expected"
 	@echo "make conformance       check exports and imports with the real tools (oracles)"
@@ -60,6 +61,9 @@ test: lint
 
 test-all: lint
 	$(PYTEST) -n 2 --exhaustive $(PYTEST_ARGS)
+
+durations: $(VENV)/.installed-dev
+	$(PYTEST) -n 2 --record-durations $(PYTEST_ARGS)
 
 corpus: $(VENV)/.installed-dev
 	$(BIN)/python -m tests.corpus

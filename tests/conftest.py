@@ -5,7 +5,7 @@ from __future__ import annotations
 import gc
 import os
 import signal
-from collections import Counter
+import tempfile
 from pathlib import Path
 
 import pytest
@@ -13,6 +13,7 @@ from hypothesis import HealthCheck, settings
 
 from tests.support.compiled_rules import share_compiled_rules
 from tests.support.programs import require_program
+from tests.support.slow_tests import DurationRecorder, SlowTestSelection
 
 # A deadline measures how busy the machine is, not the code; speed has its own benchmarks.
 _ANY_SPEED = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -48,10 +49,18 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         action="store_true",
         help="like --thorough, with the largest samples",
     )
+    parser.addoption(
+        "--record-durations",
+        action="store_true",
+        help="run slow tests too, and update tests/slow_tests.txt with the measured CPU times",
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.option.thorough |= config.option.exhaustive
+    config.pluginmanager.register(SlowTestSelection(config))
+    if config.getoption("record_durations"):
+        config.pluginmanager.register(DurationRecorder(config))
     if config.getoption("thorough"):
         settings.load_profile("thorough")
     if config.getoption("hypothesis_seed") is not None:  # derandomize would override the seed
@@ -72,32 +81,16 @@ def pytest_collection_finish() -> None:
     gc.set_threshold(50_000, 20, 100)
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the cases of slow tests that this run leaves out."""
-    if config.getoption("thorough"):
-        return
-    cases_seen: Counter[str] = Counter()
-    selected, deselected = [], []
-    for item in items:
-        function = item.nodeid.partition("[")[0]
-        runs = _is_selected(item, cases_seen[function])
-        (selected if runs else deselected).append(item)
-        cases_seen[function] += 1
-    items[:] = selected
-    config.hook.pytest_deselected(items=deselected)
-
-
-def _is_selected(item: pytest.Item, position: int) -> bool:
-    slow = item.get_closest_marker("slow")
-    if slow is None:
-        return True
-    return position == 0 and "[" in item.nodeid and not slow.kwargs.get("every_parameter")
+@pytest.fixture(scope="session")
+def homes(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("homes")
 
 
 @pytest.fixture(autouse=True)
-def private_home(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> Path:
+def private_home(homes: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """An empty home, and none of the variables that change what the program does or prints."""
-    home = tmp_path_factory.mktemp("home")
+    # pytest's mktemp lists the whole folder on each call, which takes 25 s over all tests.
+    home = Path(tempfile.mkdtemp(prefix="home", dir=homes))
     for name in list(os.environ):
         if name.startswith(("K8S_ADVISOR_", "XDG_", "AWS_", "TEXTUAL")) or name in _TERMINAL:
             monkeypatch.delenv(name)
