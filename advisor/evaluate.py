@@ -14,6 +14,7 @@ from advisor.cost.assumptions import apply_cost_assumptions
 from advisor.cost.unknown_costs import omit_unknown_costs
 from advisor.model.design import Design
 from advisor.plan import Plan
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.rules import Facts, Findings, RuleBook
 
@@ -23,6 +24,7 @@ class Evaluation:
     """A design's resources, cost, availability and findings as of one date."""
 
     design: Design
+    """The design, with the node counts that its NodePools would launch."""
     today: date
     plan: Plan
     bill: Bill
@@ -52,6 +54,7 @@ def evaluate(
         ParameterError: An availability override is invalid.
         CostAssumptionError: A cost override is invalid.
     """
+    design = apply_launched_counts(design, catalog)
     catalog = apply_cost_assumptions(catalog, design.assumptions.cost)
     prices = catalog.book(design.placement.region)
     plan = planning.build(design, catalog)

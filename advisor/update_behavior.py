@@ -23,7 +23,7 @@ AUTH_MODE_MIGRATION_REASON: Final = (
 _NODE_GROUP_FIELD_PATH: Final = re.compile(r"nodes\.pools\[([^\]]+)\]\.?(\w*)")
 _IN_PLACE_NODE_GROUP_FIELDS: Final = frozenset(
     {"min", "desired", "max", "labels", "taints", "rollout", "az_rebalance", "warm_pool",
-     "auto_repair", "purchase"}
+     "auto_repair", "purchase", "placeholder_pods"}
 )  # fmt: skip
 _ROLLING_UPDATE_SECTIONS: Final = (
     "kubernetes.", "control_plane.", "etcd.", "identity.", "security.", "network.", "nodes.",

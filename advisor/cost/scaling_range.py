@@ -12,6 +12,7 @@ from advisor.catalog import Catalog, RegionPriceBook
 from advisor.cost.bill import bill
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.plan.node_groups import follows_pods
 
 
 class ScalingCostRange(NamedTuple):
@@ -29,8 +30,11 @@ def estimate_scaling_cost_range(
     def total(resized: Design) -> Decimal:
         return bill(planning.build(resized, catalog).resources, prices, catalog, today).total
 
+    def count_idle_nodes(pool: NodePool) -> int:
+        return 0 if follows_pods(pool, design) else pool.min
+
     return ScalingCostRange(
-        total(_with_desired_sizes(design, lambda pool: pool.min)), total(scale_to_maximum(design))
+        total(_with_desired_sizes(design, count_idle_nodes)), total(scale_to_maximum(design))
     )
 
 

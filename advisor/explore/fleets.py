@@ -11,6 +11,7 @@ from itertools import product
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.cost.rates import COMMITMENT_YEARS
 from advisor.errors import AdvisorError
 from advisor.explore.group_sizing import (
     MAX_CLUSTER_NODES,
@@ -44,6 +45,8 @@ from advisor.model.vocabulary import (
     Purchase,
 )
 from advisor.plan.facts import uses_prefix_delegation
+from advisor.plan.node_groups import follows_pods
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.scheduling import is_eligible
 
@@ -124,10 +127,14 @@ class _FleetPlanner:
         overheads: PackingOverheads,
     ) -> None:
         self._design, self._requirements, self._catalog = design, requirements, catalog
-        self._sizer = GroupSizer(
-            design, catalog, general_purpose=requirements.estimated_requests, overheads=overheads
-        )
         self._system_base, self._base = design.nodes.pools[0], design.nodes.pools[-1]
+        self._without_spare_nodes = paths.replace(design, {"goals.survive_zone_loss": False})
+        self._sizer = GroupSizer(
+            self._without_spare_nodes if follows_pods(self._base, design) else design,
+            catalog,
+            general_purpose=requirements.estimated_requests,
+            overheads=overheads,
+        )
         self._zones = len(design.placement.zones)
         self._production = requirements.environment == Environment.PRODUCTION
         self._least = self._zones if self._production else 2
@@ -161,8 +168,7 @@ class _FleetPlanner:
         rest = [self._size(group, 1) for group in others]
         if self._system is not None:
             # During an AZ outage, add-ons can move to the other node groups.
-            healthy = paths.replace(self._design, {"goals.survive_zone_loss": False})
-            sizer = GroupSizer(healthy, self._catalog, general_purpose=True)
+            sizer = GroupSizer(self._without_spare_nodes, self._catalog, general_purpose=True)
             sized = sizer.size_group(self._system, self._system_base, least=self._least)
             rest.insert(0, _Member(self._system, sized, system=True))
         layouts = self._list_layouts(first, rest)
@@ -263,7 +269,8 @@ class _FleetPlanner:
         grown = grow_node_groups(
             with_node_groups(self._design, pools), self._catalog, simulate=not self._sampled
         )
-        return tuple(map(self._set_limits, grown.nodes.pools))
+        limited = with_node_groups(grown, [self._set_limits(pool) for pool in grown.nodes.pools])
+        return apply_launched_counts(limited, self._catalog).nodes.pools
 
     def _build_pools(
         self, member: _Member, spot_percent: int, names: set[str], *, hosts_addons: bool
@@ -273,7 +280,7 @@ class _FleetPlanner:
         spot = 0 if member.system else self._count_spot_nodes(member, spot_percent, hosts_addons)
         pool = sized.pool.model_copy(
             update={
-                "purchase": self._requirements.commitment,
+                "purchase": _choose_commitment(self._requirements.commitment, sized.pool),
                 "always_on": member.system and self._requirements.part_time,
             }
         )
@@ -283,6 +290,8 @@ class _FleetPlanner:
             diverse = {"instance_types": self._sizer.diversify(sized, group)}
         if not flexible and (member.system or (spot and hosts_addons)):
             pool = pool.model_copy(update={"labels": {**SYSTEM_LABEL, **pool.labels}})
+        if member.system:  # at a fixed size, it does not grow for the pods of other groups
+            return [_resize(pool, sized.count).model_copy(update={**diverse, "max": sized.count})]
         if not spot:
             return [_resize(pool.model_copy(update=diverse), sized.count)]
         on_demand = sized.count - spot
@@ -309,7 +318,7 @@ class _FleetPlanner:
         if staying:
             group = replace(member.group, now=staying, peak=staying)
             on_demand = max(on_demand, self._sizer.count_nodes(group, sized.template) or 0)
-        if self._design.goals.survive_zone_loss:
+        if self._design.goals.survive_zone_loss and sized.pool.kind not in NODE_POOL_KINDS:
             # Both groups start in the first AZ, so only whole rounds keep the AZs balanced.
             on_demand = math.ceil(on_demand / self._zones) * self._zones
         return max(0, sized.count - on_demand)
@@ -320,6 +329,14 @@ class _FleetPlanner:
         most = max(pool.max, zones, min(2 * pool.desired, MAX_CLUSTER_NODES))
         sleeps = self._requirements.part_time and not pool.always_on
         return pool.model_copy(update={"min": 0 if sleeps else pool.desired, "max": most})
+
+
+def _choose_commitment(wanted: Purchase, pool: NodePool) -> Purchase:
+    """Return ``wanted``, or for a NodePool the plan of that term that covers every family."""
+    if pool.kind not in NODE_POOL_KINDS or wanted == Purchase.ON_DEMAND:
+        return wanted
+    one_year = COMMITMENT_YEARS[wanted] == 1
+    return Purchase.COMPUTE_SAVINGS_PLAN_1Y if one_year else Purchase.COMPUTE_SAVINGS_PLAN_3Y
 
 
 def _can_host_addons(group: PodGroup) -> bool:

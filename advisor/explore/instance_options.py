@@ -18,6 +18,7 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import pool_zones
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.required_sizes import compute_required_sizes, is_workload_assumed, resize_pool
 from advisor.plan.simulation import grow_until_scheduled
 
@@ -70,6 +71,7 @@ def list_pool_configurations(
         found = [each for t in choices for each in _iter_fitting_sizes(design, pool, t, catalog)]
         if design.workload.shapes:
             found = list(_iter_simulated_sizes(design, pool, found, catalog))
+        found = [_apply_launched_count(each, design, catalog) for each in found]
         return tuple(dict.fromkeys([now, *found]))
     found = [
         replace(now, types=types)
@@ -84,6 +86,15 @@ def list_pool_configurations(
     cheaper = [each for each in found if len(each.types) == count and usd(each) < usd(now)]
     most = max(2, int(_MAX_POOL_COMBINATIONS ** (1 / pools)))
     return (now, *sorted(cheaper, key=usd)[: most - 1])
+
+
+def _apply_launched_count(
+    configuration: PoolConfiguration, design: Design, catalog: Catalog
+) -> PoolConfiguration:
+    """Return the configuration of a design's only node group with the nodes that it would run."""
+    resized = resize_pool(design, design.nodes.pools[0].name, *astuple(configuration))
+    (pool,) = apply_launched_counts(resized, catalog).nodes.pools
+    return replace(configuration, least=pool.min, desired=pool.desired)
 
 
 def _price_configuration(configuration: PoolConfiguration, book: RegionPriceBook) -> Decimal:

@@ -20,7 +20,7 @@ from advisor.formats.coverage import (
 )
 from advisor.formats.export_draft import can_join_self_managed_cluster, has_private_nodes
 from advisor.model.design import Design
-from advisor.model.infrastructure import Volume
+from advisor.model.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     NodeAutoscaler,
     PodSecurity,
@@ -151,6 +151,20 @@ def _report_running_hours(field: Field) -> Verdict:
     )
 
 
+def _report_placeholder_pods(field: Field) -> Verdict:
+    """Report what must be deployed before a NodePool keeps the nodes that the estimate assumes."""
+    design, pool = field.owners[0], field.owners[-1]
+    assert isinstance(design, Design)
+    assert isinstance(pool, NodePool)
+    if not (field.value and pool.min and uses_node_pools(pool, design)):
+        return INFORMS
+    return not_expressible(
+        f"to keep the {pool.min} nodes in the estimate running, deploy {pool.min} pause pods that "
+        f"select instance type {pool.instance_types[0]}, spread across the AZs, with a required "
+        "anti-affinity on kubernetes.io/hostname"
+    )
+
+
 def pod_autoscaler_coverage() -> CoverageTable:
     """Return coverage for the pod autoscalers."""
     return {
@@ -163,6 +177,7 @@ def operations_coverage() -> CoverageTable:
     """Return coverage for the add-ons and operational settings applied after provisioning."""
     return {
         "workload.hours_per_week": _report_running_hours,
+        "nodes.pools[].placeholder_pods": _report_placeholder_pods,
         "security.pod_security": only_when(
             lambda level: level != PodSecurity.NONE,
             not_expressible(

@@ -346,6 +346,10 @@ class NodePool(Section):
     """Desired number of nodes, across all Availability Zones. The cost estimate uses this size."""
     max: Count = 6
     """Maximum number of nodes, across all Availability Zones."""
+    placeholder_pods: bool = False
+    """Karpenter and Auto Mode only. Whether placeholder pods keep the minimum number of nodes
+    running. Otherwise, the workload determines the number of nodes, and min and desired are not
+    used."""
     always_on: bool = False
     """Whether the nodes run all week regardless of workload.hours_per_week, as system nodes do."""
     purchase: Purchases = Purchase.ON_DEMAND

@@ -131,6 +131,14 @@ class ClusterCapacity(NamedTuple):
         minimums = {pool.name: pool.minimum for pool in self.pools}
         return self._grow(self._list_demands(peak=True, among=scalable), minimums, limits)
 
+    def scale_for_normal_load(
+        self, sizes: Mapping[str, int], limits: Mapping[str, int]
+    ) -> SizingResult:
+        """Grow the node groups named in ``limits`` from ``sizes`` until they fit normal load."""
+        usable = self.pools if self.bounds else self.open_pools
+        demands = self._list_demands(peak=False, among=usable)
+        return self._grow(demands, sizes, {**sizes, **limits})
+
     @property
     def open_pools(self) -> tuple[PoolCapacity, ...]:
         """The node groups without taints, or all of them if every one has taints."""
@@ -273,12 +281,17 @@ def compute_cluster_capacity(design: Design, catalog: Catalog) -> ClusterCapacit
     if not design.workload.shapes or runs_workload_on_fargate(design):
         peak = workload.times(Decimal(str(design.workload.peak_factor)))
         return ClusterCapacity(known, workload, replace(peak, volumes=workload.volumes))
+    return measure_by_pods(ClusterCapacity(known, workload, workload), design, catalog)
+
+
+def measure_by_pods(totals: ClusterCapacity, design: Design, catalog: Catalog) -> ClusterCapacity:
+    """Return the capacity in terms of individual pods, including those of the add-ons."""
     pods = collect_cluster_pods(design, catalog)
     templates = build_node_templates(design, catalog, pods) or ()
     return ClusterCapacity(
-        tuple(map(_apply_template, known, templates)),
-        _sum_requests(pods.now, workload.volumes),
-        _sum_requests(pods.peak, workload.volumes),
+        tuple(map(_apply_template, totals.pools, templates)),
+        _sum_requests(pods.now, totals.workload.volumes),
+        _sum_requests(pods.peak, totals.workload.volumes),
         compute_shape_bounds(pods, templates),
     )
 

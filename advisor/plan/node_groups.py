@@ -122,6 +122,11 @@ def uses_node_pools(pool: NodePool, design: Design) -> bool:
     return pool.kind == PoolKind.AUTO_MODE
 
 
+def follows_pods(pool: NodePool, design: Design) -> bool:
+    """Whether ``pool`` has only the nodes that its pods need, whatever its minimum size."""
+    return uses_node_pools(pool, design) and not pool.placeholder_pods
+
+
 def spot_rounds_to_zero(pool: NodePool, design: Design) -> bool:
     """Whether rounding leaves ``pool`` without a Spot node although it has a Spot share."""
     if not pool.spot_percent or pool.desired <= pool.on_demand_base:

@@ -13,6 +13,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
+from advisor.plan.node_groups import follows_pods
 from advisor.plan.traffic import worker_zones
 
 
@@ -44,6 +45,8 @@ class RequiredSizes:
             size = self.sizes.get(pool.name)
             if size is not None and self.enough:
                 wanted = {"min": size.least, "desired": size.desired, "max": size.most}
+                if follows_pods(pool, design):
+                    wanted = {"max": size.most}
                 found |= {
                     f"nodes.pools[{position}].{name}": value
                     for name, value in wanted.items()
@@ -67,6 +70,10 @@ def compute_required_sizes(
         return None
     room = room._replace(growing=growing)
     alone = design.autoscaling.engine == NodeAutoscaler.NONE
+    if growing is None and room.bounds is None:
+        # A NodePool launches the missing nodes before a node group beside it would have to grow.
+        elastic = frozenset(p.name for p in design.nodes.pools if follows_pods(p, design))
+        room = room._replace(growing=elastic or None)
     least = {pool.name: pool.minimum for pool in room.pools}
     fleets = []
     if must_survive_zone_outage(design):

@@ -11,6 +11,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import Environment
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.required_sizes import compute_required_sizes, is_workload_assumed, resize_pool
 
 _FEWEST_NODES: Final = 2
@@ -46,22 +47,23 @@ def compute_resize_changes(
     required = compute_required_sizes(smallest, catalog, growing=frozenset(floors))
     if required is None or not required.enough:
         return {}
-    changes = {}
-    for index, pool in enumerate(design.nodes.pools):
+    resized = design
+    for pool in design.nodes.pools:
         if pool.name in floors:
             size = required.sizes[pool.name]
             scales_to_zero = not pool.min and not design.goals.survive_zone_loss
-            counts = {
-                "min": 0 if scales_to_zero else size.desired,
-                "desired": size.desired,
-                "max": max(size.most, 2 * size.desired),
-            }
-            changes |= {
-                f"nodes.pools[{index}].{field}": count
-                for field, count in counts.items()
-                if count != getattr(pool, field)
-            }
-    return changes
+            least, most = 0 if scales_to_zero else size.desired, max(size.most, 2 * size.desired)
+            resized = resize_pool(
+                resized, pool.name, pool.instance_types, least, size.desired, most
+            )
+    resized = apply_launched_counts(resized, catalog)
+    pairs = zip(design.nodes.pools, resized.nodes.pools, strict=True)
+    return {
+        f"nodes.pools[{index}].{field}": getattr(new, field)
+        for index, (old, new) in enumerate(pairs)
+        for field in ("min", "desired", "max")
+        if old.name in floors and getattr(new, field) != getattr(old, field)
+    }
 
 
 def resize_node_groups(design: Design, catalog: Catalog, *, keep: Collection[str] = ()) -> Design:

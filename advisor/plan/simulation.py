@@ -15,12 +15,14 @@ from advisor.catalog import Catalog
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler
+from advisor.plan.addon_pods import ADDON_PREFIX
 from advisor.plan.layout import count_per_zone, deduplicate
 from advisor.plan.node_facts import (
     lacks_karpenter_node_pools,
     list_unknown_pool_fields,
     runs_workload_on_fargate,
 )
+from advisor.plan.node_groups import follows_pods
 from advisor.plan.node_labels import UNKNOWN
 from advisor.plan.node_templates import build_node_templates, fits_auto_mode_default
 from advisor.plan.pod_sets import collect_cluster_pods
@@ -42,6 +44,8 @@ MAX_SIMULATED_PODS: Final = 300_000
 MAX_SIMULATED_NODES: Final = 20_000
 _MAX_PODS_FOR_ALL_ORDERS: Final = 2_000
 _MAX_GROWTH_STEPS: Final = 100
+_KARPENTER_CONTROLLER: Final = f"{ADDON_PREFIX}karpenter"
+"""It has the system-cluster-critical priority, so it preempts the pods that fill its node group."""
 
 
 class Method(StrEnum):
@@ -68,7 +72,11 @@ class Verdict(NamedTuple):
     @property
     def failures(self) -> tuple[PendingPods, ...]:
         """The Pending pods, without those that a volume or an AZ rule binds to the lost AZ."""
-        return tuple(each for each in self.pending if each.cause.needs_nodes or not self.zone)
+        return tuple(
+            each
+            for each in self.pending
+            if not self.zone or (each.cause.needs_nodes and each.name != _KARPENTER_CONTROLLER)
+        )
 
     @property
     def fits(self) -> bool | None:
@@ -196,7 +204,9 @@ def grow_until_scheduled(design: Design, catalog: Catalog) -> Design | None:
     fixed = design.autoscaling.engine == NodeAutoscaler.NONE
     checks: list[tuple[Size, bool, bool]] = [("desired", fixed, False), ("max", True, False)]
     if must_survive_zone_outage(design):
-        checks.insert(0, ("min", True, True))
+        # A NodePool keeps no spare nodes, so its limit must allow for the replacements.
+        elastic = any(follows_pods(pool, design) for pool in design.nodes.pools)
+        checks.insert(0, ("max" if elastic else "min", True, True))
     for size, peak, lose_zone in checks:
         model = build_scheduling_model(design, catalog, peak=peak)
         if isinstance(model, str):

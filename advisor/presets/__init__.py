@@ -18,8 +18,8 @@ _FOLDER: Final = Path(__file__).resolve().parent
 
 # The order on the start screen: current designs first, then historical ones.
 _NAMES: Final = (
-    "ha-kops",
     "eks-standard",
+    "ha-kops",
     "eks-auto",
     "eks-private",
     "spot-saver",

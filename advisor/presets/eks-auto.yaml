@@ -6,9 +6,9 @@ story: >-
   the instance price. This preset has the lowest operational overhead. Nodes run Bottlerocket
   without SSH, and AWS replaces them after at most three weeks. Custom AMIs, other CNIs and more
   than 110 pods per node are not supported. AWS selects the instances, so the node group only
-  represents the typical instance size and the minimum capacity that the workload needs. Topology
-  spread constraints are especially important here, because nothing else keeps replicas in different
-  Availability Zones.
+  represents a typical instance size. Auto Mode keeps no spare nodes, so a peak or an Availability
+  Zone (AZ) outage needs new instances. Topology spread constraints are especially important here,
+  because nothing else keeps replicas in different AZs.
 sources:
   - Amazon EKS user guide, Auto Mode, and best practices guide, 2026
 goals:
@@ -68,11 +68,12 @@ nodes:
       kind: auto-mode
       instance_types: [m6i.2xlarge]
       group_per_zone: false
-      min: 6
-      desired: 6
+      # A NodePool has no minimum size. These are the nodes that the workload needs.
+      min: 3
+      desired: 3
       max: 12
-      # The minimum capacity always runs and is half of the maximum.
-      purchase: {on-demand: 50, savings-plan-1y: 50}
+      # Auto Mode chooses the instance family, and only a Compute Savings Plan covers every family.
+      purchase: {on-demand: 50, compute-savings-plan-1y: 50}
       image_family: bottlerocket
       root:
         size_gib: 80

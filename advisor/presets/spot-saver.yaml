@@ -2,12 +2,14 @@ schema_version: 1
 name: spot-saver
 title: EKS with Karpenter and Spot Instances
 story: >-
-  Most workers are discounted Spot Instances, which AWS can reclaim with two minutes' notice and
-  Karpenter replaces in about a minute. Karpenter chooses from sixteen similar instance types,
-  because Spot capacity runs out per instance type and Availability Zone (AZ). Two nodes are always
-  On-Demand. Karpenter runs on a small managed node group, never on the nodes that it manages.
-  Interruptions often hit several nodes at once, so every application needs replicas in several AZs
-  and a PodDisruptionBudget. Run workloads that cannot tolerate interruption on the On-Demand nodes.
+  Karpenter launches nodes only for Pending pods, and prefers discounted Spot Instances. The first
+  two of its nodes are On-Demand, and all further nodes are Spot, which AWS can reclaim with two
+  minutes' notice. Karpenter chooses from sixteen similar instance types, because Spot capacity runs
+  out per instance type and Availability Zone (AZ). It keeps no spare nodes, so a peak or an AZ
+  outage needs new instances. Karpenter runs on a small managed node group, never on the nodes that
+  it manages. Interruptions often hit several nodes at once, so every application needs replicas in
+  several AZs and a PodDisruptionBudget. Run workloads that cannot tolerate interruption on the
+  On-Demand nodes.
 sources:
   - Karpenter 1.14 documentation
   - Amazon EKS best practices guide, cost optimisation, 2026
@@ -98,8 +100,9 @@ nodes:
         - r6i.2xlarge
         - r6a.2xlarge
       group_per_zone: false
-      min: 6
-      desired: 6
+      # A NodePool has no minimum size. These are the nodes that the workload needs.
+      min: 3
+      desired: 3
       max: 12
       on_demand_base: 2
       spot_percent: 100

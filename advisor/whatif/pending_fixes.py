@@ -198,6 +198,8 @@ def _describe_growth(
                 f"{where}.desired": max(size, pool.desired),
                 f"{where}.max": max(size, pool.max),
             }
+            if uses_node_pools(pool, design):
+                changes[f"{where}.placeholder_pods"] = True
     return PendingFix(" and ".join(parts), names, changes)
 
 

@@ -16,6 +16,7 @@ from advisor.explore import SearchContext
 from advisor.explore.proposals import DesignRequirements, propose
 from advisor.formats.writing import export
 from advisor.model.paths import replace
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.workloads import get_default_pod_requests
 from advisor.rules import RuleBook
 from tests.contract.inventory import NAT_GATEWAY, Demand, count_resources, describe_volume
@@ -62,7 +63,7 @@ def count_exported_resources(design):
     exported = export(target, design, bundled())
     demands = [
         Demand(pool.name, pool.desired, pool.instance_types[0], pool.architecture)
-        for pool in design.nodes.pools
+        for pool in apply_launched_counts(design, bundled()).nodes.pools
         if target == "kops" or pool.kind in ("karpenter", "auto-mode")
     ]
     files = [file.text for file in exported.files if file.name.endswith(".yaml")]

@@ -17,7 +17,7 @@ _EVERYWHERE: Final = (
     "goals.*", "workload.*", "quotas.*",
     "nodes.pools[].expected_root_gib", "nodes.pools[].volumes_per_node",
     "nodes.pools[].hosts_zonal_volumes", "nodes.pools[].pods_need_imds",
-    "nodes.pools[].always_on",
+    "nodes.pools[].always_on", "nodes.pools[].placeholder_pods",
     "storage.efs_gib", "storage.snapshot_change_percent",
     # What people do with a running cluster.
     "upgrades.minors_per_year", "upgrades.rolls_per_year", "autoscaling.hpa",

@@ -211,4 +211,4 @@ def test_an_always_on_node_group_is_charged_for_every_hour() -> None:
     by_group = {"system": Decimal(0), "workers": Decimal(0)}
     for line in hours(found.bill):
         by_group[line.resource.partition("/")[0]] += line.quantity
-    assert by_group == {"system": 3 * 730, "workers": 6 * 730 / Decimal(4)}
+    assert by_group == {"system": 3 * 730, "workers": 3 * 730 / Decimal(4)}

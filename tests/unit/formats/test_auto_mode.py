@@ -36,7 +36,7 @@ def test_amd64_on_demand_nodes_need_no_custom_node_pool():
 
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation", "terraform"])
 def test_a_spot_share_becomes_two_weighted_node_pools(target):
-    exported = export_pool(target, spot_percent=70)
+    exported = export_pool(target, spot_percent=70, desired=6)
     assert read_node_pools(exported) == {
         "general-purpose-on-demand": (50, "2", ["on-demand"]),
         "general-purpose-custom": (10, "10", ["spot", "on-demand"]),

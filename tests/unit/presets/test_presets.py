@@ -20,6 +20,7 @@ from advisor.model.vocabulary import (
     PoolKind,
     Tool,
 )
+from advisor.plan.node_groups import follows_pods
 
 TALK: Final = ("2016-single-master", "2016-true-ha", "2018-kops", "2018-eks")
 TODAY: Final = ("dev", "ha-kops", "eks-standard", "eks-auto", "eks-private", "spot-saver")
@@ -121,7 +122,7 @@ def test_compared_presets_carry_the_same_load() -> None:
 
 
 @pytest.mark.parametrize("name", COMPARED)
-def test_the_smallest_fleet_carries_the_peak_without_a_zone(name: str) -> None:
+def test_the_nodes_carry_the_peak_without_a_zone(name: str) -> None:
     design = _design(name)
     load = design.workload
     catalog = bundled()
@@ -131,8 +132,9 @@ def test_the_smallest_fleet_carries_the_peak_without_a_zone(name: str) -> None:
         smallest = min(
             catalog.require_instance_type(type_name).vcpus for type_name in pool.instance_types
         )
-        largest_zone = -(-pool.min // zones)
-        vcpus += (pool.min - largest_zone) * smallest
+        nodes = pool.max if follows_pods(pool, design) else pool.min  # a NodePool has no minimum
+        largest_zone = -(-nodes // zones)
+        vcpus += (nodes - largest_zone) * smallest
     assert vcpus >= load.cpu_requests_vcpus * load.peak_factor
 
 

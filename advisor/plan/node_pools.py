@@ -1,0 +1,115 @@
+"""Counts the nodes that Karpenter and EKS Auto Mode launch for a design's workload.
+
+A NodePool has neither a minimum nor a desired size. It launches nodes for Pending pods and removes
+those that consolidation can empty, so the counts that a design states for it are not deployed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import Final
+
+from advisor.catalog import Catalog
+from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
+from advisor.plan.autoscaling import launch_nodes
+from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity, measure_by_pods
+from advisor.plan.layout import pool_zones
+from advisor.plan.node_facts import runs_workload_on_fargate
+from advisor.plan.node_groups import expand_pool, uses_node_pools
+from advisor.plan.resources import HOURS_PER_WEEK
+from advisor.plan.simulation import SchedulingModel, build_scheduling_model
+
+_MAX_SIMULATED_PODS: Final = 2_000
+"""Beyond this, the bounds are within a few percent of the simulation, and much faster."""
+
+
+def apply_launched_counts(design: Design, catalog: Catalog) -> Design:
+    """Return ``design`` with each NodePool at the size that its workload needs at normal load.
+
+    An imported cluster keeps the counts that were read, and so does a design with an unknown
+    instance type. If no count changes, ``design`` itself is returned.
+    """
+    if design.origin.tool is not None or not list_node_pools(design):
+        return design
+    counts = count_launched_nodes(design, catalog)
+    pools = tuple(
+        _resize_node_pool(pool, counts[pool.name], design) if pool.name in counts else pool
+        for pool in design.nodes.pools
+    )
+    if pools == design.nodes.pools:
+        return design
+    return design.model_copy(update={"nodes": design.nodes.model_copy(update={"pools": pools})})
+
+
+def list_node_pools(design: Design) -> list[NodePool]:
+    """Return the node groups that are deployed as NodePools."""
+    return [pool for pool in design.nodes.pools if uses_node_pools(pool, design)]
+
+
+def count_launched_nodes(design: Design, catalog: Catalog) -> dict[str, int]:
+    """Return the nodes of each NodePool at normal load; empty if an instance type is unknown.
+
+    Workload totals do not say which pods need tainted or accelerated nodes. Without pod shapes,
+    such NodePools are therefore left out.
+    """
+    capacity = compute_cluster_capacity(design, catalog)
+    if capacity is None:
+        return {}
+    node_pools = list_node_pools(design)
+    if capacity.bounds is None:
+        general = {pool.name for pool in capacity.open_pools if not pool.accelerated}
+        node_pools = [pool for pool in node_pools if pool.name in general]
+    sizes = {pool.name: pool.desired for pool in design.nodes.pools}
+    sizes |= {pool.name: pool.min if pool.placeholder_pods else 0 for pool in node_pools}
+    limits = {pool.name: pool.max for pool in node_pools}
+    model = build_scheduling_model(design, catalog, peak=False) if capacity.bounds else None
+    if isinstance(model, SchedulingModel) and model.count_pods() <= _MAX_SIMULATED_PODS:
+        return dict(_simulate_launches(model, tuple(sizes.items()), tuple(limits.items())))
+    if capacity.bounds is None and node_pools:
+        first = node_pools[0]
+        spread = min(first.max, _count_nodes_for_zone_spread(first, design, capacity))
+        sizes[first.name] = max(sizes[first.name], spread)
+    launched = capacity.scale_for_normal_load(sizes, limits).sizes
+    if capacity.bounds is None and not runs_workload_on_fargate(design):
+        # The totals leave out the add-ons, whose pods also make a NodePool launch nodes.
+        with_addons = measure_by_pods(capacity, design, catalog)
+        launched = with_addons.scale_for_normal_load(launched, limits).sizes
+    return {name: launched[name] for name in limits}
+
+
+@lru_cache(maxsize=64)
+def _simulate_launches(
+    model: SchedulingModel, sizes: tuple[tuple[str, int], ...], limits: tuple[tuple[str, int], ...]
+) -> Mapping[str, int]:
+    running = dict(sizes)
+    headroom = {name: max(0, most - running[name]) for name, most in limits}
+    added = launch_nodes(model.place(model.list_nodes(running)), model.templates, headroom)
+    return {name: running[name] + count for name, count in added.items()}
+
+
+def _count_nodes_for_zone_spread(pool: NodePool, design: Design, capacity: ClusterCapacity) -> int:
+    """Return the nodes that topology spread needs in the AZs that no other node group covers."""
+    spread = [each.replicas for each in design.workload.applications if each.zone_spread]
+    node_pools = {each.name for each in list_node_pools(design)}
+    covered = {
+        zone
+        for other in capacity.open_pools
+        if other.name not in node_pools
+        for zone in other.zones[: other.desired]
+    }
+    zones = pool_zones(pool, design)[: max(spread, default=0)]
+    return sum(zone not in covered for zone in zones)
+
+
+def _resize_node_pool(pool: NodePool, count: int, design: Design) -> NodePool:
+    fields = {"desired": count}
+    if not pool.placeholder_pods:
+        always_on = pool.always_on or design.workload.hours_per_week == HOURS_PER_WEEK
+        fields["min"] = count if always_on else 0
+    if count != pool.desired and 0 < pool.spot_percent < 100:
+        # The export derives its On-Demand limit from the stated desired size.
+        (group,) = expand_pool(pool, design)
+        fields |= {"on_demand_base": group.on_demand_base, "spot_percent": group.spot_percent}
+    return pool.model_copy(update=fields)
