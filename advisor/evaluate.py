@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
@@ -17,6 +17,7 @@ from advisor.plan import Plan
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.rules import Facts, Findings, RuleBook
+from advisor.scenarios import ScenarioResults, evaluate_scenarios
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,8 @@ class Evaluation:
     bill: Bill
     availability: Availability
     findings: Findings
+    scenarios: ScenarioResults = field(compare=False, repr=False)
+    """The result of each failure scenario, computed on first use."""
 
     @property
     def own_work(self) -> tuple[SelfManagedComponent, ...]:
@@ -68,9 +71,9 @@ def evaluate(
         base.with_overrides(design.assumptions.availability),
     )
     facts = _build_rule_facts(design, today, plan, costs, availability)
-    return Evaluation(
-        design, today, plan, costs, availability, rules.evaluate(facts, design.provisioner.tool)
-    )
+    findings = rules.evaluate(facts, design.provisioner.tool)
+    scenarios = evaluate_scenarios(design, catalog, base)
+    return Evaluation(design, today, plan, costs, availability, findings, scenarios)
 
 
 def check_design_transition(before: Design, after: Evaluation, rules: RuleBook) -> Findings:

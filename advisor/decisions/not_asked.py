@@ -20,6 +20,7 @@ NOT_ASKED: Final[dict[str, str]] = {
     "sources": "set by presets and imports",
     "origin": "set by an import",
     "notes": "notes attached to other answers",
+    "goals.required_scenarios": _FILE,
     "workload.max_services_per_namespace": _PROFILE,
     "workload.daemonsets": _PROFILE,
     "workload.priority_classes": _PROFILE,

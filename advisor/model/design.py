@@ -32,7 +32,7 @@ from advisor.model.infrastructure import (
     Regions,
 )
 from advisor.model.running_resource import RunningResource
-from advisor.model.shapes import MAX_SHAPES, PodShape
+from advisor.model.shapes import MAX_SHAPES, PodShape, RegistryHost
 from advisor.model.vocabulary import (
     AccessMode,
     Alert,
@@ -54,6 +54,7 @@ from advisor.model.vocabulary import (
     PolicyEngine,
     ProgressiveDelivery,
     RuleProfile,
+    ScenarioId,
     SecretsDelivery,
     Serverless,
     Tool,
@@ -73,6 +74,9 @@ class Goals(Section):
     """Workload availability target, as a percentage of the year in which pods serve requests."""
     survive_zone_loss: bool = True
     """Whether the cluster must keep running if one Availability Zone (AZ) fails."""
+    required_scenarios: tuple[ScenarioId, ...] = ()
+    """Further failure scenarios that must leave the workloads and the Kubernetes API unaffected,
+    such as no-launches. k8s-advisor whatif shows the result of each."""
     rpo_minutes: int | None = Field(default=None, ge=0, le=525_600)
     """Recovery point objective (RPO): minutes of changes to cluster state that may be lost."""
     rto_minutes: int | None = Field(default=None, ge=0, le=525_600)
@@ -128,6 +132,9 @@ class Application(Section):
     """Whether the application needs a GPU."""
     uses_aws_api: bool = False
     """Whether the application calls AWS APIs and therefore needs IAM credentials."""
+    registries: tuple[RegistryHost, ...] = ()
+    """Hosts of the registries that serve the application's container images, such as quay.io. If
+    empty, they are unknown."""
 
 
 class Workload(Section):

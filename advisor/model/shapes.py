@@ -14,6 +14,7 @@ MAX_TEXT_LENGTH: Final = 320
 MAX_REQUEST: Final = 1_000_000_000
 
 _Text = Annotated[str, StringConstraints(max_length=MAX_TEXT_LENGTH, pattern=r"^[^\x00-\x1f]*$")]
+RegistryHost = Annotated[str, StringConstraints(max_length=260, pattern=r"^[A-Za-z0-9.:-]+$")]
 _Request = Annotated[int, Field(ge=0, le=MAX_REQUEST)]
 
 
@@ -110,6 +111,8 @@ class PodShape(Section):
     """Whether the topology spread constraints set nodeTaintsPolicy: Honor."""
     budgets: tuple[DisruptionBudget, ...] = ()
     """PodDisruptionBudgets that select the pods."""
+    registries: tuple[RegistryHost, ...] = ()
+    """Hosts of the registries that serve the pods' container images. If empty, they are unknown."""
     unmodeled: tuple[_Text, ...] = ()
     """Scheduling constraints of the pods that k8s-advisor does not model."""
 

@@ -15,6 +15,21 @@ class Environment(StrEnum):
     DEVELOPMENT = "development"
 
 
+class ScenarioId(StrEnum):
+    NODE = "node"
+    CONTROL_PLANE_NODE = "control-plane-node"
+    ZONE = "zone"
+    ZONE_DEGRADED = "zone-degraded"
+    NAT_GATEWAY = "nat-gateway"
+    LOAD_BALANCER_NODE = "load-balancer-node"
+    NO_LAUNCHES = "no-launches"
+    STS = "sts"
+    IMAGE_PULLS = "image-pulls"
+    SPOT = "spot"
+    DNS = "dns"
+    REGION = "region"
+
+
 class RegionMode(StrEnum):
     SINGLE = "single"
     BACKUP_COPY = "backup-copy"

@@ -24,6 +24,7 @@ from advisor.plan.node_facts import lacks_karpenter_node_pools, runs_workload_on
 from advisor.plan.node_templates import build_node_templates
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.sizing import (
+    Demand,
     ResourceAmounts,
     ScalableGroup,
     SizingResult,
@@ -155,6 +156,11 @@ class ClusterCapacity(NamedTuple):
         maximums = {pool.name: pool.most for pool in self.pools}
         fleet = self._grow(demands, minimums, maximums, lose_a_zone=True)
         return fleet if fleet.enough else self._grow(demands, fleet.sizes, None, lose_a_zone=True)
+
+    def list_peak_demands(self, *, lose_a_zone: bool) -> list[Demand]:
+        """Return what the nodes must hold at peak. Without pod shapes, tainted nodes hold none."""
+        demands = self._list_demands(peak=True, lose_a_zone=lose_a_zone, among=self.open_pools)
+        return [demand for group in demands for demand in group.demands]
 
     def vcpus_needed_without_a_zone(self) -> Decimal:
         """Return the vCPUs at peak, without those of pods that cannot leave a failed AZ."""

@@ -9,9 +9,9 @@ from advisor.model.text import printable
 from advisor.plan.simulation import Method
 from advisor.report.scheduling import describe_unmodeled, pending_data
 from advisor.report.text import format_count, wrap_text
+from advisor.scenarios.rescheduling import Rescheduling
 from advisor.scheduling import BlockedEviction, EvictionCause
 from advisor.whatif.drains import DrainSimulation
-from advisor.whatif.rescheduling import Rescheduling
 
 _MAX_NAMED: Final = 3
 _DRAIN_TEXTS: Final = {

@@ -16,12 +16,12 @@ from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.node_groups import expand_pool, uses_node_pools
 from advisor.plan.provisioning import uses_auto_scaling_groups
 from advisor.plan.simulation import Method
+from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, StrandedWorkload, reschedule
 from advisor.topology import (
     FailureGraph,
 )
 from advisor.topology.build import INGRESS_BACKENDS, SHARED_NAT
 from advisor.whatif.recovery import describe_eviction_blocker, list_node_states
-from advisor.whatif.rescheduling import NodeLoss, Rescheduling, StrandedWorkload, reschedule
 
 STATE_LABELS = {"Way in": "Ingress", "Way out": "Egress", "Room": "Capacity"}  # stable value
 """Display labels that differ from the state name, which is a stable JSON value."""

@@ -13,6 +13,7 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.layout import deduplicate, pool_zones
+from advisor.scenarios.rescheduling import Rescheduling
 from advisor.topology import (
     failure_graph,
 )
@@ -23,7 +24,6 @@ from advisor.whatif.pending_fixes import (
     iter_manifest_fixes,
     iter_node_fixes,
 )
-from advisor.whatif.rescheduling import Rescheduling
 from advisor.whatif.simulation import FailureSimulation
 
 Evaluator = Callable[[Design], Evaluation]

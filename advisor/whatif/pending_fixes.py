@@ -14,6 +14,7 @@ from advisor.model.vocabulary import PoolKind
 from advisor.plan.allocatable import compute_allocatable_storage_mib
 from advisor.plan.node_groups import uses_node_pools
 from advisor.plan.simulation import MAX_SIMULATED_NODES, SchedulingModel, choose_group_to_grow
+from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, find_worst_outcome
 from advisor.scheduling import (
     NodeTemplate,
     PendingCause,
@@ -21,7 +22,6 @@ from advisor.scheduling import (
     count_pods_per_node,
     list_eligible_zones,
 )
-from advisor.whatif.rescheduling import NodeLoss, Rescheduling, find_worst_outcome
 
 ADD_NODE_GROUP: Final = "add a node group that matches the pods, or change their constraints"
 """The title of the fix for pods that fit on no existing node."""

@@ -10,6 +10,7 @@ from advisor.availability.scenario import Scenario
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
+from advisor.scenarios.rescheduling import Rescheduling
 from advisor.topology import (
     ClusterComponent,
     FailureGraph,
@@ -26,7 +27,6 @@ from advisor.whatif.recovery import (
     iter_incident_advice,
     iter_recovery_mechanisms,
 )
-from advisor.whatif.rescheduling import Rescheduling
 
 
 @dataclass(frozen=True, slots=True)

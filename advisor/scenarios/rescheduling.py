@@ -76,6 +76,11 @@ class Rescheduling:
         """Return the number of Pending pods that more nodes would let run."""
         return sum(each.pods.pending for each in self.stranded if each.pods.cause.needs_nodes)
 
+    def count_left_waiting(self) -> int:
+        """Return the number of those pods for which no new node can be counted on."""
+        waiting = (each for each in self.stranded if each.pods.cause.needs_nodes)
+        return sum(each.pods.pending for each in waiting if not each.until_new_nodes)
+
 
 def reschedule(
     cluster: SettledCluster, loss: NodeLoss, launch_limits: Mapping[str, int]

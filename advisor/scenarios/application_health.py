@@ -1,0 +1,189 @@
+"""Decides whether one application keeps serving during a failure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+from advisor.plan.applications import CLUSTER_DNS, INGRESS_BACKENDS, ApplicationModel
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.failure import (
+    EC2_API,
+    PUBLIC_REGISTRIES,
+    REGISTRIES,
+    SPOT,
+    STS,
+    Failure,
+    GroupLoss,
+)
+from advisor.scenarios.outcomes import Impact, Outcome, ServiceHealth, report_unknown
+from advisor.scenarios.unprotected import explain_unprotected
+
+_STAND_INS: Final = {INGRESS_BACKENDS: "the application", CLUSTER_DNS: "CoreDNS"}
+
+
+class Situation(NamedTuple):
+    """What all applications face during one failure."""
+
+    cluster: RunningCluster
+    failure: Failure
+    losses: Sequence[GroupLoss]
+    eviction_blocker: str
+    """What Kubernetes lacks to move the pods of failed nodes; "" if they move."""
+    has_egress: bool
+    shifted: bool
+    """Whether the failed AZs are only shifted away from, so their pods stay where they are."""
+
+
+class _Hosts(NamedTuple):
+    """What remains of the nodes that an application can use."""
+
+    zones: int
+    zones_down: int
+    """The AZs in which it has no nodes for as long as the failure lasts."""
+    nodes_lost: int
+    nodes_left: int
+
+
+def check_application(application: ApplicationModel, situation: Situation) -> ServiceHealth:
+    """Return the health of ``application``. One that is not critical only degrades a cluster."""
+    hosts = _count_hosts(application, situation)
+    health = _check_pods(application, hosts, situation)
+    if health.impact.outcome is Outcome.DOWN:
+        return health
+    impact = _check_dependencies(application, hosts, situation)
+    if impact is None or impact.outcome.rank <= health.impact.outcome.rank:
+        return health
+    return ServiceHealth(application.name, impact)
+
+
+def _count_hosts(application: ApplicationModel, situation: Situation) -> _Hosts:
+    workers, failed = situation.cluster.workers, situation.failure.zones
+    losses = [situation.losses[index] for index in workers.list_hosts(application)]
+    selected = workers.list_selected_zones(application)
+    occupied, usable, lost, left = set(), set(), 0, 0
+    # A group that is scaled to zero has no pods to lose, but its AZs can still fail.
+    is_empty = not any(loss.lost or loss.healthy for loss in losses)
+    for loss in losses:
+        for zone, before in loss.group.nodes.items():
+            if selected and zone not in selected:
+                continue
+            after = loss.left[zone]
+            lost, left = lost + before - after, left + after
+            # A NodePool launches nodes in each AZ that a spread constraint asks for.
+            if before or is_empty or (loss.group.is_node_pool and application.zone_spread):
+                occupied.add(zone)
+                if zone not in failed and (after or not before or loss.can_launch):
+                    usable.add(zone)
+    return _Hosts(len(occupied), len(occupied - usable), lost, left)
+
+
+def _check_pods(
+    application: ApplicationModel, hosts: _Hosts, situation: Situation
+) -> ServiceHealth:
+    name, replicas = application.name, application.replicas
+    subject = _STAND_INS.get(name, name)
+    left = application.count_pods_left(hosts.zones, hosts.zones_down)
+    count = f"{left} of {replicas} pod{'' if replicas == 1 else 's'} available"
+    if hosts.zones and not hosts.nodes_lost and not hosts.zones_down:
+        return ServiceHealth(name, Impact(Outcome.UNAFFECTED, count))
+    # The interruption notice lets Spot replacements launch before the nodes go.
+    is_replaced_in_time = SPOT in situation.failure.names and not hosts.zones_down
+    has_no_nodes = hosts.nodes_lost and not hosts.nodes_left and not is_replaced_in_time
+    if hosts.zones_down == hosts.zones or (has_no_nodes and not hosts.zones_down):
+        impact = Impact(Outcome.DOWN, f"{subject} has no node left")
+        detail = f"0 of {replicas} pod{'' if replicas == 1 else 's'} available"
+        return _report_outage(application, situation, impact, detail)
+    if left < application.quorum and application.zonal_volume:
+        detail = f"{count}, {application.quorum} needed" if left else count
+        if replicas == 1:
+            detail = "down if its volume is in a failed AZ"
+        impact = Impact(Outcome.DOWN, f"{subject} loses its quorum")
+        return _report_outage(application, situation, impact, detail)
+    if replicas == 1 and situation.shifted:
+        impact = Impact(Outcome.DEGRADED, f"the only pod of {subject} stays in that AZ")
+        return ServiceHealth(name, impact, unprotected=True)
+    if blocker := situation.eviction_blocker or _find_volume_blocker(application, situation):
+        outcome = Outcome.DOWN if replicas == 1 else Outcome.DEGRADED
+        impact = Impact(outcome, f"lost pods of {subject} are not replaced")
+        return ServiceHealth(name, impact, f"{impact.cause} without {blocker}")
+    return _report_failover(application, situation, count, left)
+
+
+def _find_volume_blocker(application: ApplicationModel, situation: Situation) -> str:
+    stuck = application.zonal_volume and application.replicas == application.quorum
+    return "the EC2 API" if stuck and EC2_API in situation.failure.names else ""
+
+
+def _report_outage(
+    application: ApplicationModel, situation: Situation, impact: Impact, detail: str
+) -> ServiceHealth:
+    failed = situation.failure.zones
+    unprotected = explain_unprotected(application, situation.cluster) if failed else None
+    if unprotected is not None:
+        impact = impact._replace(cause=f"{unprotected.name} {unprotected.reason}")
+    return ServiceHealth(application.name, impact, detail, unprotected is not None)
+
+
+def _report_failover(
+    application: ApplicationModel, situation: Situation, count: str, left: int
+) -> ServiceHealth:
+    timings, name = situation.cluster.timings, application.name
+    subject = _STAND_INS.get(name, name)
+    if application.replicas > application.quorum:
+        if not situation.failure.zones:
+            count = "the other replicas serve until the lost pods are rescheduled"
+        elif left == application.quorum:
+            count += "; one more failure causes an outage"
+        seconds = timings.load_balancer_switch_seconds
+        impact = Impact(Outcome.UNAFFECTED, "other replicas take over", seconds)
+        return ServiceHealth(name, impact, count)
+    seconds = timings.reschedule_minutes * 60
+    seconds += timings.node_detach_seconds if application.zonal_volume else 0
+    if SPOT in situation.failure.names:  # the node is drained, so nothing waits for a timeout
+        seconds = timings.pod_start_seconds
+    impact = Impact(Outcome.UNAFFECTED, f"{subject} restarts on another node", seconds)
+    which = "its only pod" if application.replicas == 1 else "a pod that it needs"
+    return ServiceHealth(name, impact, f"{which} may be down until rescheduled")
+
+
+def _check_dependencies(
+    application: ApplicationModel, hosts: _Hosts, situation: Situation
+) -> Impact | None:
+    """Return the impact of losing egress, STS or a registry, or None if there is none."""
+    names, subject = situation.failure.names, _STAND_INS.get(application.name, application.name)
+    if application.needs_egress and not situation.has_egress:
+        return Impact(Outcome.DOWN, f"{subject} has no egress")
+    if STS in names and application.calls_aws:
+        return Impact(Outcome.DEGRADED, f"AWS calls of {subject} fail when credentials expire")
+    if REGISTRIES in names or PUBLIC_REGISTRIES in names:
+        return _check_image_pulls(application, hosts, situation)
+    if STS in names and application.calls_aws is None:
+        return report_unknown("workload.applications[].uses_aws_api")
+    return None
+
+
+def _check_image_pulls(
+    application: ApplicationModel, hosts: _Hosts, situation: Situation
+) -> Impact | None:
+    """Running pods need no registry, but a moved or added pod may find no cached image."""
+    design = situation.cluster.design
+    scales = application.autoscaled and (application.shape or design.workload.peak_factor > 1)
+    if not hosts.nodes_lost and not scales:
+        return None
+    hosts_down = application.registries
+    if REGISTRIES not in situation.failure.names:
+        if application.name == CLUSTER_DNS:
+            if design.control_plane.managed or design.security.image_mirror:
+                return None
+        elif not hosts_down:
+            return report_unknown("workload.applications[].registries")
+        else:
+            hosts_down = tuple(host for host in hosts_down if ".dkr.ecr." not in host)
+            if not hosts_down:
+                return None
+    subject = _STAND_INS.get(application.name, application.name)
+    cause = f"{'moved' if hosts.nodes_lost else 'new'} pods of {subject} cannot pull"
+    cause += f" from {hosts_down[0]}" if hosts_down else " images"
+    is_down = hosts.nodes_lost and application.replicas == 1
+    return Impact(Outcome.DOWN if is_down else Outcome.DEGRADED, cause)

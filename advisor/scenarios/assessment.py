@@ -1,0 +1,278 @@
+"""Gives the verdict on one failure: the health of each function, of the workloads and the API."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final, NamedTuple
+
+from advisor.plan.autoscaling import SettledCluster
+from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.simulation import Method
+from advisor.scenarios.api_health import check_api
+from advisor.scenarios.application_health import Situation, check_application
+from advisor.scenarios.capacity_health import check_capacity
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.failure import (
+    LAUNCHES,
+    PUBLIC_REGISTRIES,
+    REGION,
+    REGION_NETWORK,
+    REGISTRIES,
+    Failure,
+    GroupLoss,
+    apply_failure,
+)
+from advisor.scenarios.network_health import check_egress, check_ingress
+from advisor.scenarios.outcomes import (
+    API,
+    DATA,
+    INGRESS,
+    Impact,
+    Outcome,
+    ServiceHealth,
+    report_unknown,
+)
+from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, StrandedWorkload, reschedule
+from advisor.scheduling import PendingCause
+
+_SMALL_CLUSTER: Final = 50
+"""The largest cluster in which Kubernetes stops evictions from a mostly unhealthy AZ."""
+_UNHEALTHY_ZONE_THRESHOLD: Final = 0.55
+_ZONAL_SHIFT_SECONDS: Final = 300
+"""An assumption: zonal autoshift or an alarm starts the shift, and DNS records then expire."""
+_KEEP_SERVING: Final = Impact(Outcome.UNAFFECTED, "running pods keep serving")
+
+
+class Assessment(NamedTuple):
+    """The verdict on one failure."""
+
+    failure: Failure
+    states: tuple[ServiceHealth, ...]
+    """The API first. Loaded workloads are listed only if they are affected."""
+    workloads: Impact
+    protectable: Impact
+    """The impact on the workloads, apart from those that no choice of nodes can protect."""
+    losses: tuple[GroupLoss, ...]
+    eviction_blocker: str
+    rescheduling: Rescheduling | None
+    """None if the design has no pod shapes."""
+
+    @property
+    def api(self) -> Impact:
+        """The impact on the Kubernetes API."""
+        return self.states[0].impact
+
+
+def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assessment:
+    """Return what happens when ``components`` fail before or at peak load."""
+    failure = Failure.of(components, cluster)
+    api = check_api(cluster, failure)
+    shifted = _can_shift_away(cluster, failure)
+    if shifted:
+        failure = Failure(failure.names, failure.degraded_zones, frozenset())
+    api_works = api.impact.outcome is not Outcome.DOWN
+    has_system_images = not _lacks_system_images(cluster, failure)
+    losses = apply_failure(cluster, failure, nodes_can_join=api_works and has_system_images)
+    blocker = _find_eviction_blocker(losses) if api_works else "the Kubernetes API"
+    pods = _reschedule_pods(cluster, failure, losses, blocker)
+
+    growth_blocked = LAUNCHES in failure.names or not has_system_images
+    capacity = check_capacity(cluster, failure, losses, pods, growth_blocked=growth_blocked)
+    ingress, egress = check_ingress(cluster, failure, losses), check_egress(cluster, failure)
+    has_egress = egress.impact.outcome is not Outcome.DOWN
+    situation = Situation(cluster, failure, losses, blocker, has_egress, shifted)
+    applications = list(_iter_application_health(situation, pods))
+    data = _check_data(situation, applications)
+
+    counted = [capacity, egress, ingress, *(counts_as for _, counts_as in applications)]
+    counted += [data] if data and data.impact.outcome is Outcome.UNKNOWN else []
+    loaded = {app.name for app in cluster.applications if app.shape}
+    listed = [h for h, _ in applications if h.name not in loaded or not h.works or h.unprotected]
+    states = [ingress, egress, capacity, *listed, *([data] if data else [])]
+    if shifted:
+        states, counted = [*map(_soften, states)], [*map(_soften, counted)]
+    workloads = _combine(counted)
+    protectable = workloads
+    if any(health.unprotected for health in counted):
+        protectable = _combine([health for health in counted if not health.unprotected])
+    if shifted and protectable.outcome is Outcome.UNAFFECTED:
+        seconds = max(_ZONAL_SHIFT_SECONDS, protectable.failover_seconds or 0)
+        protectable = Impact(Outcome.UNAFFECTED, "zonal shift moves the traffic", seconds)
+        workloads = protectable if workloads.outcome is Outcome.UNAFFECTED else workloads
+    assessment = Assessment(failure, (api, *states), workloads, protectable, losses, blocker, pods)
+    if REGION_NETWORK in failure.names and REGION not in failure.names:
+        return _fail_over_to_other_region(cluster, assessment)
+    return assessment
+
+
+def _can_shift_away(cluster: RunningCluster, failure: Failure) -> bool:
+    plane, degraded = cluster.design.control_plane, failure.degraded_zones
+    if not degraded or failure.zones or not (plane.managed and plane.zonal_shift):
+        return False
+    return not degraded.issuperset(cluster.worker_zones)
+
+
+def _lacks_system_images(cluster: RunningCluster, failure: Failure) -> bool:
+    """Return whether a new node cannot pull the CNI and other DaemonSets. EKS has them in ECR."""
+    design = cluster.design
+    in_ecr = design.control_plane.managed or design.security.image_mirror
+    return REGISTRIES in failure.names or (PUBLIC_REGISTRIES in failure.names and not in_ecr)
+
+
+def _find_eviction_blocker(losses: Sequence[GroupLoss]) -> str:
+    """Return what Kubernetes needs before it evicts pods from failed nodes; "" if nothing.
+
+    Pods are evicted from an AZ that has failed completely. They are not evicted from a mostly
+    unhealthy AZ in clusters of up to 50 nodes, or if every AZ has failed. Reclaimed Spot nodes are
+    deleted, so they never count as unhealthy.
+    """
+    if not any(loss.lost and not loss.reclaimed for loss in losses):
+        return ""
+    before: dict[str, int] = {}
+    after: dict[str, int] = {}
+    for loss in losses:
+        for zone, count in loss.group.nodes.items():
+            before[zone] = before.get(zone, 0) + count
+            after[zone] = after.get(zone, 0) + loss.left[zone]
+    if not any(after.values()):
+        return "at least one healthy node"
+    for zone, count in before.items() if sum(before.values()) <= _SMALL_CLUSTER else ():
+        silent = count - after[zone]
+        if after[zone] and silent > 2 and silent / count >= _UNHEALTHY_ZONE_THRESHOLD:
+            return (
+                f"more healthy nodes in {zone} (Kubernetes pauses evictions when most nodes in an "
+                f"AZ are down)"
+            )
+    return ""
+
+
+def _reschedule_pods(
+    cluster: RunningCluster, failure: Failure, losses: Sequence[GroupLoss], blocker: str
+) -> Rescheduling | None:
+    workers = cluster.workers
+    if not isinstance(workers.settled, SettledCluster):
+        reason = workers.settled
+        return None if reason is None else Rescheduling(Method.NOT_EVALUATED, unmodeled=(reason,))
+    if blocker and any(loss.lost for loss in losses):
+        return Rescheduling(Method.NOT_EVALUATED, unmodeled=(f"it requires {blocker}",))
+    nodes = {name for name in failure.names if name.startswith("node:")}
+    limits = {}
+    for loss in losses:
+        name = loss.group.pool.name
+        for zone, count in loss.group.nodes.items() if loss.reclaimed else ():
+            nodes.update(f"node:{name}/{zone}/{n}" for n in range(loss.left[zone] + 1, count + 1))
+        if loss.can_launch:
+            limits[name] = loss.group.count_reachable(failure.zones) - loss.healthy
+    loss_key = NodeLoss(failure.zones, frozenset(nodes)), tuple(limits.items())
+    if loss_key not in cluster.simulations:
+        settled = workers.settled_at_peak or workers.settled
+        cluster.simulations[loss_key] = reschedule(settled, loss_key[0], limits)
+    return cluster.simulations[loss_key]
+
+
+def _iter_application_health(
+    situation: Situation, pods: Rescheduling | None
+) -> Iterator[tuple[ServiceHealth, ServiceHealth]]:
+    """Yield each application's health, and what it counts as for the workloads as a whole."""
+    cluster = situation.cluster
+    if cluster.workers.unknown_nodes and REGION not in situation.failure.names:
+        # Placeholder node counts must not decide anything, so no node counts as lost.
+        intact = Failure(frozenset(), frozenset(), frozenset())
+        situation = situation._replace(
+            failure=situation.failure._replace(zones=frozenset()),
+            losses=apply_failure(cluster, intact, nodes_can_join=True),
+        )
+    stranded: dict[str, ServiceHealth] = {}
+    for workload in pods.stranded if pods else ():
+        assert pods is not None
+        health = _describe_stranded(workload, pods, situation)
+        known = stranded.setdefault(health.name, health)
+        stranded[health.name] = max(known, health, key=lambda each: each.impact.severity)
+    for application in cluster.applications:
+        health = check_application(application, situation)
+        simulated = stranded.pop(application.name, None)
+        if simulated and simulated.impact.outcome.rank >= health.impact.outcome.rank:
+            if simulated.impact.outcome is health.impact.outcome:
+                simulated = simulated._replace(
+                    impact=health.impact, unprotected=health.unprotected or simulated.unprotected
+                )
+            health = simulated
+        yield health, health if application.critical else _soften(health)
+    yield from ((health, _soften(health)) for health in stranded.values())  # add-ons
+
+
+def _describe_stranded(
+    workload: StrandedWorkload, pods: Rescheduling, situation: Situation
+) -> ServiceHealth:
+    pending, cluster = workload.pods, situation.cluster
+    at_peak = " at peak" if pending.pods.replicas > pending.pods.shape.replicas else ""
+    detail = (
+        f"{pending.pending} of {pending.pods.replicas} Pending{at_peak}, because "
+        f"{workload.explain(pods.templates)}"
+    )
+    if workload.by_design:
+        impact = Impact(Outcome.UNAFFECTED, "other replicas take over")
+        return ServiceHealth(pending.name, impact, detail)
+    if workload.until_new_nodes:
+        seconds = cluster.timings.reschedule_minutes * 60 + cluster.launch_seconds
+        impact = Impact(Outcome.UNAFFECTED, "new nodes take the Pending pods", seconds)
+        return ServiceHealth(pending.name, impact, f"{detail}; the autoscaler can add nodes")
+    outcome = Outcome.DEGRADED if workload.available else Outcome.DOWN
+    unprotected = bool(situation.failure.zones) and pending.cause == PendingCause.SPREAD
+    cause = f"pods of {pending.name} stay Pending"
+    return ServiceHealth(pending.name, Impact(outcome, cause), detail, unprotected)
+
+
+def _check_data(
+    situation: Situation, applications: Sequence[tuple[ServiceHealth, ServiceHealth]]
+) -> ServiceHealth | None:
+    """Return whether the data on EBS volumes is available, or None if there are no volumes."""
+    cluster, failed = situation.cluster, situation.failure.zones
+    owners = {app.name for app in cluster.applications if app.zonal_volume}
+    if not owners and not cluster.design.workload.stateful_gib:
+        return None
+    if not owners and failed and not failed.issuperset(cluster.worker_zones):
+        detail = "no application says whether the data on the EBS volumes is replicated"
+        return ServiceHealth(DATA, report_unknown("workload.applications"), detail, True)
+    down = [h for h, _ in applications if h.name in owners and h.impact.outcome is Outcome.DOWN]
+    if not failed or (owners and not down):
+        return ServiceHealth(DATA, Impact(Outcome.UNAFFECTED, "all data has an available copy"))
+    detail = (
+        "some data is unavailable until its AZ recovers, because EBS volumes cannot move "
+        "between AZs"
+    )
+    return ServiceHealth(DATA, Impact(Outcome.DOWN, "EBS volumes cannot leave the AZ"), detail)
+
+
+def _soften(health: ServiceHealth) -> ServiceHealth:
+    """Return ``health`` with an outage reduced to a degradation."""
+    if health.impact.outcome is not Outcome.DOWN:
+        return health
+    return health._replace(impact=health.impact._replace(outcome=Outcome.DEGRADED))
+
+
+def _combine(states: Sequence[ServiceHealth]) -> Impact:
+    """Return the worst impact. Among equals, one that the design can prevent explains more."""
+    worst = max(
+        states,
+        key=lambda state: (state.impact.outcome.rank, not state.unprotected, state.impact.severity),
+    ).impact
+    is_untouched = worst.outcome is Outcome.UNAFFECTED and worst.failover_seconds is None
+    return _KEEP_SERVING if is_untouched else worst
+
+
+def _fail_over_to_other_region(cluster: RunningCluster, assessment: Assessment) -> Assessment:
+    if field := cluster.find_unknown("regions.mode"):
+        impact = report_unknown(field)
+    elif regions := list_additional_cluster_regions(cluster.design):
+        seconds = cluster.timings.region_switch_minutes * 60
+        impact = Impact(Outcome.UNAFFECTED, f"the cluster in {regions[0]} takes over", seconds)
+    else:
+        return assessment
+    if len(assessment.failure.names) > 1:  # the states describe the other failures too
+        return assessment
+    states = tuple(
+        ServiceHealth(state.name, impact) if state.name in (API, INGRESS) else state
+        for state in assessment.states
+    )
+    return assessment._replace(states=states, workloads=impact, protectable=impact)

@@ -1,0 +1,179 @@
+"""Decides whether the remaining and the new nodes hold the peak during a failure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import floor, isinf
+from typing import Final
+
+from advisor.plan.simulation import Method
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.failure import LAUNCHES, REGION, SPOT, Failure, GroupLoss
+from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth, report_unknown
+from advisor.scenarios.rescheduling import Rescheduling
+
+_NEARLY_ALL: Final = 0.99
+"""The most that is reported as served when pods find no node although the totals fit."""
+
+
+def check_capacity(
+    cluster: RunningCluster,
+    failure: Failure,
+    losses: Sequence[GroupLoss],
+    pods: Rescheduling | None,
+    *,
+    growth_blocked: bool,
+) -> ServiceHealth:
+    """Return whether peak demand is served.
+
+    A cluster that is too small at its maximum is a finding. It counts here only if the failure
+    takes nodes away for good or, with ``growth_blocked``, keeps new ones from working.
+    """
+    workers = cluster.workers
+    healthy, lost = _count_ec2_nodes(losses)
+    is_lasting = growth_blocked or any(loss.lost and not loss.can_launch for loss in losses)
+    is_lasting |= bool(failure.zones and lost)
+    if all(loss.group.is_fargate for loss in losses):
+        return _check_without_nodes(cluster, losses, growth_blocked=growth_blocked)
+    if workers.unknown_nodes and (lost or is_lasting) and REGION not in failure.names:
+        return ServiceHealth(CAPACITY, report_unknown(workers.unknown_nodes))
+    count = _describe_nodes(healthy, lost)
+    if lost and not any(loss.healthy for loss in losses) and not _can_relaunch(failure, losses):
+        cause = "the only node is lost" if lost == 1 else "every node is lost"
+        return ServiceHealth(CAPACITY, Impact(Outcome.DOWN, cause), count)
+    if workers.unknown_capacity:
+        if is_lasting:
+            unknown = report_unknown(workers.unknown_capacity)
+            return ServiceHealth(CAPACITY, unknown, f"{count}; {unknown.cause}")
+        return ServiceHealth(CAPACITY, _report_replacement(cluster, failure, lost), count)
+    return _compare_with_peak(cluster, failure, losses, pods, is_lasting=is_lasting)
+
+
+def _compare_with_peak(
+    cluster: RunningCluster,
+    failure: Failure,
+    losses: Sequence[GroupLoss],
+    pods: Rescheduling | None,
+    *,
+    is_lasting: bool,
+) -> ServiceHealth:
+    workers, zone_lost = cluster.workers, bool(failure.zones)
+    healthy, lost = _count_ec2_nodes(losses)
+    total, count = healthy + lost, _describe_nodes(healthy, lost)
+    now = workers.compute_served_share([loss.healthy for loss in losses], zone_lost=zone_lost)
+    counts = [
+        max(loss.healthy, loss.group.count_reachable(failure.zones) * loss.can_launch)
+        for loss in losses
+    ]
+    eventually = workers.compute_served_share(counts, zone_lost=zone_lost)
+    if pods is not None and pods.method == Method.SIMULATED:
+        waiting = pods.count_waiting_for_nodes()
+        if waiting or workers.settled_at_peak is None:
+            now = min(now, _NEARLY_ALL)
+        if pods.count_left_waiting() or (now < 1 and sum(counts) <= healthy):
+            eventually = min(eventually, _NEARLY_ALL)
+        detail = f"{count}, with {_describe_simulated_space(waiting, now)} (simulated)"
+    else:
+        detail = _describe_share(cluster, failure, losses, count, now)
+
+    if now >= 1:
+        seconds = cluster.timings.load_balancer_switch_seconds if lost else None
+        cause = f"{healthy} of {total} nodes hold the peak" if lost else "the nodes hold the peak"
+        return ServiceHealth(CAPACITY, Impact(Outcome.UNAFFECTED, cause, seconds), detail)
+    if eventually >= 1 or not is_lasting:
+        if eventually > now:
+            detail += "; new nodes provide the rest" if eventually >= 1 else "; new nodes add some"
+        return ServiceHealth(CAPACITY, _report_replacement(cluster, failure, lost), detail)
+    nodes = sum(counts[index] for index, loss in enumerate(losses) if not loss.group.is_fargate)
+    percent = min(99, round(eventually * 100))
+    cause = f"{nodes} node{' holds' if nodes == 1 else 's hold'} {percent}% of the peak"
+    if failure.zones and LAUNCHES not in failure.names:
+        detail += _describe_uncertain_launches(cluster, failure, losses, eventually)
+    return ServiceHealth(CAPACITY, Impact(Outcome.DEGRADED, cause, served=eventually), detail)
+
+
+def count_spare_nodes(
+    cluster: RunningCluster, failure: Failure, losses: Sequence[GroupLoss]
+) -> int | None:
+    """Return how many more nodes can fail; None if the peak is unmet, unknown or zero."""
+    workers = cluster.workers
+    counts = [loss.healthy for loss in losses]
+    served = workers.compute_served_share(counts, zone_lost=bool(failure.zones))
+    nodes = sum(counts[i] for i in workers.general if not losses[i].group.is_fargate)
+    if served < 1 or isinf(served) or workers.unknown_capacity:
+        return None
+    return floor((served - 1) / served * nodes)
+
+
+def _count_ec2_nodes(losses: Sequence[GroupLoss]) -> tuple[int, int]:
+    """Return the healthy and the lost nodes."""
+    ec2 = [loss for loss in losses if not loss.group.is_fargate]
+    return sum(loss.healthy for loss in ec2), sum(loss.lost for loss in ec2)
+
+
+def _describe_nodes(healthy: int, lost: int) -> str:
+    return f"{healthy} of {healthy + lost} node{'' if healthy + lost == 1 else 's'} healthy"
+
+
+def _can_relaunch(failure: Failure, losses: Sequence[GroupLoss]) -> bool:
+    """Return whether replacements are ready before Spot nodes go, thanks to the notice."""
+    return SPOT in failure.names and all(loss.can_launch for loss in losses if loss.lost)
+
+
+def _report_replacement(cluster: RunningCluster, failure: Failure, lost: int) -> Impact:
+    if not lost:
+        return Impact(Outcome.UNAFFECTED, "no node is lost")
+    timings = cluster.timings
+    if SPOT in failure.names:
+        seconds = cluster.launch_seconds + timings.pod_start_seconds
+        return Impact(Outcome.UNAFFECTED, "other instance types replace the Spot nodes", seconds)
+    cause = "new nodes launch in the other AZs" if failure.zones else "a new node replaces it"
+    seconds = timings.reschedule_minutes * 60 + cluster.launch_seconds
+    return Impact(Outcome.UNAFFECTED, cause, seconds)
+
+
+def _check_without_nodes(
+    cluster: RunningCluster, losses: Sequence[GroupLoss], *, growth_blocked: bool
+) -> ServiceHealth:
+    detail = "the design has no EC2 worker nodes"
+    if not losses:
+        unknown = cluster.workers.unknown_nodes
+        impact = report_unknown(unknown) if unknown else Impact(Outcome.DOWN, detail)
+        return ServiceHealth(CAPACITY, impact)
+    factor = cluster.design.workload.peak_factor
+    if not any(loss.healthy for loss in losses):
+        return ServiceHealth(CAPACITY, Impact(Outcome.DOWN, "no healthy AZ remains"))
+    if growth_blocked and (field := cluster.find_unknown("workload.peak_factor")):
+        return ServiceHealth(CAPACITY, report_unknown(field))
+    if growth_blocked and (factor > 1 or any(loss.lost for loss in losses)):
+        impact = Impact(Outcome.DEGRADED, "Fargate cannot start more pods", served=1 / factor)
+        return ServiceHealth(CAPACITY, impact)
+    return ServiceHealth(CAPACITY, Impact(Outcome.UNAFFECTED, "Fargate runs the pods"), detail)
+
+
+def _describe_simulated_space(waiting: int, served: float) -> str:
+    if waiting:
+        return f"no space for {waiting} pod{'' if waiting == 1 else 's'}"
+    return "enough space at peak" if served >= 1 else "enough space only below the peak"
+
+
+def _describe_share(
+    cluster: RunningCluster, failure: Failure, losses: Sequence[GroupLoss], count: str, now: float
+) -> str:
+    if isinf(now):
+        return f"{count}; the workload requests no resources"
+    text = f"{count}, with capacity for {now:.0%} of peak demand"
+    spare = count_spare_nodes(cluster, failure, losses)
+    if spare is None:
+        return f"{text} ({now * cluster.design.workload.peak_factor:.0%} of normal demand)"
+    return f"{text} ({spare or 'no'} spare node{'' if spare == 1 else 's'})"
+
+
+def _describe_uncertain_launches(
+    cluster: RunningCluster, failure: Failure, losses: Sequence[GroupLoss], served: float
+) -> str:
+    counts = [max(loss.healthy, loss.group.count_reachable(failure.zones)) for loss in losses]
+    reachable = cluster.workers.compute_served_share(counts, zone_lost=True)
+    if round(reachable, 2) <= round(served, 2):
+        return ""
+    return f"; new nodes can raise this to {reachable:.0%} of peak if launches work"

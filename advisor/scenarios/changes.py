@@ -1,0 +1,72 @@
+"""Compares the scenario results of two designs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Final
+
+from advisor.scenarios.definitions import Scenario
+from advisor.scenarios.outcomes import Outcome
+from advisor.scenarios.results import ScenarioResult
+
+_NOTICEABLE_SHARE: Final = 0.01
+
+
+@dataclass(frozen=True, slots=True)
+class ScenarioChange:
+    """The results of one scenario in two designs."""
+
+    before: ScenarioResult
+    after: ScenarioResult
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario that is compared."""
+        return self.before.scenario
+
+    @property
+    def differs(self) -> bool:
+        """Whether the outcome changes for the workloads or the API."""
+        return any(self._steps)
+
+    @property
+    def worse(self) -> bool:
+        """Whether an outcome gets worse, or less of the peak is served with the same outcomes."""
+        return max(self._steps) > 0 or (not self.differs and self._served_change < 0)
+
+    @property
+    def better(self) -> bool:
+        """Whether an outcome or the served share improves, and nothing gets worse."""
+        return not self.worse and (self.differs or self._served_change > 0)
+
+    @property
+    def _steps(self) -> tuple[int, ...]:
+        before, after = self.before, self.after
+        return (
+            after.workloads.outcome.rank - before.workloads.outcome.rank,
+            after.protectable.outcome.rank - before.protectable.outcome.rank,
+            after.api.outcome.rank - before.api.outcome.rank,
+        )
+
+    @property
+    def _served_change(self) -> float:
+        before, after = self.before.protectable, self.after.protectable
+        if before.outcome is not Outcome.DEGRADED or before.served is None or after.served is None:
+            return 0.0
+        change = after.served - before.served
+        return change if abs(change) >= _NOTICEABLE_SHARE else 0.0
+
+
+def list_differences(
+    before: Iterable[ScenarioResult], after: Iterable[ScenarioResult]
+) -> tuple[ScenarioChange, ...]:
+    """Return the scenarios in which an outcome changes."""
+    return tuple(change for change in map(ScenarioChange, before, after) if change.differs)
+
+
+def list_regressions(
+    before: Iterable[ScenarioResult], after: Iterable[ScenarioResult]
+) -> tuple[ScenarioChange, ...]:
+    """Return the scenarios that get worse. A change is safe only if there are none."""
+    return tuple(change for change in map(ScenarioChange, before, after) if change.worse)

@@ -1,0 +1,173 @@
+"""The running cluster that every failure starts from."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Final, NamedTuple
+
+from advisor.availability.scenario import Scenario as Timings
+from advisor.catalog import Catalog
+from advisor.model.assumed_fields import is_assumed
+from advisor.model.design import Design
+from advisor.model.vocabulary import LoadBalancerKind, NodeAutoscaler, NodeSubnets
+from advisor.plan.applications import ApplicationModel, list_applications
+from advisor.plan.layout import control_plane_zones, deduplicate, etcd_zones, has_external_etcd
+from advisor.plan.provisioning import (
+    get_api_load_balancer_kind,
+    nat_zones,
+    uses_existing_nat_gateway,
+    uses_single_nat_gateway,
+)
+from advisor.plan.traffic import worker_zones
+from advisor.scenarios.rescheduling import Rescheduling
+from advisor.scenarios.workers import Workers
+
+SHARED_NAT: Final = "nat:shared"
+"""An existing NAT gateway for all AZs. The design does not say which AZ it is in."""
+_EKS_ETCD_MEMBERS: Final = 3
+
+
+class Component(NamedTuple):
+    """A component in one AZ, named as ``whatif --fail`` accepts it."""
+
+    name: str
+    zone: str
+
+
+class EtcdMember(NamedTuple):
+    """An etcd member. On EKS, it has no host or volume, and may be in no AZ of the design."""
+
+    zone: str
+    host: str = ""
+    volume: str = ""
+
+
+class ControlPlaneLayout(NamedTuple):
+    """The API servers and etcd members. EKS has no API servers that can fail singly."""
+
+    api_servers: tuple[Component, ...]
+    etcd_hosts: tuple[Component, ...]
+    """Empty if etcd is stacked or managed."""
+    members: tuple[EtcdMember, ...]
+    has_load_balancer: bool
+
+    @property
+    def quorum(self) -> int:
+        """The number of members that must be healthy."""
+        return len(self.members) // 2 + 1
+
+
+class RunningCluster:
+    """The components of a design, each derived on first use."""
+
+    def __init__(self, design: Design, catalog: Catalog, timings: Timings) -> None:
+        self.design = design
+        self.catalog = catalog
+        self.timings = timings
+        self.simulations: dict[Hashable, Rescheduling] = {}
+        """The pod simulations so far. Many failures lose the same nodes, or none."""
+        self._unknown: dict[tuple[str, ...], str] = {}
+
+    @cached_property
+    def zones(self) -> tuple[str, ...]:
+        """Every AZ of the design."""
+        design = self.design
+        plane = [*control_plane_zones(design), *etcd_zones(design)]
+        return deduplicate([*design.placement.zones, *plane, *self.worker_zones])
+
+    @cached_property
+    def worker_zones(self) -> tuple[str, ...]:
+        """The AZs of the node groups."""
+        return worker_zones(self.design)
+
+    @cached_property
+    def workers(self) -> Workers:
+        """The running worker nodes."""
+        return Workers(self.design, self.catalog)
+
+    @cached_property
+    def applications(self) -> tuple[ApplicationModel, ...]:
+        """The listed and loaded applications."""
+        return list_applications(self.design)
+
+    @cached_property
+    def control_plane(self) -> ControlPlaneLayout:
+        """The layout of the control plane."""
+        design = self.design
+        api, etcd = control_plane_zones(design), etcd_zones(design)
+        if not api:
+            zones = [*deduplicate(design.placement.zones), *[""] * _EKS_ETCD_MEMBERS]
+            members = tuple(map(EtcdMember, zones[:_EKS_ETCD_MEMBERS]))
+            return ControlPlaneLayout((), (), members, has_load_balancer=False)
+        servers = tuple(_name_components("machine", api))
+        external = has_external_etcd(design)
+        hosts = tuple(_name_components("etcd-machine", etcd)) if external else ()
+        volumes = _name_components("etcd-volume", etcd or api)
+        members = tuple(
+            EtcdMember(host.zone, host.name, volume.name)
+            for host, volume in zip(hosts or servers, volumes, strict=False)
+        )
+        balanced = get_api_load_balancer_kind(design) is not None
+        return ControlPlaneLayout(servers, hosts, members, balanced)
+
+    @cached_property
+    def load_balancer_zones(self) -> tuple[str, ...]:
+        """The AZs of the load balancer for applications; empty if there is none."""
+        balancing = self.design.load_balancing
+        exists = balancing.kind != LoadBalancerKind.NONE and balancing.count
+        return self.worker_zones if exists else ()
+
+    @cached_property
+    def nat_routes(self) -> Mapping[str, Component]:
+        """The NAT gateway that the nodes of each AZ use."""
+        design = self.design
+        if design.network.node_subnets != NodeSubnets.PRIVATE:
+            return {}
+        created, existing = nat_zones(design), uses_existing_nat_gateway(design)
+        if not created and not existing:
+            return {}
+        if not uses_single_nat_gateway(design):  # a regional gateway also serves each AZ apart
+            return {zone: Component(f"nat:{zone}", zone) for zone in self.worker_zones}
+        home = "" if existing else created[0] or ""
+        gateway = Component(f"nat:{home}" if home else SHARED_NAT, home)
+        return dict.fromkeys(self.worker_zones, gateway)
+
+    @cached_property
+    def launch_seconds(self) -> float:
+        """The time from Pending pods to a ready node."""
+        match self.design.autoscaling.engine:
+            case NodeAutoscaler.NONE:
+                return self.timings.provision_node_group_seconds
+            case NodeAutoscaler.CLUSTER_AUTOSCALER:
+                return self.timings.provision_cluster_autoscaler_seconds
+        return self.timings.provision_karpenter_seconds
+
+    def find_unknown(self, *fields: str) -> str:
+        """Return the first of ``fields`` that holds an import's placeholder, or ""."""
+        assumed = self.design.origin.assumed
+        if assumed and fields not in self._unknown:
+            self._unknown[fields] = next((f for f in fields if is_assumed(assumed, f)), "")
+        return self._unknown.get(fields, "")
+
+    def list_cut_off_zones(self, lost: Collection[str], lost_zones: Collection[str]) -> list[str]:
+        """Return the healthy AZs whose NAT gateway is among ``lost`` or in ``lost_zones``."""
+        return [
+            zone
+            for zone, gateway in self.nat_routes.items()
+            if zone not in lost_zones
+            and (
+                gateway.name in lost
+                or gateway.zone in lost_zones
+                or (not gateway.zone and any(failed in self.nat_routes for failed in lost_zones))
+            )
+        ]
+
+
+def _name_components(kind: str, zones: Sequence[str]) -> Iterator[Component]:
+    """Yield one component per entry in ``zones``, numbering repeats within an AZ."""
+    seen: Counter[str] = Counter()
+    for zone in zones:
+        seen[zone] += 1
+        yield Component(f"{kind}:{zone}" + (f"-{seen[zone]}" if seen[zone] > 1 else ""), zone)

@@ -1,0 +1,116 @@
+"""A set of failed components, and what it does to the worker nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Final, NamedTuple
+
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.workers import RunningGroup
+
+REGION: Final = "region"
+REGION_NETWORK: Final = "region-network"
+LAUNCHES: Final = "launches"
+SPOT: Final = "spot"
+EC2_API: Final = "aws:ec2"
+ELB_API: Final = "aws:elb"
+NLB: Final = "aws:nlb"
+STS: Final = "aws:sts"
+ROUTE_53: Final = "aws:dns"
+VPC_DNS: Final = "vpc-dns"
+REGISTRIES: Final = "registries"
+PUBLIC_REGISTRIES: Final = "public-registries"
+
+SERVICE_TITLES: Final = {
+    EC2_API: "the EC2 API",
+    ELB_API: "the Elastic Load Balancing API",
+    STS: "AWS STS",
+    ROUTE_53: "AWS DNS (Route 53)",
+    LAUNCHES: "EC2 instance launches",
+    NLB: "Network Load Balancer health checks",
+    VPC_DNS: "the VPC's DNS resolver",
+    REGISTRIES: "all container registries",
+    PUBLIC_REGISTRIES: "the container registries outside AWS",
+    SPOT: "the Spot capacity of one instance type",
+    REGION_NETWORK: "part of the Region's network",
+}
+"""The components that every design has, apart from the Region and its AZs."""
+
+
+class Failure(NamedTuple):
+    """Failed components, by the names that ``whatif --fail`` accepts."""
+
+    names: frozenset[str]
+    zones: frozenset[str]
+    """The AZs that are down."""
+    degraded_zones: frozenset[str]
+    """The AZs that lose requests while their nodes stay Ready."""
+
+    @classmethod
+    def of(cls, names: Iterable[str], cluster: RunningCluster) -> Failure:
+        """Return the failure of ``names`` and of the services that cannot work without them."""
+        lost = set(names)
+        zones = _list_qualifiers(lost, "zone:")
+        if REGION in lost:
+            lost |= {EC2_API, ELB_API, STS, ROUTE_53}
+            zones = frozenset(cluster.zones)
+        if EC2_API in lost:
+            lost.add(LAUNCHES)
+        return cls(frozenset(lost), zones, _list_qualifiers(lost, "degraded:") - zones)
+
+    def list_qualifiers(self, prefix: str) -> frozenset[str]:
+        """Return what follows ``prefix`` in the failed components, such as their AZs."""
+        return _list_qualifiers(self.names, prefix)
+
+
+class GroupLoss(NamedTuple):
+    """One node group during a failure."""
+
+    group: RunningGroup
+    left: Mapping[str, int]
+    """The healthy nodes in each AZ."""
+    lost: int
+    reclaimed: bool
+    """Whether EC2 took Spot nodes back."""
+    can_launch: bool
+    """Whether new nodes can be counted on."""
+
+    @property
+    def healthy(self) -> int:
+        """The number of healthy nodes."""
+        return sum(self.left.values())
+
+
+def apply_failure(
+    cluster: RunningCluster, failure: Failure, *, nodes_can_join: bool
+) -> tuple[GroupLoss, ...]:
+    """Return what remains of each node group.
+
+    An AZ outage often disrupts launches in the other AZs too, so a node group must already have
+    the spare nodes. NodePools and Fargate cannot keep any, so their launches are counted on.
+    """
+    no_launches = LAUNCHES in failure.names
+    single_nodes = [name.rsplit("/", 2)[:2] for name in failure.list_qualifiers("node:")]
+    losses = []
+    for group in cluster.workers.groups:
+        left = {zone: 0 if zone in failure.zones else n for zone, n in group.nodes.items()}
+        for pool, zone in single_nodes:
+            if pool == group.pool.name:
+                left[zone] = max(0, left[zone] - 1)
+        # Spot nodes are interrupted at any time, and without launches nothing replaces them.
+        reclaimed = bool(group.spot) and (no_launches or SPOT in failure.names)
+        for zone, count in group.count_reclaimed().items() if reclaimed else ():
+            left[zone] = max(0, left[zone] - count)
+        can_launch = (
+            nodes_can_join
+            and not no_launches
+            and (group.is_node_pool or not failure.zones)
+            and (group.is_diversified or not reclaimed)
+        )
+        lost = sum(group.nodes.values()) - sum(left.values())
+        losses.append(GroupLoss(group, left, lost, reclaimed, can_launch))
+    return tuple(losses)
+
+
+def _list_qualifiers(names: Iterable[str], prefix: str) -> frozenset[str]:
+    return frozenset(name.removeprefix(prefix) for name in names if name.startswith(prefix))

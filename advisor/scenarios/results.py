@@ -1,0 +1,163 @@
+"""The result of each scenario for one design, computed on first use."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from advisor.availability import Parameters
+from advisor.catalog import Catalog
+from advisor.model.design import Design
+from advisor.model.vocabulary import ScenarioId
+from advisor.scenarios.assessment import Assessment, assess_failure
+from advisor.scenarios.cluster import Component, RunningCluster
+from advisor.scenarios.definitions import Scenario, list_required_scenarios, load_scenarios
+from advisor.scenarios.outcomes import DATA, Impact, Outcome, find_worst
+from advisor.scenarios.standard_failures import explain_absence, list_standard_failures
+from advisor.scenarios.unprotected import UnprotectedWorkload, explain_unprotected
+
+
+@dataclass(frozen=True, slots=True)
+class ScenarioResult:
+    """What a scenario does to the workloads and to the Kubernetes API."""
+
+    scenario: Scenario
+    workloads: Impact
+    api: Impact
+    protectable: Impact
+    """The impact on the workloads, apart from those in ``unprotected``."""
+    unprotected: tuple[str, ...] = ()
+    """The affected workloads that no choice of nodes can protect."""
+    component: str = ""
+    """The component whose failure is worst, as ``whatif --fail`` names it; "" if there is none."""
+    zone: str = ""
+    """The AZ of that component."""
+
+    @property
+    def impact(self) -> Impact:
+        """The worse of the two impacts, or that on the workloads if they are equal."""
+        if self.api.outcome.rank > self.workloads.outcome.rank:
+            return self.api
+        only_api_fails_over = self.survived and self.workloads.failover_seconds is None
+        return self.api if only_api_fails_over and self.api.failover_seconds else self.workloads
+
+    @property
+    def outcome(self) -> Outcome:
+        """The worse of the two outcomes."""
+        return self.impact.outcome
+
+    @property
+    def cause(self) -> str:
+        """The cause of ``outcome``, in a few words."""
+        return self.impact.cause
+
+    @property
+    def survived(self) -> bool:
+        """Whether the workloads and the API are both unaffected."""
+        return self.workloads.outcome is self.api.outcome is Outcome.UNAFFECTED
+
+    @property
+    def met(self) -> bool:
+        """Whether the scenario is survived, apart from the workloads in ``unprotected``."""
+        return self.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
+
+
+class ScenarioResults:
+    """The scenarios of one design. Iteration yields every result in display order."""
+
+    def __init__(self, design: Design, catalog: Catalog, parameters: Parameters) -> None:
+        self._design = design
+        self._catalog = catalog
+        self._parameters = parameters
+        self._results: dict[ScenarioId, ScenarioResult] = {}
+
+    @cached_property
+    def cluster(self) -> RunningCluster:
+        """The cluster that the scenarios start from."""
+        parameters = self._parameters.with_overrides(self._design.assumptions.availability)
+        return RunningCluster(self._design, self._catalog, parameters.base)
+
+    def __getitem__(self, scenario: ScenarioId) -> ScenarioResult:
+        if scenario not in self._results:
+            components = list_standard_failures(scenario, self.cluster)
+            self._results[scenario] = self._find_worst_result(scenario, components)
+        return self._results[scenario]
+
+    def __iter__(self) -> Iterator[ScenarioResult]:
+        return map(self.__getitem__, ScenarioId)
+
+    def __len__(self) -> int:
+        return len(ScenarioId)
+
+    @property
+    def required(self) -> tuple[ScenarioResult, ...]:
+        """The results of the scenarios that the design must survive."""
+        return tuple(map(self.__getitem__, list_required_scenarios(self._design)))
+
+    @property
+    def missed(self) -> tuple[ScenarioResult, ...]:
+        """The required scenarios that are not met, which includes those with an unknown result."""
+        return tuple(result for result in self.required if not result.met)
+
+    @cached_property
+    def unprotected(self) -> tuple[UnprotectedWorkload, ...]:
+        """The workloads that an AZ outage affects however the nodes are chosen."""
+        applications = self.cluster.applications
+        reasons = (explain_unprotected(application, self.cluster) for application in applications)
+        known = {workload.name: workload for workload in reasons if workload}
+        names = self[ScenarioId.ZONE].unprotected if self._design.workload.shapes else ()
+        spread = (
+            "has a topology spread constraint that counts the failed AZ",
+            "set nodeTaintsPolicy: Honor and remove minDomains",
+        )
+        return (
+            *known.values(),
+            *(UnprotectedWorkload(n, *spread) for n in names if n not in known),
+        )
+
+    def fail_zone(self, zone: str) -> ScenarioResult:
+        """Return the result of an outage of one particular AZ."""
+        return self._find_worst_result(ScenarioId.ZONE, [Component(f"zone:{zone}", zone)])
+
+    def assess(self, components: Iterable[str]) -> Assessment:
+        """Return the verdict on the failure of several components at once."""
+        return assess_failure(self.cluster, components)
+
+    def _find_worst_result(
+        self, scenario_id: ScenarioId, components: Sequence[Component]
+    ) -> ScenarioResult:
+        scenario = load_scenarios()[scenario_id]
+        if not components:
+            impact = explain_absence(scenario_id, self.cluster)
+            return ScenarioResult(scenario, impact, impact, impact)
+        assessments = [self.assess([component.name]) for component in components]
+        worst, _ = max(zip(components, assessments, strict=True), key=lambda p: _rank(p[1]))
+        unprotected = (
+            state.name
+            for assessment in assessments
+            for state in assessment.states
+            if state.unprotected and state.name != DATA
+        )
+        return ScenarioResult(
+            scenario,
+            find_worst(assessment.workloads for assessment in assessments),
+            find_worst(assessment.api for assessment in assessments),
+            find_worst(assessment.protectable for assessment in assessments),
+            tuple(dict.fromkeys(unprotected)),
+            worst.name,
+            worst.zone,
+        )
+
+
+def evaluate_scenarios(
+    design: Design, catalog: Catalog, parameters: Parameters | None = None
+) -> ScenarioResults:
+    """Return the scenarios of ``design``. Nothing is computed until a result is read."""
+    return ScenarioResults(design, catalog, parameters or Parameters.bundled())
+
+
+def _rank(assessment: Assessment) -> tuple[object, ...]:
+    workloads, api = assessment.workloads, assessment.api
+    overall = max(workloads.outcome.rank, api.outcome.rank)
+    return overall, workloads.severity, assessment.protectable.severity, api.severity

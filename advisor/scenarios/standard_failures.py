@@ -1,0 +1,107 @@
+"""Lists the component failures that each scenario stands for in one design."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.model.vocabulary import NatMode, NodeSubnets, ScenarioId
+from advisor.plan.node_facts import list_unknown_pool_fields
+from advisor.plan.provisioning import get_effective_nat_mode
+from advisor.scenarios import failure
+from advisor.scenarios.cluster import Component, RunningCluster
+from advisor.scenarios.outcomes import Impact, Outcome, report_unknown
+
+_SERVICES: Final = {
+    ScenarioId.NO_LAUNCHES: failure.LAUNCHES,
+    ScenarioId.STS: failure.STS,
+    ScenarioId.IMAGE_PULLS: failure.REGISTRIES,
+    ScenarioId.SPOT: failure.SPOT,
+    ScenarioId.DNS: failure.VPC_DNS,
+    ScenarioId.REGION: failure.REGION_NETWORK,
+}
+
+
+def list_standard_failures(scenario: ScenarioId, cluster: RunningCluster) -> list[Component]:
+    """Return the components to fail one at a time; empty if the design has none of that kind."""
+    plane = cluster.control_plane
+    match scenario:
+        case ScenarioId.NODE:
+            return _list_first_nodes(cluster)
+        case ScenarioId.CONTROL_PLANE_NODE:
+            return [*plane.etcd_hosts[:1], *plane.api_servers[:1]]
+        case ScenarioId.ZONE:
+            return [Component(f"zone:{zone}", zone) for zone in _list_distinct_zones(cluster)]
+        case ScenarioId.ZONE_DEGRADED:
+            return [Component(f"degraded:{zone}", zone) for zone in _list_distinct_zones(cluster)]
+        case ScenarioId.NAT_GATEWAY:
+            return list(cluster.nat_routes.values())[:1]
+        case ScenarioId.LOAD_BALANCER_NODE:
+            used = {*cluster.load_balancer_zones}
+            used.update(server.zone for server in plane.api_servers if plane.has_load_balancer)
+            zones = (zone for zone in _list_distinct_zones(cluster) if zone in used)
+            return [Component(f"balancer-node:{zone}", zone) for zone in zones]
+    has_spot = any(group.spot for group in cluster.workers.groups)
+    if scenario == ScenarioId.SPOT and not (has_spot or _has_spot_control_plane(cluster)):
+        return []
+    return [Component(_SERVICES[scenario], "")]
+
+
+def explain_absence(scenario: ScenarioId, cluster: RunningCluster) -> Impact:
+    """Return the impact of a scenario for which the design has no component to fail."""
+    design = cluster.design
+    match scenario:
+        case ScenarioId.NODE:
+            field = cluster.workers.unknown_nodes
+            cause = "no EC2 worker node is running"
+        case ScenarioId.CONTROL_PLANE_NODE:
+            field = cluster.find_unknown("control_plane.managed")
+            cause = "AWS runs the control plane in three AZs"
+        case ScenarioId.NAT_GATEWAY:
+            field = cluster.find_unknown("network.node_subnets", "network.nat.mode")
+            cause = "the nodes use no NAT gateway"
+            private = design.network.node_subnets == NodeSubnets.PRIVATE
+            if private and get_effective_nat_mode(design) == NatMode.EXTERNAL:
+                cause = "network.nat.mode is external, so the route is not known"
+                return Impact(Outcome.UNKNOWN, cause, missing_field="network.nat.mode")
+        case ScenarioId.LOAD_BALANCER_NODE:
+            field = cluster.find_unknown("load_balancing.kind")
+            cause = "the design has no load balancer"
+        case _:
+            unknown = list_unknown_pool_fields(design, "spot_percent")
+            field = cluster.workers.unknown_nodes or next(iter(unknown), "")
+            cause = "no Spot node is running"
+    return report_unknown(field) if field else Impact(Outcome.UNAFFECTED, cause)
+
+
+def _has_spot_control_plane(cluster: RunningCluster) -> bool:
+    return bool(cluster.control_plane.api_servers) and cluster.design.control_plane.spot
+
+
+def _list_first_nodes(cluster: RunningCluster) -> list[Component]:
+    """Return one node of each node group. The first AZ of a group has the most nodes."""
+    return [
+        Component(f"node:{group.pool.name}/{zone}/1", zone)
+        for group in cluster.workers.groups
+        for zone in list(group.nodes)[:1]
+        if group.nodes[zone] and not group.is_fargate
+    ]
+
+
+def _list_distinct_zones(cluster: RunningCluster) -> list[str]:
+    """Return one of each set of AZs that hold the same components, and so fail alike."""
+    if cluster.design.workload.shapes:  # the pods differ
+        return list(cluster.zones)
+    plane = cluster.control_plane
+    distinct: dict[object, str] = {}
+    for zone in cluster.zones:
+        contents = (
+            tuple(
+                (group.nodes.get(zone), group.count_reachable((zone,)))
+                for group in cluster.workers.groups
+            ),
+            sum(server.zone == zone for server in plane.api_servers),
+            sum(member.zone == zone for member in plane.members),
+            sum(gateway.zone == zone for gateway in cluster.nat_routes.values()),
+        )
+        distinct.setdefault(contents, zone)
+    return list(distinct.values())

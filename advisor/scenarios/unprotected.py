@@ -1,0 +1,49 @@
+"""Finds the workloads that no choice of nodes can protect from an AZ outage."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from advisor.plan.applications import ApplicationModel
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scheduling.cluster import ZONE_LABELS
+
+_USUAL_ZONES: Final = 3
+
+
+class UnprotectedWorkload(NamedTuple):
+    """A workload whose manifest must change before it can survive an AZ outage."""
+
+    name: str
+    reason: str
+    """A clause that follows the name, such as "has one replica on an EBS volume"."""
+    fix: str
+
+
+def explain_unprotected(
+    application: ApplicationModel, cluster: RunningCluster
+) -> UnprotectedWorkload | None:
+    """Return why ``application`` fails with an AZ however the nodes are chosen, or None."""
+    name, replicas = application.name, application.replicas
+    if _selects_one_zone(application):
+        return UnprotectedWorkload(name, "selects only one AZ", "let the pods use more AZs")
+    if not application.zonal_volume:
+        return None
+    offered = len(cluster.catalog.book(cluster.design.placement.region).zone_ids) or _USUAL_ZONES
+    zones = max(len(cluster.worker_zones), min(_USUAL_ZONES, offered))
+    if application.count_pods_left(zones, 1) >= application.quorum:
+        return None
+    if replicas == 1:
+        reason = "has one replica on an EBS volume"
+    elif application.quorum > replicas // 2 + 1:
+        reason = "does not replicate its EBS volumes"
+    else:
+        reason = f"needs {application.quorum} of its {replicas} replicas"
+    return UnprotectedWorkload(name, reason, "replicate the data across three AZs, or use EFS")
+
+
+def _selects_one_zone(application: ApplicationModel) -> bool:
+    return application.shape is not None and any(
+        rule.key in ZONE_LABELS and rule.operator == "In" and len(rule.values) == 1
+        for rule in application.shape.node_selector
+    )

@@ -1,0 +1,224 @@
+"""The worker nodes that are running at normal load, and how much of the peak nodes can serve."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import cached_property
+from math import inf
+from operator import mul
+from typing import Final, NamedTuple
+
+from advisor.catalog import Catalog
+from advisor.model.assumed_fields import is_assumed
+from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
+from advisor.model.vocabulary import NodeAutoscaler, PoolKind
+from advisor.plan.applications import ApplicationModel
+from advisor.plan.autoscaling import SettledCluster, settle_cluster
+from advisor.plan.capacity import compute_cluster_capacity
+from advisor.plan.layout import count_per_zone, pool_zones
+from advisor.plan.node_facts import lacks_karpenter_node_pools, list_unknown_pool_fields
+from advisor.plan.node_groups import NodeGroup, expand_pool, uses_node_pools
+from advisor.plan.provisioning import uses_auto_scaling_groups
+from advisor.plan.sizing import Demand
+from advisor.scheduling import list_eligible_zones
+
+_WORKLOAD_SIZE: Final = ("cpu_requests_vcpus", "memory_requests_gib", "pods")
+
+
+class RunningGroup(NamedTuple):
+    """The running nodes of one node group. Fargate counts as one node in each AZ."""
+
+    pool: NodePool
+    nodes: Mapping[str, int]
+    """The number of nodes in each AZ."""
+    spot: Mapping[str, int]
+    deployed: tuple[NodeGroup, ...]
+    scales: bool
+    """Whether an autoscaler adds nodes up to the maximum."""
+    is_node_pool: bool
+    """Whether Karpenter or Auto Mode launches the nodes, in whichever AZ works."""
+    rebalances: bool
+    """Whether a group in several AZs can move its whole size to the healthy ones."""
+
+    @property
+    def is_fargate(self) -> bool:
+        """Whether the group is a Fargate profile."""
+        return self.pool.kind == PoolKind.FARGATE
+
+    @property
+    def is_diversified(self) -> bool:
+        """Whether another instance type can replace reclaimed Spot nodes."""
+        return len(set(self.pool.instance_types)) > 1
+
+    def count_reclaimed(self) -> dict[str, int]:
+        """Return the nodes in each AZ that go when EC2 reclaims one of the instance types."""
+        left = -(-sum(self.spot.values()) // len(set(self.pool.instance_types)))
+        reclaimed = dict.fromkeys(self.spot, 0)
+        while left:
+            zones = [zone for zone, count in self.spot.items() if count > reclaimed[zone]]
+            for zone, share in count_per_zone(left, zones).items():
+                taken = min(share, self.spot[zone] - reclaimed[zone])
+                reclaimed[zone] += taken
+                left -= taken
+        return reclaimed
+
+    def count_reachable(self, lost_zones: Collection[str]) -> int:
+        """Return the most nodes that the group can run outside ``lost_zones``."""
+        nodes = 0
+        for group in self.deployed:
+            limit = max(group.min, group.desired, group.max) if self.scales else group.desired
+            per_zone = count_per_zone(limit, group.zones)
+            healthy = [count for zone, count in per_zone.items() if zone not in lost_zones]
+            nodes += limit if healthy and self.rebalances else sum(healthy)
+        return nodes
+
+
+class Workers:
+    """The node groups of a design, with the fewest nodes that its autoscaler keeps."""
+
+    def __init__(self, design: Design, catalog: Catalog) -> None:
+        self._design = design
+        self._catalog = catalog
+        self._capacity = compute_cluster_capacity(design, catalog)
+        self._hosts: dict[str, tuple[int, ...]] = {}
+
+    @cached_property
+    def settled(self) -> SettledCluster | str | None:
+        """The simulated cluster at normal load, why there is none, or None without pod shapes."""
+        if not self._design.workload.shapes:
+            return None
+        return settle_cluster(self._design, self._catalog, peak=False)
+
+    @cached_property
+    def settled_at_peak(self) -> SettledCluster | None:
+        """The simulated cluster at peak load, if that needs no nodes beyond the running ones."""
+        if not isinstance(self.settled, SettledCluster):
+            return None
+        peak = settle_cluster(self._design, self._catalog, peak=True)
+        fits = isinstance(peak, SettledCluster) and peak.sizes == self.settled.sizes
+        return peak if fits and isinstance(peak, SettledCluster) else None
+
+    @cached_property
+    def groups(self) -> tuple[RunningGroup, ...]:
+        """The node groups in design order."""
+        sizes = self._compute_running_sizes()
+        return tuple(self._build_group(pool, sizes) for pool in self._design.nodes.pools)
+
+    @cached_property
+    def general(self) -> tuple[int, ...]:
+        """The indexes of the groups without taints, or of all groups if every one has taints."""
+        untainted = tuple(i for i, group in enumerate(self.groups) if not group.pool.taints)
+        return untainted or tuple(range(len(self.groups)))
+
+    @cached_property
+    def unknown_nodes(self) -> str:
+        """The field without which the running nodes are not known, or ""."""
+        design = self._design
+        if not design.origin.assumed:
+            return ""
+        if lacks_karpenter_node_pools(design) or is_assumed(design.origin.assumed, "nodes.pools"):
+            return "nodes.pools"
+        size = "desired" if design.autoscaling.engine == NodeAutoscaler.NONE else "min"
+        return next(iter(list_unknown_pool_fields(design, size)), "")
+
+    @cached_property
+    def unknown_capacity(self) -> str:
+        """The field without which the served share of the peak is not known, or ""."""
+        return self.unknown_nodes or next(self._iter_unknown_capacity_fields(), "")
+
+    def compute_served_share(self, counts: Sequence[int], *, zone_lost: bool) -> float:
+        """Return the share of peak demand that ``counts`` nodes of each group can hold."""
+        demands = self._demands_without_a_zone if zone_lost else self._demands
+        shares = (sum(map(mul, counts, demand.per_node)) / demand.amount for demand in demands)
+        return min(shares, default=inf)
+
+    def list_demands(self, *, zone_lost: bool) -> tuple[Demand, ...]:
+        """Return what the nodes must hold at peak, with one node's part for each of ``groups``."""
+        return self._demands_without_a_zone if zone_lost else self._demands
+
+    def list_hosts(self, application: ApplicationModel) -> tuple[int, ...]:
+        """Return the indexes of the groups that ``application`` can run in."""
+        if application.name not in self._hosts:
+            self._hosts[application.name] = self._find_hosts(application) or self.general
+        return self._hosts[application.name]
+
+    def list_selected_zones(self, application: ApplicationModel) -> set[str] | None:
+        """Return the AZs that the pods' node selection allows, or None if it is not known."""
+        bounds, shape = self._capacity and self._capacity.bounds, application.shape
+        if not bounds or shape is None or not (shape.node_selector or shape.node_affinity):
+            return None
+        return {zone for each in bounds.templates for zone in list_eligible_zones(shape, each)}
+
+    def _find_hosts(self, application: ApplicationModel) -> tuple[int, ...]:
+        names = [application.runs_on]
+        if application.shape and self._capacity and self._capacity.bounds:
+            templates = self._capacity.bounds.templates
+            names = [t.group for t in templates if list_eligible_zones(application.shape, t)]
+        return tuple(i for i, group in enumerate(self.groups) if group.pool.name in names)
+
+    @cached_property
+    def _demands(self) -> tuple[Demand, ...]:
+        return self._align_demands(zone_lost=False)
+
+    @cached_property
+    def _demands_without_a_zone(self) -> tuple[Demand, ...]:
+        has_shapes = self._capacity is not None and self._capacity.bounds is not None
+        return self._align_demands(zone_lost=True) if has_shapes else self._demands
+
+    def _align_demands(self, *, zone_lost: bool) -> tuple[Demand, ...]:
+        if self._capacity is None:
+            return ()
+        names = [pool.name for pool in self._capacity.pools]
+        aligned = []
+        for demand in self._capacity.list_peak_demands(lose_a_zone=zone_lost):
+            provided = dict(zip(names, demand.per_node, strict=True))
+            per_node = tuple(provided.get(group.pool.name, 0) for group in self.groups)
+            aligned.append(demand._replace(per_node=per_node))
+        return tuple(demand for demand in aligned if demand.amount)
+
+    def _iter_unknown_capacity_fields(self) -> Iterator[str]:
+        design, assumed = self._design, self._design.origin.assumed
+        if assumed:
+            paths = (f"workload.{name}" for name in _WORKLOAD_SIZE)
+            yield from (path for path in paths if is_assumed(assumed, path))
+            yield from list_unknown_pool_fields(design, "instance_types")
+        for pool in design.nodes.pools if self._capacity is None else ():
+            known = all(map(self._catalog.instance_type, pool.instance_types))
+            if pool.kind != PoolKind.FARGATE and not known:
+                yield f"nodes.pools[{pool.name}].instance_types"
+
+    def _compute_running_sizes(self) -> Mapping[str, int]:
+        pools = self._design.nodes.pools
+        if isinstance(self.settled, SettledCluster):
+            return self.settled.sizes
+        fixed = self._design.autoscaling.engine == NodeAutoscaler.NONE
+        if fixed or self._capacity is None or self.unknown_capacity:
+            return {pool.name: pool.desired for pool in pools}
+        minimums = {pool.name: pool.min for pool in pools}
+        limits = {pool.name: pool.most for pool in self._capacity.open_pools}
+        return self._capacity.scale_for_normal_load(minimums, limits).sizes
+
+    def _build_group(self, pool: NodePool, sizes: Mapping[str, int]) -> RunningGroup:
+        design = self._design
+        zones = pool_zones(pool, design)
+        if pool.kind == PoolKind.FARGATE:
+            return RunningGroup(pool, dict.fromkeys(zones, 1), {}, (), True, True, True)
+        nodes = count_per_zone(sizes[pool.name], zones)
+        deployed = expand_pool(pool, design)
+        spot = {
+            placed.zone: placed.spot
+            for group in (deployed if pool.spot_percent else ())
+            for placed in group.place_nodes(sum(nodes[zone] for zone in group.zones))
+            if placed.spot
+        }
+        is_node_pool = uses_node_pools(pool, design) or pool.kind == PoolKind.KARPENTER
+        return RunningGroup(
+            pool,
+            nodes,
+            spot,
+            deployed,
+            scales=design.autoscaling.engine != NodeAutoscaler.NONE,
+            is_node_pool=is_node_pool,
+            rebalances=is_node_pool or uses_auto_scaling_groups(pool, design),
+        )
