@@ -17,7 +17,7 @@ from advisor.plan import Plan
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.rules import Facts, Findings, RuleBook
-from advisor.scenarios import ScenarioResults, evaluate_scenarios
+from advisor.scenarios import ScenarioResults
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +72,7 @@ def evaluate(
     )
     facts = _build_rule_facts(design, today, plan, costs, availability)
     findings = rules.evaluate(facts, design.provisioner.tool)
-    scenarios = evaluate_scenarios(design, catalog, base)
+    scenarios = ScenarioResults(design, catalog, base)
     return Evaluation(design, today, plan, costs, availability, findings, scenarios)
 
 

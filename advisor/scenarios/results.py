@@ -10,6 +10,7 @@ from advisor.availability import Parameters
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.vocabulary import ScenarioId
+from advisor.plan.node_pools import apply_launched_counts
 from advisor.scenarios.assessment import Assessment, assess_failure
 from advisor.scenarios.cluster import Component, RunningCluster
 from advisor.scenarios.definitions import Scenario, list_required_scenarios, load_scenarios
@@ -153,7 +154,8 @@ class ScenarioResults:
 def evaluate_scenarios(
     design: Design, catalog: Catalog, parameters: Parameters | None = None
 ) -> ScenarioResults:
-    """Return the scenarios of ``design``. Nothing is computed until a result is read."""
+    """Return the same results as ``evaluate(...).scenarios``, without cost and findings."""
+    design = apply_launched_counts(design, catalog)
     return ScenarioResults(design, catalog, parameters or Parameters.bundled())
 
 
