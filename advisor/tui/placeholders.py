@@ -6,41 +6,50 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from advisor import decisions, presets
+from advisor.actions.addon_checklist import map_addons_by_required_field
 from advisor.actions.export import find_placeholder_findings, find_placeholder_tokens
 from advisor.decisions.placeholders import EXAMPLE_HOSTED_ZONE, list_example_bucket_paths
 from advisor.model import paths
 
 if TYPE_CHECKING:
+    from advisor.catalog import Catalog
     from advisor.evaluate import Evaluation
     from advisor.formats.writing import Export
 
 
 class Placeholder(NamedTuple):
-    """A value to replace. ``path`` is empty if it can only be replaced in the exported files."""
+    """A value to replace. ``path`` is empty if no design field holds it."""
 
     path: str
     title: str
     reason: str
 
 
-def list_placeholders(evaluation: Evaluation, export: Export | None) -> list[Placeholder]:
+def list_placeholders(
+    evaluation: Evaluation, export: Export | None, catalog: Catalog
+) -> list[Placeholder]:
     """List the placeholders of a design and, if it could be generated, of its export."""
     unset = export.placeholders if export else ()
     reasons = dict(_find_example_values(evaluation))
     for each in unset:
-        reasons.setdefault(each.field, f"The export uses {each.text} in its place.")
+        stand_in = f"The export uses {each.text} in its place."
+        reasons.setdefault(each.field, stand_in if each.text else each.advice)
+    addons = map_addons_by_required_field(evaluation.design, catalog)
+    for path in addons.keys() & reasons.keys():
+        reasons[path] += f" Only {addons[path]} needs it, which you can turn off in Review."
     known = {each.text for each in unset}
     tokens = (
         [each for each in find_placeholder_tokens(export) if each not in known] if export else []
     )
+    uses = {path: f" (for {title})" for path, title in addons.items()}
     return [
         *(
-            Placeholder(each.path, each.title, reasons[each.path])
+            Placeholder(each.path, each.title + uses.get(each.path, ""), reasons[each.path])
             for each in decisions.registry()
             if each.path in reasons
         ),
         *(
-            Placeholder("", token, f"Replace {token} with your value in the exported files.")
+            Placeholder("", token, f"The export's README says where to set {token}.")
             for token in tokens
         ),
     ]

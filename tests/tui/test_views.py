@@ -194,8 +194,8 @@ async def test_an_export_of_several_files_is_written_to_a_folder(
         assert "more files" in await settled(pilot)
         await pilot.press("enter", "enter")
         text = await settled(pilot)
-        assert "$ cd " in text
-        assert "spot-saver-eksctl && ./preflight.sh" in text, "what to type next"
+        assert "$ cd spot-saver-eksctl" in text
+        assert "$ eksctl create cluster" in text, "what to type next"
         assert app.work is not None
         export_ = export("eksctl", app.work.design, app.opening.catalog)
         folder = tmp_path / "spot-saver-eksctl"
@@ -585,7 +585,7 @@ async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wiz
 
 
 @pytest.mark.slow
-async def test_the_next_command_is_shown_whole(
+async def test_the_next_commands_are_listed_and_copied(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -593,9 +593,13 @@ async def test_the_next_command_is_shown_whole(
         await pilot.press("e")
         await settled(pilot)
         await pilot.press("enter", "enter")
-        shown = " ".join((await settled(pilot)).split())
-    assert "$ cd eks-standard-cloudformation && ./preflight.sh && ./prepare.sh" in shown
-    assert "See README.md for 5 more commands" in shown
+        shown = " ".join((await until(pilot, lambda text: "Written" in text)).split())
+        await pilot.press("y")
+    copied = pilot.app.clipboard.splitlines()
+    assert copied[:2] == ["cd eks-standard-cloudformation", "./preflight.sh && ./prepare.sh"]
+    assert copied[-1] == "./smoke.sh"
+    assert [command for command in copied if f"$ {command[:40]}".strip() not in shown] == []
+    assert "placeholders, then write again" in shown
 
 
 @pytest.mark.slow

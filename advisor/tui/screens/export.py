@@ -1,46 +1,41 @@
-"""Previews and writes exports and reports for the open design."""
+"""Keeps the Export view's preview and list in step with the open design."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
-from shlex import quote
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
 from advisor.actions.export import (
     ExportResult,
-    build_zip_archive,
     export_and_check_design,
-    is_directory_output,
     merge_into_original_file,
-    rename_main_file_in_commands,
 )
-from advisor.actions.export_folder import write_export_directory
-from advisor.errors import AdvisorError, StorageError, UnsupportedControlPlaneError
+from advisor.errors import AdvisorError, UnsupportedControlPlaneError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import convert_to_other_platforms
 from advisor.formats.coverage import State
 from advisor.formats.diff import unified_diff
-from advisor.formats.export_folder import README, list_export_files
+from advisor.formats.export_folder import list_export_files
 from advisor.formats.writing import export, targets
 from advisor.report.effects import describe_effect
-from advisor.report.export import describe_existing_files
 from advisor.report.text import format_count
 from advisor.session import compute_effect
-from advisor.store.files import write_file
-from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError, WrittenFolder
 from advisor.tui.background import BackgroundSearch
 from advisor.tui.placeholders import list_placeholders
-from advisor.tui.screens.dialogs import Ask, AskLine, DialogChoice, show_error_dialog
-from advisor.tui.screens.files import send_to_browser
-from advisor.tui.widgets.export import ExportListItem, ExportNote, ExportPreview, ExportView
+from advisor.tui.screens.export_writing import write_export, write_report
+from advisor.tui.widgets.export import (
+    ExportListItem,
+    ExportNote,
+    ExportPreview,
+    ExportView,
+    WriteOutcome,
+)
 
 if TYPE_CHECKING:
-    from textual.app import App
     from textual.widget import Widget
 
     from advisor.formats.writing import Export
@@ -49,145 +44,6 @@ if TYPE_CHECKING:
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
-
-# --- writing to disk or downloading to the browser -----------------------------------------------
-
-
-async def write_export(app: App[Any], ready: ExportResult, name: str, own: str = "") -> str:
-    """Prompt for a path and write the export. Return a status message, or "" if not written.
-
-    ``own`` is the name of the source file if the export patches it.
-    """
-    export = ready.export
-    if ready.refused and not await _confirm_write_despite_errors(app, ready):
-        return ""
-    suggested, ending = f"{name}-{export.target}", Path(export.file).suffix or ".yaml"
-    if app.is_web:
-        name, data = f"{suggested}.zip", build_zip_archive(export)
-        if export.is_single_file:
-            name = f"{suggested}{ending}"
-            data = rename_main_file_in_commands(export, name).text.encode()
-        send_to_browser(app, name, data)
-        return f"Sent to your browser: {name}"
-    path = await _prompt_for_output_path(
-        app,
-        f"Export for {export.target}",
-        f"Enter a file name such as cluster{ending}, or a folder to write all files and a README.",
-        own or (f"{suggested}{ending}" if export.is_single_file else suggested),
-    )
-    if path is None:
-        return ""
-    folder = is_directory_output(str(path))
-    notes: list[str] = []
-    try:
-        if folder:
-            if (written := await _write_folder(app, export, path)) is None:
-                return ""
-            notes += describe_existing_files(path, written)
-        else:
-            write_file(path, rename_main_file_in_commands(export, path.name).text)
-    except AdvisorError as problem:
-        await show_error_dialog(app, "Cannot write the export", problem)
-        return ""
-    next_step = (
-        "" if own else _describe_next_command(export, path, folder=folder)
-    )  # the cluster already exists
-    return "\n".join((f"✓ Written: {path.absolute()}", *notes, next_step))
-
-
-async def _write_folder(app: App[Any], export: Export, path: Path) -> WrittenFolder | None:
-    """Write the folder, and ask before replacing the user's files. Return None if cancelled."""
-    try:
-        return write_export_directory(export, path)
-    except EditedFilesError as conflict:
-        question = Ask(
-            f"You wrote or edited {format_count(len(conflict.names), 'file')} in {path}.",
-            f"{', '.join(conflict.names)}\n\nReplacing keeps a copy of each in {COPIES_FOLDER}.",
-            (DialogChoice("cancel", "c", "Cancel"), DialogChoice("replace", "r", "Replace")),
-        )
-    if await app.push_screen_wait(question) != "replace":
-        return None
-    return write_export_directory(export, path, overwrite=True)
-
-
-async def write_report(app: App[Any], record: DecisionRecord, page: str, name: str) -> str:
-    """Prompt for a path and write the report. Return a status message, or "" if not written."""
-    from advisor.report.record import html, markdown
-
-    text = html(record) if page == "html" else markdown(record)
-    suggested = f"{name}.{'html' if page == 'html' else 'md'}"
-    if app.is_web:
-        send_to_browser(app, suggested, text.encode())
-        return f"Sent to your browser: {suggested}"
-    path = await _prompt_for_output_path(app, "Write the report", "Enter a file name.", suggested)
-    if path is None:
-        return ""
-    try:
-        write_file(path, text)
-    except AdvisorError as problem:
-        await show_error_dialog(app, "Cannot write the report", problem)
-        return ""
-    return f"✓ Written: {path.absolute()}"
-
-
-def _describe_next_command(export: Export, path: Path, *, folder: bool) -> str:
-    """Return the first command to run and where to find the rest."""
-    if not folder:
-        export = rename_main_file_in_commands(export, path.name)
-    # A patched source file has no header with commands, and its cluster already exists.
-    # Only a folder has the scripts.
-    commands = [
-        each
-        for each in export.commands
-        if folder or (each in export.text and not each.startswith("./"))
-    ]
-    if not commands:
-        return ""
-    first = f"cd {quote(str(path))} && {commands[0]}" if folder else commands[0]
-    rest = (
-        f"See {README if folder else path.name} for "
-        f"{format_count(len(commands) - 1, 'more command')}."
-    )
-    return f"$ {first}" + (f"\n{rest}" if commands[1:] else "")
-
-
-async def _prompt_for_output_path(
-    app: App[Any], title: str, text: str, suggested: str
-) -> Path | None:
-    """Prompt for an output path and confirm before overwriting. Return None if cancelled."""
-    answer = await app.push_screen_wait(AskLine(title, text, suggested, _check_path))
-    if answer is None:
-        return None
-    path = Path(answer).expanduser()
-    if path.is_file() and not await _confirm_overwrite(app, path):
-        return None
-    return path
-
-
-async def _confirm_write_despite_errors(app: App[Any], ready: ExportResult) -> bool:
-    answers = (DialogChoice("write", "w", "Write anyway"), DialogChoice("cancel", "c", "Cancel"))
-    question = Ask(
-        f"{ready.export.target} or AWS would reject this design.",
-        f"See the {format_count(len(ready.refused), 'error')} at the top of the export list.",
-        answers,
-    )
-    return await app.push_screen_wait(question) == "write"
-
-
-async def _confirm_overwrite(app: App[Any], path: Path) -> bool:
-    answers = (DialogChoice("replace", "r", "Replace"), DialogChoice("cancel", "c", "Cancel"))
-    question = Ask(f"{path} already exists.", "Its content will be lost.", answers)
-    return await app.push_screen_wait(question) == "replace"
-
-
-def _check_path(text: str) -> None:
-    """Raise ``StorageError`` if the parent folder does not exist."""
-    path = Path(text).expanduser()
-    if not path.parent.is_dir():
-        raise StorageError(f"Folder {path.parent} does not exist.", hint="Choose another folder.")
-
-
-# --- previews ------------------------------------------------------------------------------------
 
 _MUTED: Final = "$foreground-muted"
 _REST_SECONDS: Final = 0.02
@@ -211,18 +67,18 @@ class ExportController:
         self._record: DecisionRecord | None = None
         self._search: BackgroundSearch | None = None
         self._moved: Evaluation | None = None
-        self._done = ""
+        self._done: WriteOutcome | None = None
         self.ready: ExportResult | None = None
         """The previewed export, or None if there is none."""
 
     def choose(self, product: str) -> None:
         """Select an export target or report format."""
-        self._product, self._done = product, ""
+        self._product, self._done = product, None
 
     def draw(self, view: ExportView) -> None:
         """Preview the selected item, then check the other targets while idle."""
         if self._design is not self._work.design:
-            self._design, self._record, self._done = self._work.design, None, ""
+            self._design, self._record, self._done = self._work.design, None, None
             self._about.clear()
         self.ready = self._moved = None
         in_sight = (
@@ -293,7 +149,8 @@ class ExportController:
         )
 
     def _list_placeholder_notes(self, exported: Export | None) -> Iterator[ExportNote]:
-        for path, title, reason in list_placeholders(self._work.session.evaluation, exported):
+        evaluation, catalog = self._work.session.evaluation, self._opening.catalog
+        for path, title, reason in list_placeholders(evaluation, exported, catalog):
             yield ExportNote(_PLACEHOLDERS, path, title, reason, fillable=bool(path))
 
     def _list_blocking_notes(self, ready: ExportResult) -> Iterator[ExportNote]:

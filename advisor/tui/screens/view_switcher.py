@@ -123,9 +123,9 @@ class ViewSwitcher(ContentSwitcher):
     async def on_fill_wanted(self, event: messages.FillWanted) -> None:
         """Prompt for the values of placeholders, and stay in the Export view."""
         event.stop()
-        from advisor.tui.screens.prompts import prompt_for_fields  # the first paint needs none
+        from advisor.tui.screens.placeholder_form import fill_placeholders  # the first paint needs none
 
-        await prompt_for_fields(self.app, self.work, self._opening.catalog, event.paths)
+        await fill_placeholders(self.app, self.work, self._opening.catalog, event.paths)
 
     def on_fix_wanted(self, event: messages.FixWanted) -> None:
         """Apply the fix for a finding."""

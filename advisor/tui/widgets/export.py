@@ -53,6 +53,17 @@ class ExportNote:
 
 
 @dataclass(frozen=True, slots=True)
+class WriteOutcome:
+    """What was written, and the commands that deploy it."""
+
+    status: str
+    notes: tuple[str, ...] = ()
+    commands: tuple[str, ...] = ()
+    guide: str = ""
+    """The file that explains the commands."""
+
+
+@dataclass(frozen=True, slots=True)
 class ExportPreview:
     """Everything that the Export view displays for the selected target."""
 
@@ -68,14 +79,19 @@ class ExportPreview:
     """A message shown instead of the preview if there is none."""
     action: str = "Enter: write   y: copy   J K: scroll   Z: full screen"
     """The key hints for the selected target."""
-    done: str = ""
-    """The result of the last write, and the next command to run."""
+    done: WriteOutcome | None = None
+    """The result of the last write."""
 
 
 class ExportView(Vertical, can_focus=False):
     """A list of export targets and reports, with a preview of the highlighted one."""
 
     ALLOW_SELECT = False
+    DEFAULT_CSS = """
+    ExportView .export-commands {
+        display: none; height: auto; max-height: 75%; text-wrap: nowrap; text-overflow: ellipsis;
+    }
+    """
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("w", "write", "Write", id="export.write"),
@@ -90,17 +106,19 @@ class ExportView(Vertical, can_focus=False):
         self._list = ReadingList(compact=True, classes="export-list")
         self._head = Static(classes="export-head")
         self._text = SourceView(classes="export-text")
+        self._commands = Static(classes="export-commands pane")
         self._note = KeyHints(classes="export-note")
         self._shown: ExportPreview | None = None
         self._rows: list[ExportListItem | ExportNote | None] = []
 
     def compose(self) -> ComposeResult:
-        """Create the list, the preview and the hint line below them."""
+        """Create the list, the preview, and the next commands and the hints below them."""
         with Horizontal():
             yield self._list
             with Vertical():
                 yield self._head
                 yield self._text
+        yield self._commands
         yield self._note
 
     def show(self, preview: ExportPreview) -> None:
@@ -170,12 +188,24 @@ class ExportView(Vertical, can_focus=False):
         if isinstance(row, ExportNote) and row.path:
             action = "fill in" if row.fillable else "go to the setting"
             said = f"{truncate_text(said, 2 * self._note.size.width - 20)}\nEnter: {action}"
-        done = "" if said else preview.done
-        if not (said or done) and (left := len(self._placeholder_paths)):
-            said = f"i: fill in {format_count(left, 'placeholder')}\n{preview.action}".strip()
-        self._note.set_class(bool(done), "-done")  # wrap commands instead of truncating them
+        done = None if said else preview.done
+        left = len(self._placeholder_paths)
+        fill = f"i: fill in {format_count(left, 'placeholder')}" if left else ""
+        if done is not None:
+            warning = f"{fill}, then write again" if fill and done.commands else ""
+            said = "\n".join(filter(None, (done.status, *done.notes, warning)))
+        self._note.set_class(done is not None, "-done")  # wrap paths instead of truncating them
         self._note.set_class(isinstance(row, ExportNote), "-wrapped")
-        self._note.set_text(said or done or preview.action, "" if done else _MUTED)
+        self._note.set_text(said or f"{fill}\n{preview.action}".strip(), "" if done else _MUTED)
+        self._show_commands(done)
+
+    def _show_commands(self, done: WriteOutcome | None) -> None:
+        self._commands.display = bool(done and done.commands)
+        if done is not None:
+            lines = (Content.assemble(("$ ", _MUTED), command) for command in done.commands)
+            self._commands.update(Content("\n").join(lines))
+            self._commands.border_title = "Next commands"
+            self._commands.border_subtitle = Content(f"y: copy them   In full: {done.guide}")
 
     def on_resize(self, event: events.Resize) -> None:
         """Redraw the list for the new width."""
@@ -217,7 +247,7 @@ class ExportView(Vertical, can_focus=False):
         return tuple(note.path for note in notes if note.fillable)
 
     def action_fill(self) -> None:
-        """Prompt for each placeholder in turn."""
+        """Open the form with all placeholders."""
         self.post_message(FillWanted(self._placeholder_paths))
 
     def action_write(self) -> None:
@@ -225,13 +255,14 @@ class ExportView(Vertical, can_focus=False):
         self.post_message(WriteWanted())
 
     def action_copy(self) -> None:
-        """Copy the preview to the terminal's clipboard."""
-        if self._shown is not None:
-            self.app.copy_to_clipboard(self._shown.text)
-            lines = len(self._shown.text.splitlines())
-            self.notify(
-                f"Copied {lines} lines (requires clipboard support in your terminal).", timeout=4
-            )
+        """Copy the next commands if they are shown, or else the preview."""
+        if self._shown is None:
+            return
+        done = self._shown.done if self._commands.display else None
+        text = "\n".join(done.commands) if done else self._shown.text
+        self.app.copy_to_clipboard(text)
+        copied = format_count(len(text.splitlines()), "command" if done else "line")
+        self.notify(f"Copied {copied} (requires clipboard support in your terminal).", timeout=4)
 
     def action_read(self, direction: int) -> None:
         """Scroll the preview."""

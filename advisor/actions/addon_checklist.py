@@ -1,0 +1,94 @@
+"""List the add-ons that a design installs, and the optional ones that a user can turn on or off."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from advisor import decisions
+from advisor.addons.resolution import resolve
+from advisor.addons.target import infer_target
+from advisor.catalog import Catalog
+from advisor.decisions import Decision
+from advisor.model import paths
+from advisor.model.design import Design
+
+
+class _Switch(NamedTuple):
+    """The answers to one question that install an add-on and that leave it out."""
+
+    addon: str
+    title: str
+    purpose: str
+    decision_id: str
+    on: str | bool
+    off: str | bool
+    required_field: str = ""
+    """A field without a default that nothing else needs."""
+
+
+_SWITCHES: Final = (
+    _Switch("argo-cd", "Argo CD", "GitOps", "gitops", "argo-cd", "none", "platform.git_url"),
+    _Switch("flux", "Flux", "GitOps", "gitops", "flux", "none", "platform.git_url"),
+    _Switch("velero", "Velero", "backups", "object-backup", True, False, "platform.backup_bucket"),
+    _Switch("kube-prometheus-stack", "Prometheus", "metrics", "metrics", "prometheus", "none"),
+    _Switch("fluent-bit", "Fluent Bit", "logs", "logging", "cloudwatch", "none"),
+    _Switch(
+        "external-secrets",
+        "External Secrets",
+        "secrets",
+        "secrets-delivery",
+        "external-secrets",
+        "kubernetes",
+    ),
+    _Switch("external-dns", "ExternalDNS", "DNS records", "service-dns", "external-dns", "manual"),
+    _Switch("keda", "KEDA", "event-driven scaling", "keda", True, False),
+)
+
+
+class OptionalAddon(NamedTuple):
+    """An add-on that the cluster works without."""
+
+    title: str
+    purpose: str
+    is_installed: bool
+    decision: Decision
+    toggled_answer: str | bool
+    """The answer to ``decision`` that removes the add-on if it is installed, or else adds it."""
+    required_field: str
+
+
+class AddonChecklist(NamedTuple):
+    """The optional add-ons, and the titles of those that follow from other decisions."""
+
+    optional: tuple[OptionalAddon, ...]
+    implied: tuple[str, ...]
+
+
+def build_addon_checklist(design: Design, catalog: Catalog) -> AddonChecklist:
+    """Return what the export of ``design`` installs. Each question has at most one optional row."""
+    installation = resolve(design, catalog, infer_target(design))
+    installed = {addon.name: addon.title for addon in installation.addons if not addon.unsupported}
+    optional: dict[str, OptionalAddon] = {}
+    for switch in _SWITCHES:
+        decision = decisions.find_decision_by_id(switch.decision_id)
+        assert decision is not None, switch.decision_id
+        if not decisions.is_offered(decision, design):
+            continue
+        is_installed = installed.pop(switch.addon, None) is not None
+        # Any other answer, such as a vendor's agent, must not be replaced by a tick.
+        is_off = paths.get(design, decision.path) in (switch.off, "none")
+        if is_installed or (is_off and decision.id not in optional):
+            answer = switch.off if is_installed else switch.on
+            optional[decision.id] = OptionalAddon(
+                switch.title, switch.purpose, is_installed, decision, answer, switch.required_field
+            )
+    return AddonChecklist(tuple(optional.values()), tuple(installed.values()))
+
+
+def map_addons_by_required_field(design: Design, catalog: Catalog) -> dict[str, str]:
+    """Return the title of each installed optional add-on, by the field that only it needs."""
+    return {
+        addon.required_field: addon.title
+        for addon in build_addon_checklist(design, catalog).optional
+        if addon.is_installed and addon.required_field
+    }
