@@ -6,29 +6,40 @@ This module has no user interface code. The wizard, the ``ask`` command and test
 from __future__ import annotations
 
 from collections import OrderedDict
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from pydantic import ValidationError
-
-from advisor.errors import AdvisorError, DesignError
+from advisor.catalog import Catalog, bundled
+from advisor.decisions import Decision, Option, get_answer
+from advisor.decisions.decision import Value
+from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.model import paths
+from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design
-from advisor.model.validation_errors import InvalidDesign, explain_validation_error
+from advisor.plan.right_sizing import resize_node_groups
+from advisor.recommend import Advice, AnswerContext, Departure, OptionRow, Recommender
+from advisor.recommend.answers import Answer, record_answer
 from advisor.rules import Severity
+
+__all__ = [
+    "ChangeEffect",
+    "Changes",
+    "DesignEvaluator",
+    "Session",
+    "UndoEntry",
+    "apply_changes",
+    "compute_effect",
+]
 
 DesignEvaluator = Callable[[Design], Evaluation]
 """A function that evaluates a design with a fixed catalog, rule set and date."""
 
-Changes = Mapping[str, Any]
-"""A mapping from field paths to new plain values."""
-
-_EVALUATION_CACHE_SIZE: Final = 64
-"""Size of the evaluation cache. Entries are about 100 kB, and 64 cover a long option list."""
+_EVALUATION_CACHE_SIZE: Final = 128
+"""Size of the evaluation cache. Entries are about 100 kB, and 128 cover every architecture option."""
 _UNDO_STEPS: Final = 200
+_RESIZE_LABEL: Final = "Resize the nodes for the workload"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,13 +76,36 @@ class UndoEntry(NamedTuple):
 
     design: Design
     label: str
+    context: AnswerContext
 
 
 class Session:
     """The current design and its edit history, with evaluations cached by design content."""
 
-    def __init__(self, design: Design, evaluator: DesignEvaluator, *, saved: bool = True) -> None:
-        """Start a session. ``saved`` says whether ``design`` is already stored unchanged."""
+    def __init__(
+        self,
+        design: Design,
+        evaluator: DesignEvaluator,
+        *,
+        saved: bool = True,
+        catalog: Catalog | None = None,
+        stored: bool = False,
+        keep_tool: bool = True,
+    ) -> None:
+        """Start a session.
+
+        Args:
+            saved: Whether ``design`` is already stored unchanged.
+            catalog: The catalog that ``evaluator`` uses. The default is the bundled one.
+            stored: Whether the design comes from a file, so that a new workload only offers to
+                resize its nodes.
+            keep_tool: Whether the user chose the design's tool. If not, another can be recommended.
+        """
+        self._catalog = catalog or bundled()
+        self._context = AnswerContext(follows_workload=not stored)
+        self._opened = design
+        self._keep_tool = keep_tool
+        self._recommender: Recommender | None = None
         self._judge = evaluator
         self._design = design
         self._saved: Design | None = design if saved else None
@@ -119,10 +153,85 @@ class Session:
         self._known.move_to_end(key)
         return known
 
-    def set_evaluator(self, evaluator: DesignEvaluator) -> None:
+    def set_evaluator(self, evaluator: DesignEvaluator, catalog: Catalog | None = None) -> None:
         """Replace the evaluation function, for example after a price refresh."""
         self._judge = evaluator
+        self._catalog = catalog or self._catalog
         self._known.clear()
+        self._recommender = None
+
+    @property
+    def recommender(self) -> Recommender:
+        """The recommender for the session's current state."""
+        if self._recommender is None:
+            keep_tool = self._keep_tool and self._opened.provisioner.tool
+            self._recommender = Recommender(
+                self.evaluate, self._catalog, keep_tool=keep_tool, context=self._context
+            )
+        return self._recommender
+
+    def list_options(self, decision: Decision, pool: str | None = None) -> tuple[Option, ...]:
+        """Return the options that ``advise`` compares, without evaluating them."""
+        return self.recommender.list_options(self._design, decision, pool)
+
+    def advise(self, decision: Decision, pool: str | None = None) -> Advice:
+        """Compare the options of a question, and recommend one."""
+        return self.recommender.advise(self._design, decision, pool)
+
+    def preview(self, decision: Decision, value: Value, pool: str | None = None) -> OptionRow:
+        """Return what ``answer`` would change."""
+        return self.recommender.preview(self._design, decision, value, pool)
+
+    def answer(
+        self, decision: Decision, value: Value, pool: str | None = None, *, fix: bool = False
+    ) -> bool:
+        """Answer a question as one undoable edit, and return whether the design changed.
+
+        Giving an earlier answer again withdraws what the later ones changed. With ``fix``, no other
+        answer can change this one. Raises ``DesignError`` if the answer is not possible.
+        """
+        design = self.recommender.apply(self._design, decision, value, pool)
+        context = record_answer(self._context, Answer(decision, value, pool), self._design, design)
+        if fix:
+            held = value if decision.id == "pool-name" else get_answer(decision, design, pool)
+            group = value if decision.id == "pool-name" else pool
+            context = replace(context, fixed={**context.fixed, (decision.id, group): held})
+        changed = self._commit_edit(design, decision.title)
+        self._set_context(context)
+        return changed
+
+    def list_departures(self) -> tuple[Departure, ...]:
+        """Return the architecture questions whose answer is not the recommended one."""
+        return self.recommender.list_departures(self._design)
+
+    def accept_recommendations(self) -> tuple[Departure, ...]:
+        """Accept every recommendation as one undoable edit, and return those that changed it."""
+        accepted = self.recommender.accept_all(self._design)
+        self._commit_edit(accepted.design, "Accept all recommendations")
+        return accepted.applied
+
+    @property
+    def resize_offer(self) -> OptionRow | None:
+        """The node counts for the new workload, if it changed and the nodes did not follow."""
+        design, opened = self._design, self._opened
+        if (design.workload, design.goals) == (opened.workload, opened.goals):
+            return None
+        keep = self._context.kept_groups
+        resized = resize_node_groups(design, self._catalog, keep=keep)
+        as_opened = design.model_copy(update={"workload": opened.workload, "goals": opened.goals})
+        needed_before = resize_node_groups(as_opened, self._catalog, keep=keep)
+        if resized is design or resized.nodes == needed_before.nodes:
+            return None
+        option = Option(None, _RESIZE_LABEL, "")
+        return OptionRow(option, "", False, self.evaluation, self.evaluate(resized))
+
+    def accept_resize(self) -> bool:
+        """Apply ``resize_offer``, and return whether there was one."""
+        offer = self.resize_offer
+        return bool(offer and offer.design and self._commit_edit(offer.design, _RESIZE_LABEL))
+
+    def _set_context(self, context: AnswerContext) -> None:
+        self._context, self._recommender = context, None
 
     def apply(self, changes: Changes, label: str = "") -> bool:
         """Apply ``changes`` and return whether the design changed.
@@ -140,7 +249,7 @@ class Session:
             return False
         # An unknown region or parameter must fail here, before the design becomes current.
         self.evaluate(design)
-        self._undo.append(UndoEntry(self._design, label))
+        self._undo.append(UndoEntry(self._design, label, self._context))
         del self._undo[:-_UNDO_STEPS]
         self._redo.clear()
         self._design = design
@@ -158,8 +267,9 @@ class Session:
         if not source:
             return ""
         step = source.pop()
-        target.append(UndoEntry(self._design, step.label))
+        target.append(UndoEntry(self._design, step.label, self._context))
         self._design = step.design
+        self._set_context(step.context)
         return step.label
 
     def what_if(self, changes: Changes) -> ChangeEffect:
@@ -189,19 +299,3 @@ def compute_effect(before: Evaluation, after: Evaluation) -> ChangeEffect:
         unpriced=len(after.bill.unpriced) - len(before.bill.unpriced),
         usd_known=after.bill.unpriced == before.bill.unpriced,
     )
-
-
-def apply_changes(design: Design, changes: Changes) -> Design:
-    """Return a copy of ``design`` with ``changes``. Raises ``DesignError`` if it is invalid."""
-    try:
-        return paths.replace(design, changes)
-    except ValidationError as error:
-        problems = explain_validation_error(
-            error, Design, design.model_dump(mode="json"), lambda _: None
-        )
-        raise InvalidDesign(design.name, problems) from None
-    except (TypeError, KeyError, IndexError) as error:
-        raise DesignError(
-            f"Cannot change {', '.join(changes)}: the field or value is not valid for this design.",
-            hint="Run `k8s-advisor schema` to list all fields and their allowed values.",
-        ) from error

@@ -9,6 +9,7 @@ from advisor.addons.entries import precompile_entries
 from advisor.catalog import bundled
 from advisor.formats.eksctl.checks.cel_environment import DECLARED_CHECKS as EKSCTL_CHECKS
 from advisor.formats.kops.checks.cel_environment import DECLARED_CHECKS as KOPS_CHECKS
+from advisor.recommend.preferences import precompile_preferences
 from advisor.resources import find_bundled_directory
 from advisor.rules.cache import write_precompiled_rules
 from advisor.rules.engine import build_rule_environment
@@ -24,6 +25,7 @@ def precompile(directory: Path) -> None:
     directory.mkdir(parents=True, exist_ok=True)
     write_precompiled_rules(directory, pack, bundle)
     precompile_entries(directory)
+    precompile_preferences(directory)
     for checks in (EKSCTL_CHECKS, KOPS_CHECKS):
         checks.precompile(directory)
 

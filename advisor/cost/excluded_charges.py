@@ -21,7 +21,9 @@ from advisor.model.vocabulary import (
     Logging,
     MeshKind,
     Metrics,
+    NatMode,
     NodeAutoscaler,
+    NodeSubnets,
     PoolKind,
     PrivatePath,
     SecretsDelivery,
@@ -60,6 +62,9 @@ _UNBILLED_CHOICES: Final[Mapping[str, Mapping[str, tuple[str, str]]]] = {
 }
 """The label and rate key of each excluded charge, by design field and value."""
 
+_RUNTIME_MONITORING: Final = "GuardDuty Runtime Monitoring"
+_VELERO_BACKUPS: Final = "Velero backups in S3"
+
 _CAPABILITY_USAGE: Final = {
     EksCapability.ACK: ("resources managed by ACK", "EKS/capability_ack_resource"),
     EksCapability.ARGO_CD: ("Argo CD applications", "EKS/capability_argocd_application"),
@@ -85,6 +90,20 @@ def list_excluded_charges(
         *_iter_incidental_charges(design, resources, catalog),
     )
     return tuple(ExcludedCharge(what, _look_up_rate(key, prices, catalog)) for what, key in named)
+
+
+def list_unpriced_choices(design: Design) -> tuple[str, ...]:
+    """Name the excluded charges that come with the design's choices.
+
+    Two totals are comparable only if these are the same. Charges that nearly every cluster has,
+    such as image storage, are left out.
+    """
+    names = [what for what, _ in _iter_charges_from_design_choices(design)]
+    if design.security.runtime_monitoring:
+        names.append(_RUNTIME_MONITORING)
+    if design.platform.backup_tool:
+        names.append(_VELERO_BACKUPS)
+    return tuple(names)
 
 
 def omits_karpenter_nodes(design: Design) -> bool:
@@ -115,6 +134,9 @@ def _iter_charges_from_design_choices(design: Design) -> Iterator[tuple[str, str
         yield "nodes launched by Karpenter", ""
     if uses_existing_nat_gateway(design) and not count_imported_nat_gateways(design):
         yield "existing NAT gateways", "NAT/gateway_hour"
+    network = design.network
+    if network.nat.mode == NatMode.EXTERNAL and network.node_subnets == NodeSubnets.PRIVATE:
+        yield "the existing egress route, such as a transit gateway", ""
     for path, charges in _UNBILLED_CHOICES.items():
         if charge := charges.get(paths.get(design, path)):
             yield charge
@@ -137,7 +159,7 @@ def _iter_addon_charges(design: Design) -> Iterator[tuple[str, str]]:
     if design.storage.snapshots and cluster.prometheus_volume_gib is not None:
         yield "snapshots of the Prometheus volume", "EBS/snapshot_gb_month"
     if design.platform.backup_tool:
-        yield "Velero backups in S3", "S3/standard_gb_month_first_50tb"
+        yield _VELERO_BACKUPS, "S3/standard_gb_month_first_50tb"
     if cluster.sends_alerts_to_sns:
         external = wanted.alerting == Alerting.EXTERNAL
         yield f"SNS alert notifications{' and the heartbeat alarm' if external else ''}", ""
@@ -171,7 +193,7 @@ def _iter_incidental_charges(
     if resources.count(ResourceKind.HOSTED_ZONE):
         yield "Route 53 DNS queries", "Route53/standard_queries_million"
     if design.security.runtime_monitoring:
-        yield "GuardDuty Runtime Monitoring", "beside.runtime_monitoring_usd"
+        yield _RUNTIME_MONITORING, "beside.runtime_monitoring_usd"
     if design.control_plane.managed:
         yield "GuardDuty for EKS", "beside.guardduty_usd"
     yield "AWS Support plan", ""

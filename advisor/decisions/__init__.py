@@ -8,13 +8,16 @@ changes, so that no single answer leaves the design inconsistent.
 from __future__ import annotations
 
 from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo
+from advisor.decisions.figures import explain
 from advisor.decisions.labels import label
 from advisor.decisions.not_asked import NOT_ASKED
 from advisor.decisions.offers import (
     build_offered_answer_patch,
+    get_answer,
     is_offered,
     list_offered_decisions,
     list_offered_options,
+    list_wizard_decisions,
 )
 from advisor.decisions.options import options
 from advisor.decisions.region_changes import describe_region_change
@@ -28,11 +31,17 @@ from advisor.decisions.registry import (
     list_applicable_decisions,
     registry,
 )
-from advisor.decisions.short_path import is_main_question, is_on_short_path
+from advisor.decisions.short_path import (
+    is_architecture_question,
+    is_main_question,
+    is_on_short_path,
+)
+from advisor.decisions.zone_count import ZONE_COUNT
 
 __all__ = [
     "NOT_ASKED",
     "STEPS",
+    "ZONE_COUNT",
     "Decision",
     "Input",
     "Option",
@@ -46,9 +55,12 @@ __all__ = [
     "by_path",
     "changes",
     "describe_region_change",
+    "explain",
     "find_decision_by_id",
     "find_decision_by_path",
     "find_step_for_path",
+    "get_answer",
+    "is_architecture_question",
     "is_main_question",
     "is_offered",
     "is_on_short_path",
@@ -56,6 +68,7 @@ __all__ = [
     "list_applicable_decisions",
     "list_offered_decisions",
     "list_offered_options",
+    "list_wizard_decisions",
     "options",
     "registry",
     "step_of",

@@ -106,6 +106,9 @@ class Decision:
         essential: Whether the question is shown by default rather than as an advanced one.
         compared: Whether a comparison of designs lists the answer. Deployment details, such as
             bucket names, subnet IDs and node labels, are left out.
+        keywords: Words that people search for but that the explanation does not use.
+
+    ``why`` and ``Option.tradeoff`` can contain price placeholders, which ``explain`` fills.
     """
 
     id: str
@@ -128,3 +131,4 @@ class Decision:
     pool: bool = False
     essential: bool = False
     compared: bool = True
+    keywords: tuple[str, ...] = ()

@@ -12,6 +12,8 @@ from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Decision, Input, Option, Value
+from advisor.decisions.figures import explain
+from advisor.decisions.labels import label
 from advisor.decisions.options import options
 from advisor.decisions.registry import (
     applies_to,
@@ -20,6 +22,7 @@ from advisor.decisions.registry import (
     find_decision_by_id,
     registry,
 )
+from advisor.decisions.zone_count import ZONE_COUNT, choose_zones, count_zones
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler, Tool
@@ -55,22 +58,60 @@ def list_offered_decisions(design: Design) -> tuple[Decision, ...]:
     return tuple(decision for decision in registry() if is_offered(decision, design))
 
 
+def list_wizard_decisions(design: Design) -> tuple[Decision, ...]:
+    """Return the offered decisions, with the number of AZs before the particular AZs."""
+    offered = list_offered_decisions(design)
+    position = offered.index(_get_zones_decision())
+    return (*offered[:position], ZONE_COUNT, *offered[position:])
+
+
+def get_answer(decision: Decision, design: Design, pool: str | None = None) -> Value:
+    """Return the design's answer to a question as a plain value."""
+    if decision is ZONE_COUNT:
+        return count_zones(design)
+    return paths.get_plain(design, decision.path.replace("[]", f"[{pool}]"))
+
+
+def _get_zones_decision() -> Decision:
+    zones = find_decision_by_id("zones")
+    assert zones is not None, "the registry asks for it"
+    return zones
+
+
+def _list_zone_count_options(design: Design, catalog: Catalog) -> tuple[Option, ...]:
+    current = count_zones(design)
+    most = max(current, len(options(_get_zones_decision(), design, catalog)))
+    offered = tuple(option for option in ZONE_COUNT.options if option.value <= most)
+    if current <= len(ZONE_COUNT.options):
+        return offered
+    return (*offered, Option(current, f"{current} AZs", "The design's current value."))
+
+
 def list_offered_options(
     decision: Decision, design: Design, catalog: Catalog, pool: str | None = None
 ) -> tuple[Option, ...]:
     """Return the applicable options, followed by those that switch the provisioner."""
+    if decision is ZONE_COUNT:
+        return _list_zone_count_options(design, catalog)
     offered = list(options(decision, design, catalog, pool))
     for option in decision.options:
         if option not in offered and (needed := _find_needed_provisioner(decision, option, design)):
             switch = _describe_switch(decision, needed, design)
             offered.append(replace(option, label=f"{option.label} (switches to {switch})"))
-    return tuple(offered)
+    return tuple(
+        replace(option, tradeoff=explain(option.tradeoff, design, catalog))
+        if "{" in option.tradeoff
+        else option
+        for option in offered
+    )
 
 
 def build_offered_answer_patch(
     decision: Decision, value: Value, design: Design, pool: str | None = None
 ) -> dict[str, Value]:
     """Build the patch for an answer, first switching the provisioner if the answer needs it."""
+    if decision is ZONE_COUNT:
+        return build_answer_patch(_get_zones_decision(), choose_zones(design, value), design)
     option = next((each for each in decision.options if are_values_equal(each.value, value)), None)
     needed = option and _find_needed_provisioner(decision, option, design)
     path = decision.path.replace("[]", f"[{pool}]")
@@ -127,3 +168,8 @@ def _describe_switch(decision: Decision, needed: _Provisioner, design: Design) -
     if decision.id == "tool":
         return "EKS" if needed.managed else "self-managed"
     return f"EKS with {tool}" if needed.managed and not design.control_plane.managed else tool
+
+
+def name_tool(tool: Tool) -> str:
+    """Return the name of a provisioning tool as its project writes it."""
+    return label("provisioner.tool", tool.value)

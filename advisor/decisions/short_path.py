@@ -19,8 +19,13 @@ def _has_several_node_groups(design: Design) -> bool:
 
 
 _SHORT_PATH: Final[Mapping[str, Condition]] = {
+    # The requirements that decide the recommendations and most of the cost.
+    "survive-zone-loss": always_applies,
+    "budget": always_applies,
+    "cpu-requests": always_applies,
+    "memory-requests": always_applies,
     "region": always_applies,
-    "zones": always_applies,
+    "zone-count": always_applies,
     "control-plane": always_applies,
     "tool": always_applies,
     "control-plane-count": always_applies,
@@ -44,6 +49,23 @@ _SHORT_PATH: Final[Mapping[str, Condition]] = {
     "pool-taints": _has_several_node_groups,
 }
 """When each question is on the short path, by decision ID. It must also apply to the design."""
+
+_GIVEN_BY_USER: Final = frozenset(
+    {"survive-zone-loss", "budget", "cpu-requests", "memory-requests", "region", "vpc", "vpc-range",
+     "subnets", "pool-name", "pool-labels", "pool-taints"}
+)  # fmt: skip
+"""The questions of the short path that ask for facts, which cannot be recommended."""
+
+
+def is_architecture_question(decision: Decision, design: Design) -> bool:
+    """Return whether ``decision`` always has a recommendation.
+
+    Node counts do even where the short path skips them, because no other answer makes up for too
+    few nodes.
+    """
+    if decision.id in ("zones", "pool-min", "pool-max"):
+        return True
+    return is_on_short_path(decision, design) and decision.id not in _GIVEN_BY_USER
 
 
 def is_on_short_path(decision: Decision, design: Design) -> bool:

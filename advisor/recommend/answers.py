@@ -1,0 +1,247 @@
+"""Applies an answer to a design, with everything that follows from it.
+
+That is: dependent changes, the recommended settings of a new platform, the node counts, the fixed
+answers, and withdrawing what an earlier answer to the same question changed.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Final, NamedTuple
+
+from advisor import decisions
+from advisor.catalog import Catalog
+from advisor.decisions import Decision, Step
+from advisor.decisions.decision import Value
+from advisor.decisions.recommended_settings import build_recommended_settings
+from advisor.decisions.registry import are_values_equal
+from advisor.errors import AdvisorError, DesignError, NotFoundError, did_you_mean
+from advisor.evaluate import Evaluation
+from advisor.model.changes import apply_changes
+from advisor.model.design import Design
+from advisor.model.text import printable
+from advisor.recommend.node_counts import COUNT_QUESTIONS, adjust_node_counts
+from advisor.recommend.restore import Withdrawal
+from advisor.rules import Severity
+
+QuestionKey = tuple[str, str | None]
+"""A decision ID and, for a question about a node group, the group's name."""
+
+_ALSO_RESTORED_BY: Final = ("control-plane", "tool", "load-balancer", "ingress")
+"""Questions that other answers change, and whose earlier answer then withdraws those too."""
+
+
+@dataclass(frozen=True, slots=True)
+class AnswerContext:
+    """What one run of the wizard or ``ask`` knows about a design, beyond the design itself."""
+
+    fixed: Mapping[QuestionKey, Value] = field(default_factory=dict)
+    """The answers that no other answer may change."""
+    sized_groups: frozenset[str] = frozenset()
+    """The node groups whose counts the user set."""
+    follows_workload: bool = True
+    """Whether a new workload resizes the nodes. In a stored design, it does not."""
+    withdrawals: Mapping[QuestionKey, tuple[Withdrawal, ...]] = field(default_factory=dict)
+    """The way back to each earlier answer, oldest first."""
+
+    @property
+    def kept_groups(self) -> frozenset[str]:
+        """The node groups that must not be resized."""
+        fixed = {pool for question, pool in self.fixed if pool and question in COUNT_QUESTIONS}
+        return self.sized_groups | fixed
+
+
+class Answer(NamedTuple):
+    """A value for one question."""
+
+    decision: Decision
+    value: Value
+    pool: str | None = None
+
+    def holds_in(self, design: Design) -> bool:
+        """Return whether ``design`` has this answer."""
+        try:
+            return are_values_equal(
+                decisions.get_answer(self.decision, design, self.pool), self.value
+            )
+        except NotFoundError:
+            return False
+
+
+@dataclass(frozen=True, slots=True)
+class AnswerApplier:
+    """Computes the design that an answer leads to."""
+
+    evaluate: Callable[[Design], Evaluation]
+    catalog: Catalog
+    context: AnswerContext
+
+    def apply(self, design: Design, answer: Answer) -> Design:
+        """Return ``design`` with the answer. Raises ``DesignError`` if that is not possible."""
+        decision, value, pool = answer
+        if answer.holds_in(design):
+            if decision is decisions.ZONE_COUNT or not design.origin.assumed:
+                return design
+            # Confirming an import's placeholder makes it a known value.
+            return apply_changes(design, {decision.path.replace("[]", f"[{pool}]"): value})
+        plain = self._apply_forward(design, answer)
+        return self._hold_fixed_answers(self._withdraw(design, answer, plain) or plain, answer)
+
+    def _apply_forward(self, design: Design, answer: Answer) -> Design:
+        decision, value, pool = answer
+        patch = decisions.build_offered_answer_patch(decision, value, design, pool)
+        result = apply_changes(design, patch)
+        settings = build_recommended_settings(design, result)
+        settings.pop(decision.path, None)
+        if settings:
+            result = apply_changes(result, settings)
+        return self._adjust_node_counts(design, result, decision)
+
+    def _adjust_node_counts(self, before: Design, after: Design, decision: Decision) -> Design:
+        if decision.step is Step.WHAT_FOR and not self.context.follows_workload:
+            return after
+        return adjust_node_counts(before, after, decision, self.catalog, self.context.kept_groups)
+
+    def _withdraw(self, design: Design, answer: Answer, plain: Design) -> Design | None:
+        """Return the result without what earlier answers to the question changed, if it is sound.
+
+        ``plain`` is the result if nothing is withdrawn.
+        """
+        earlier = self.context.withdrawals.get((answer.decision.id, answer.pool), ())
+        same = next((w for w in earlier if are_values_equal(w.answer, answer.value)), None)
+        if same is None:
+            return self._start_over(design, answer, plain, earlier[0]) if earlier else None
+        if design == same.after:
+            return same.before
+        # An edit made since may not suit the earlier answer, such as kubeadm on EKS.
+        for on_edit in (None, plain):
+            restored = same.apply(design, on_edit)
+            if restored is not None and answer.holds_in(restored):
+                if _get_need(design) != _get_need(same.after):
+                    restored = self._adjust_node_counts(design, restored, answer.decision)
+                if not self._adds_errors(restored, plain, same.before):
+                    return restored
+        return None
+
+    def _start_over(
+        self, design: Design, answer: Answer, plain: Design, first: Withdrawal
+    ) -> Design | None:
+        """Apply a third answer to the design as it was before the question was first answered."""
+        original = first.apply(design)
+        if original is None:
+            return None
+        try:
+            result = self._apply_forward(original, answer)
+        except AdvisorError:
+            return None
+        # The option's label has told the user which tool to expect.
+        if _get_platform(result) != _get_platform(plain):
+            return None
+        if design != first.after and self._adds_errors(result, plain):
+            return None
+        return result
+
+    def _adds_errors(self, design: Design, *others: Design) -> bool:
+        return bool(self._list_errors(design).difference(*map(self._list_errors, others)))
+
+    def _list_errors(self, design: Design) -> set[str]:
+        fired = self.evaluate(design).findings.fired
+        return {finding.rule for finding in fired if finding.severity is Severity.ERROR}
+
+    def _hold_fixed_answers(self, design: Design, answer: Answer) -> Design:
+        """Set the fixed answers that ``answer`` changed again. Raises if they exclude it."""
+        changed = [fixed for fixed in self._list_fixed_answers() if not _is_met(fixed, design)]
+        if not changed:
+            return design
+        for fixed in changed:
+            if _is_asked(fixed, design):
+                design = self._apply_forward(design, fixed)
+        broken = [fixed for fixed in self._list_fixed_answers() if not _is_met(fixed, design)]
+        if broken or not answer.holds_in(design):
+            decision, value, _ = (broken or changed)[0]
+            raise DesignError(
+                f"It conflicts with the fixed answer {decision.id}={format_answer(value)}."
+            )
+        return design
+
+    def _list_fixed_answers(self) -> list[Answer]:
+        return [
+            Answer(get_question(question), value, pool)
+            for (question, pool), value in self.context.fixed.items()
+        ]
+
+
+def record_answer(
+    context: AnswerContext, answer: Answer, before: Design, after: Design
+) -> AnswerContext:
+    """Return ``context`` with the way back from ``after`` to ``before``."""
+    decision, _, pool = answer
+    sized = context.sized_groups
+    if pool is not None and decision.id == "pool-name":
+        renamed = frozenset(answer.value if name == pool else name for name in sized)
+        return replace(context, sized_groups=renamed)
+    if pool is not None and decision.id in COUNT_QUESTIONS:
+        sized |= {pool}
+    withdrawals = dict(context.withdrawals)
+    others = [(get_question(name), None) for name in _ALSO_RESTORED_BY if name != decision.id]
+    for question, group in ((decision, pool), *others):
+        old = decisions.get_answer(question, before, group)
+        if Answer(question, old, group).holds_in(after):
+            continue
+        earlier = withdrawals.get((question.id, group), ())
+        by_answer = {repr(w.answer): _extend_withdrawal(w, before, after) for w in earlier}
+        by_answer[repr(old)] = Withdrawal(old, before, after)
+        withdrawals[question.id, group] = tuple(filter(None, by_answer.values()))
+    return replace(context, sized_groups=sized, withdrawals=withdrawals)
+
+
+def _extend_withdrawal(earlier: Withdrawal, before: Design, after: Design) -> Withdrawal | None:
+    """Return a withdrawal that also covers the step from ``before`` to ``after``."""
+    original = earlier.apply(before)
+    return None if original is None else Withdrawal(earlier.answer, original, after)
+
+
+def get_question(question_id: str) -> Decision:
+    """Return the decision with this ID, including the wizard's. Raises ``NotFoundError``."""
+    if question_id == decisions.ZONE_COUNT.id:
+        return decisions.ZONE_COUNT
+    decision = decisions.find_decision_by_id(question_id)
+    if decision is None:
+        known = [question.id for question in decisions.registry()]
+        raise NotFoundError(
+            f'Unknown question ID "{printable(question_id)}".',
+            hint=f"{did_you_mean(question_id, known, otherwise='')} Valid IDs: "
+            f"{', '.join(known)}.".lstrip(),
+        )
+    return decision
+
+
+def format_answer(value: Value) -> str:
+    """Format a value as the design file and ``ask --answer`` write it."""
+    if isinstance(value, list):
+        return ",".join(map(format_answer, value))
+    return value if isinstance(value, str) else json.dumps(value)
+
+
+def _is_asked(answer: Answer, design: Design) -> bool:
+    try:
+        return decisions.is_offered(answer.decision, design, answer.pool)
+    except NotFoundError:
+        return False
+
+
+def _is_met(answer: Answer, design: Design) -> bool:
+    """Return whether the design has the answer and uses it, as EKS does not use a node count."""
+    return answer.holds_in(design) and (
+        answer.decision.applies(design) or _is_asked(answer, design)
+    )
+
+
+def _get_platform(design: Design) -> tuple[str, bool]:
+    return design.provisioner.tool, design.control_plane.managed
+
+
+def _get_need(design: Design) -> tuple[object, ...]:
+    return design.workload, design.goals

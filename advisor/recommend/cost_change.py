@@ -1,0 +1,68 @@
+"""The cost difference between two designs, with the charges that neither total includes."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Final, NamedTuple
+
+from advisor.cost.excluded_charges import list_unpriced_choices
+from advisor.evaluate import Evaluation
+
+_MATERIAL_USD: Final = Decimal(10)
+_MATERIAL_SHARE: Final = Decimal("0.02")
+
+
+class CostChange(NamedTuple):
+    """A change of the monthly cost."""
+
+    priced_usd: Decimal
+    """The change of the priced lines alone."""
+    added: tuple[str, ...]
+    """The new charges that have no price."""
+    removed: tuple[str, ...]
+    """The charges without a price that end."""
+
+    @property
+    def usd(self) -> Decimal | None:
+        """The change, or None if unpriced charges could reverse its sign."""
+        if (self.added and self.priced_usd <= 0) or (self.removed and self.priced_usd >= 0):
+            return None
+        return self.priced_usd
+
+    def describe(self, unit: str = "") -> str:
+        """Return text such as ``-$189`` or ``+$12 + usage``; empty if nothing changes."""
+        dollars = round(self.usd or 0)
+        amount = f"{'+' if dollars > 0 else '-'}{format_dollars(abs(dollars))}{unit}"
+        if self.added:
+            return f"{amount} + usage" if dollars > 0 else "usage charges"
+        if self.removed:
+            return f"{amount} - usage" if dollars else "ends usage charges"
+        return amount if dollars else ""
+
+
+def compute_cost_change(before: Evaluation, after: Evaluation) -> CostChange:
+    """Return how the cost changes from ``before`` to ``after``."""
+    old, new = _list_unpriced(before), _list_unpriced(after)
+    return CostChange(
+        after.bill.total - before.bill.total,
+        tuple(name for name in new if name not in old),
+        tuple(name for name in old if name not in new),
+    )
+
+
+def is_materially_cheaper(one: Evaluation, other: Evaluation) -> bool:
+    """Return whether ``one`` is known to cost enough less than ``other`` to justify a change."""
+    threshold = max(_MATERIAL_USD, _MATERIAL_SHARE * other.bill.total)
+    if other.bill.total - one.bill.total < threshold:
+        return False
+    return not compute_cost_change(other, one).added
+
+
+def format_dollars(amount: Decimal | int) -> str:
+    """Format an amount in whole dollars, such as ``$2,162``."""
+    return f"${amount:,.0f}"
+
+
+def _list_unpriced(evaluation: Evaluation) -> dict[str, None]:
+    lines = (line.description for line in evaluation.bill.unpriced)
+    return dict.fromkeys((*list_unpriced_choices(evaluation.design), *lines))

@@ -1,0 +1,151 @@
+"""Describes what one option of a question would change, as a row of the decision table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from functools import cached_property
+from typing import NamedTuple
+
+from advisor import decisions
+from advisor.decisions import Option
+from advisor.evaluate import Evaluation
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.recommend.capabilities import find_outside_need, list_removed_capabilities
+from advisor.recommend.cost_change import CostChange, compute_cost_change, format_dollars
+from advisor.rules import Finding
+from advisor.scenarios import ScenarioChange, list_differences
+
+
+class FieldChange(NamedTuple):
+    """A field that changes along with an answer, in display form."""
+
+    path: str
+    title: str
+    before: str
+    after: str
+
+
+@dataclass(frozen=True, eq=False)
+class OptionRow:
+    """One option against the current design. Each figure is computed on first use."""
+
+    option: Option
+    path: str
+    """The field that the question sets."""
+    is_current: bool
+    baseline: Evaluation
+    evaluation: Evaluation | None
+    """The evaluation of the design with this option. None if the option is ``refused``."""
+    refused: str = ""
+
+    @property
+    def design(self) -> Design | None:
+        """The design with this option."""
+        return self.evaluation.design if self.evaluation else None
+
+    @property
+    def _result(self) -> Evaluation:
+        """The evaluation to compare. An option that is not possible changes nothing."""
+        return self.evaluation or self.baseline
+
+    @cached_property
+    def cost_change(self) -> CostChange:
+        """The change of the monthly cost, with the charges that it leaves out."""
+        return compute_cost_change(self.baseline, self._result)
+
+    @property
+    def monthly_usd(self) -> Decimal | None:
+        """The monthly cost, apart from ``unpriced``."""
+        return self.evaluation.bill.total if self.evaluation else None
+
+    @property
+    def change_usd(self) -> Decimal | None:
+        """The change of the monthly cost. None if unpriced charges could reverse its sign."""
+        return self.cost_change.usd if self.evaluation else None
+
+    @property
+    def unpriced(self) -> tuple[str, ...]:
+        """The charges without a price that the option adds."""
+        return self.cost_change.added
+
+    @property
+    def cost_text(self) -> str:
+        """The monthly cost, such as ``$2,162`` or ``$2,162 + usage``."""
+        if self.evaluation is None:
+            return ""
+        bill = self.evaluation.bill
+        rest = " + unpriced" if bill.is_lower_bound else " + usage" if self.unpriced else ""
+        return format_dollars(bill.total) + rest
+
+    @property
+    def change_text(self) -> str:
+        """The change of the monthly cost, such as ``-$189`` or ``usage charges``."""
+        return self.cost_change.describe()
+
+    @cached_property
+    def scenario_changes(self) -> tuple[ScenarioChange, ...]:
+        """The scenarios whose outcome changes."""
+        if self._result is self.baseline:
+            return ()
+        return tuple(list_differences(self.baseline.scenarios, self._result.scenarios))
+
+    @cached_property
+    def new_problems(self) -> tuple[Finding, ...]:
+        """The findings that the option adds, worst first."""
+        return list_new_findings(self.baseline, self._result)
+
+    @cached_property
+    def solved_problems(self) -> tuple[Finding, ...]:
+        """The findings that the option resolves, worst first."""
+        return list_new_findings(self._result, self.baseline)
+
+    @cached_property
+    def dependent_changes(self) -> tuple[FieldChange, ...]:
+        """The other fields that change, with added and removed node groups as one change each."""
+        changes = _iter_field_changes(self.baseline.design, self._result.design)
+        return tuple(change for change in changes if change.path != self.path)
+
+    @property
+    def node_count(self) -> int:
+        """The number of worker nodes at the desired size."""
+        return int(self._result.plan.facts["nodes_desired"])
+
+    @property
+    def switches_tool(self) -> bool:
+        """Whether the option changes the provisioning tool."""
+        return self._result.design.provisioner.tool != self.baseline.design.provisioner.tool
+
+    @cached_property
+    def removes(self) -> tuple[str, ...]:
+        """Which of ingress, egress, autoscaling and privacy the option gives up."""
+        return list_removed_capabilities(self.baseline.design, self._result.design)
+
+    @cached_property
+    def needs(self) -> str:
+        """What the option needs from outside the design, such as "an existing NAT gateway"."""
+        return find_outside_need(self.baseline.design, self._result.design)
+
+
+def list_new_findings(before: Evaluation, after: Evaluation) -> tuple[Finding, ...]:
+    """Return the findings of ``after`` whose rule does not fire in ``before``, worst first."""
+    known = {finding.rule for finding in before.findings.fired}
+    return tuple(finding for finding in after.findings.fired if finding.rule not in known)
+
+
+def _iter_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
+    old, new = ({pool.name: pool for pool in design.nodes.pools} for design in (before, after))
+    one_sided = [name for name in {**old, **new} if name not in old or name not in new]
+    prefixes = ("origin.", *(f"nodes.pools[{name}]" for name in one_sided))
+    for name in one_sided:
+        sizes = (f"{side[name].desired} nodes" if name in side else "none" for side in (old, new))
+        yield FieldChange(f"nodes.pools[{name}]", f'Node group "{name}"', *sizes)
+    for path, was, now in paths.list_changed_fields(before, after):
+        if not path.startswith(prefixes):
+            decision = decisions.find_decision_by_path(path)
+            title = decision.title if decision else path
+            if decision and decision.pool and len(new) > 1:
+                title += f" ({paths.parse(path)[2]})"
+            yield FieldChange(path, title, decisions.label(path, was), decisions.label(path, now))

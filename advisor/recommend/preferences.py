@@ -1,0 +1,128 @@
+"""Loads ``data/preferences.yaml`` and evaluates its conditions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from advisor.catalog import bundled
+from advisor.cel.runtime import Code, Program, Runtime, Variables
+from advisor.evaluate import Evaluation, get_rule_facts
+from advisor.resources import compute_with_disk_cache, find_bundled_directory, write_precompiled
+
+_CACHE_NAME: Final = "preferences"
+_VARIABLES: Final = ("design", "plan", "recommended_version")
+_EXPRESSION: Final = re.compile(r"\{([^{}]+)\}")
+
+
+@dataclass(frozen=True, slots=True)
+class Preference:
+    """What upstream documentation prefers, and for which designs."""
+
+    id: str
+    questions: tuple[str, ...]
+    when: str
+    prefer: str
+    reason: str
+    source: str
+
+    def applies_to(self, facts: Variables) -> bool:
+        """Return whether the preference matters for a design."""
+        return _holds(self.when, facts)
+
+    def is_met_by(self, facts: Variables) -> bool:
+        """Return whether a design follows the preference."""
+        return _holds(self.prefer, facts)
+
+    def format_reason(self, facts: Variables) -> str:
+        """Return the reason, with the figures of a design that follows the preference."""
+
+        def format_figure(match: re.Match[str]) -> str:
+            value = _load().programs[match[1]].evaluate(facts)
+            return value if isinstance(value, str) else f"{value:,g}"
+
+        return _EXPRESSION.sub(format_figure, self.reason)
+
+
+class _Preferences(NamedTuple):
+    preferences: tuple[Preference, ...]
+    choose_if: Mapping[str, Mapping[str, str]]
+    programs: Mapping[str, Program]
+
+
+def list_preferences(question_id: str | None = None) -> tuple[Preference, ...]:
+    """Return the preferences for one question, or all of them, in order of priority."""
+    return tuple(p for p in _load().preferences if question_id in (None, *p.questions))
+
+
+def find_reason_to_choose(question_id: str, value: str) -> str:
+    """Return the condition under which to choose an option; empty if none is known."""
+    return _load().choose_if.get(question_id, {}).get(value, "")
+
+
+def build_preference_facts(evaluation: Evaluation) -> Variables:
+    """Return the variables of the conditions. An import's placeholders are left out."""
+    facts = get_rule_facts(evaluation)
+    version = bundled().limit("kubernetes.recommended").text
+    return {"design": facts.design, "plan": facts.plan, "recommended_version": version}
+
+
+def _holds(condition: str, facts: Variables) -> bool:
+    try:
+        return bool(_load().programs[condition].evaluate(facts))
+    except KeyError:  # an unknown value is no reason to prefer anything
+        return False
+
+
+@cache
+def _load() -> _Preferences:
+    compiled = compute_with_disk_cache(_CACHE_NAME, _list_sources(), _compile_file)
+    runtime = Runtime(())
+    preferences = tuple(
+        Preference(
+            id=entry["id"],
+            questions=tuple(entry["questions"]),
+            when=entry.get("when", "true"),
+            prefer=entry["prefer"],
+            reason=entry["reason"],
+            source=entry["source"]["ref"],
+        )
+        for entry in compiled["preferences"]
+    )
+    programs = {text: Program(Code(*code), runtime) for text, code in compiled["code"].items()}
+    return _Preferences(preferences, compiled["choose_if"], programs)
+
+
+def precompile_preferences(directory: Path) -> None:
+    """Write the compiled preferences to ``directory``, for the wheel."""
+    write_precompiled(directory / _CACHE_NAME, _list_sources(), _compile_file())
+
+
+def _list_sources() -> list[Path]:
+    compiler = sorted((Path(__file__).parent.parent / "cel").glob("*.py"))
+    return [find_bundled_directory("data") / "preferences.yaml", Path(__file__), *compiler]
+
+
+def _compile_file() -> dict[str, Any]:
+    # Imported lazily: most runs read the cache.
+    import yaml
+
+    from advisor.cel.compiler import translate
+
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    document: dict[str, Any] = yaml.load(_list_sources()[0].read_bytes(), loader)
+    expressions = [
+        text
+        for entry in document["preferences"]
+        for text in (
+            entry.get("when", "true"),
+            entry["prefer"],
+            *_EXPRESSION.findall(entry["reason"]),
+        )
+    ]
+    runtime, types = Runtime(()), dict.fromkeys(_VARIABLES, "dyn")
+    return document | {"code": {t: list(translate(t, types, runtime).code) for t in expressions}}

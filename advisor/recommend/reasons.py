@@ -1,0 +1,84 @@
+"""Says in one sentence why one candidate is better than another, with the deciding figure."""
+
+from __future__ import annotations
+
+from advisor.recommend.cost_change import compute_cost_change, format_dollars
+from advisor.recommend.criteria import PLACEHOLDER_RULES, Candidate, Criterion, Test
+from advisor.rules import Severity
+
+
+def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subject: str) -> str:
+    """Return why ``winner`` beats ``rival``, which failed ``test``, or ties with it.
+
+    ``subject`` is how the sentence refers to the winner: its name, or "It".
+    """
+    cost = describe_cost(winner, rival)
+    if test is None:
+        return f"{rival.name} would {cost} and is equivalent for this design."
+    if test.preference is not None:
+        reason = test.preference.format_reason(winner.facts)
+        lead = _capitalize(reason) if subject == "It" else f"With {subject}, {reason}"
+        return f"{lead}; {rival.name} would {cost}."
+    if test.criterion is Criterion.COST:
+        saving = format_dollars(rival.evaluation.bill.total - winner.evaluation.bill.total)
+        return f"{subject} costs {saving}/month less than {rival.name} and {_describe_tie(winner)}."
+    if test.criterion is Criterion.OPERATIONS:
+        own = {component.name for component in winner.evaluation.own_work}
+        extra = next(part.label for part in rival.evaluation.own_work if part.name not in own)
+        return f"{rival.name} would {cost}, and you would also operate the {extra}."
+    joint = "but" if cost.startswith("save") else "and"
+    if test.criterion is Criterion.KEEP:
+        return f"{rival.name} would {cost}, {joint} it {rival.objection}."
+    if scenario := _explain_scenario(winner, rival, subject, f"{cost} {joint}"):
+        return scenario
+    return f"{rival.name} would {cost} {joint} {describe_problem(winner, rival)}."
+
+
+def describe_cost(base: Candidate, other: Candidate) -> str:
+    """Return what ``other`` would cost against ``base``, as in "save $188/month"."""
+    change = compute_cost_change(base.evaluation, other.evaluation)
+    if change.usd is None:
+        return "add usage charges" if change.added else "replace usage charges with fixed ones"
+    dollars = round(change.usd)
+    if dollars < 0:
+        return f"save {format_dollars(-dollars)}/month"
+    return f"cost {format_dollars(dollars)}/month more" if dollars else "cost the same"
+
+
+def describe_problem(winner: Candidate, rival: Candidate) -> str:
+    """Return the worst problem that only ``rival`` has, as in "have a warning: ..."."""
+    own = [finding for rule, finding in rival.problems.items() if rule not in winner.problems]
+    worst = min(
+        own or rival.problems.values(), key=lambda f: f.rule in PLACEHOLDER_RULES, default=None
+    )
+    if worst is None:
+        return "miss a requirement"
+    return f"have {'an error' if worst.severity is Severity.ERROR else 'a warning'}: {worst.title}"
+
+
+def _explain_scenario(winner: Candidate, rival: Candidate, subject: str, cost: str) -> str:
+    if winner.shortfall >= rival.shortfall:
+        return ""
+    also_missed = {result.scenario.id for result in winner.evaluation.scenarios.missed}
+    missed = min(rival.evaluation.scenarios.missed, key=lambda r: r.scenario.id in also_missed)
+    event = lower_first_word(missed.scenario.title)
+    if missed.scenario.id in also_missed:
+        return f"{subject} loses less when {event}; {rival.name} would {cost} fare worse."
+    return f"{subject} keeps working when {event}, as you require; {rival.name} would {cost} fail that."
+
+
+def _describe_tie(winner: Candidate) -> str:
+    scenarios = winner.evaluation.scenarios
+    return "is no worse on your requirements" if scenarios.missed else "meets your requirements"
+
+
+def _capitalize(text: str) -> str:
+    return text if text.startswith(("kops", "etcd")) else text[:1].upper() + text[1:]
+
+
+def lower_first_word(text: str) -> str:
+    """Return a title for use inside a sentence. Names such as STS and Spot keep their case."""
+    first = text.partition(" ")[0]
+    return (
+        text if first == "Spot" or first[1:] != first[1:].lower() else text[:1].lower() + text[1:]
+    )

@@ -1,0 +1,109 @@
+"""Chooses among whole designs, by the criteria that choose among the options of a question."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import chain
+from typing import Final, NamedTuple
+
+from advisor.evaluate import Evaluation
+from advisor.model.design import Design
+from advisor.recommend.capabilities import list_removed_capabilities
+from advisor.recommend.cost_change import compute_cost_change
+from advisor.recommend.criteria import (
+    Candidate,
+    Criterion,
+    choose,
+    list_cost_tests,
+    list_preference_tests,
+    list_requirement_tests,
+)
+from advisor.recommend.preferences import list_preferences
+from advisor.recommend.reasons import explain_choice
+
+_REQUIREMENTS: Final = {
+    "environment": "environments",
+    "survive_zone_loss": "required scenarios",
+    "required_scenarios": "required scenarios",
+    "availability_percent": "availability targets",
+    "monthly_budget_usd": "budgets",
+    "rpo_minutes": "recovery objectives",
+    "rto_minutes": "recovery objectives",
+}
+
+
+class Verdict(NamedTuple):
+    """Which design to choose, and why."""
+
+    winner: int | None
+    """The index of the best design. None if the designs are equivalent or not comparable."""
+    reason: str
+    criterion: Criterion
+    comparable: bool = True
+    """False if the designs serve different workloads or requirements."""
+
+
+def choose_design(evaluations: Sequence[Evaluation]) -> Verdict:
+    """Return the verdict on one or more designs. The reason names them by ``design.name``."""
+    candidates = [Candidate(evaluation.design.name, evaluation) for evaluation in evaluations]
+    if len(candidates) == 1:
+        return Verdict(0, f"{candidates[0].name} is the only design.", Criterion.EQUIVALENT)
+    if difference := _find_different_need([evaluation.design for evaluation in evaluations]):
+        return _decline(f"The designs have different {difference}, so none is the best.")
+    tests = chain(
+        list_requirement_tests(None),
+        list_preference_tests(list_preferences(), candidates),
+        list_cost_tests(),
+    )
+    best, failed = choose(candidates, tests)
+    winner = min(best, key=_get_total)
+    if len(best) > 1:
+        return _describe_tie(winner, min((c for c in best if c is not winner), key=_get_total))
+    rival = min(failed, key=_get_total)
+    for other, test in failed.items():
+        removed = list_removed_capabilities(other.evaluation.design, winner.evaluation.design)
+        if removed and test.criterion is not Criterion.REQUIREMENTS:
+            return _decline(
+                f"{winner.name} gives up {' and '.join(removed)} that {other.name} has, so they "
+                f"meet different requirements."
+            )
+    reason = explain_choice(winner, rival, failed[rival], winner.name)
+    return Verdict(candidates.index(winner), reason, failed[rival].criterion)
+
+
+def _get_total(candidate: Candidate) -> float:
+    return float(candidate.evaluation.bill.total)
+
+
+def _decline(reason: str) -> Verdict:
+    return Verdict(None, reason, Criterion.KEEP, comparable=False)
+
+
+def _describe_tie(cheaper: Candidate, other: Candidate) -> Verdict:
+    change = compute_cost_change(other.evaluation, cheaper.evaluation)
+    names = f"{cheaper.name} and {other.name}"
+    if change.added:
+        reason = (
+            f"{names} meet the same requirements, but the cost of {change.added[0]} is unknown."
+        )
+    else:
+        amount = change.describe("/month").lstrip("-") if change.usd else ""
+        cost = f"differ by only {amount}" if amount else "cost the same"
+        reason = f"{names} are equivalent for these requirements and {cost}."
+    return Verdict(None, reason, Criterion.EQUIVALENT)
+
+
+def _find_different_need(designs: Sequence[Design]) -> str:
+    """Name what makes the designs answers to different questions; empty if nothing does."""
+    first, *others = designs
+    for field, name in _REQUIREMENTS.items():
+        if any(getattr(other.goals, field) != getattr(first.goals, field) for other in others):
+            return name
+    if any(_get_workload(other) != _get_workload(first) for other in others):
+        return "workloads"
+    return ""
+
+
+def _get_workload(design: Design) -> object:
+    # Which node group an application runs on is part of the answer, not of the need.
+    return design.workload.model_dump(exclude={"applications": {"__all__": {"runs_on"}}})

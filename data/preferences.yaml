@@ -1,0 +1,293 @@
+# What to prefer among options that meet the requirements. See docs/methods/recommendations.md.
+#
+# Preferences apply in order. `when` is a CEL condition on the current design, and `prefer` one on
+# the design that an option leads to. Both read `design` and `plan` as rules do. `reason` is a
+# clause about the preferred option, and can contain CEL expressions in braces.
+preferences:
+  - id: maintained-software
+    questions: [control-plane, tool, cni, load-balancer, ingress]
+    prefer: >-
+      design.provisioner.tool != "kube-aws" && design.load_balancing.kind != "clb"
+      && design.load_balancing.ingress != "ingress-nginx"
+      && !(design.network.cni in ["weave", "canal", "romana", "lyft-vpc", "classic", "kopeio"])
+    reason: it replaces software that is no longer maintained
+    source: {ref: "kops documentation, Networking", url: "https://kops.sigs.k8s.io/networking/", seen: 2026-08}
+
+  - id: three-zones-for-quorum
+    questions: [zone-count]
+    when: >-
+      design.goals.survive_zone_loss
+      && (!design.control_plane.managed || design.workload.applications.exists(a, a.replicated))
+    prefer: plan.zone_count >= 3
+    reason: a quorum survives an AZ outage only in 3 AZs
+    source: &kops-ha
+      ref: "kops documentation, High Availability"
+      url: https://kops.sigs.k8s.io/operations/high_availability/
+      seen: 2026-08
+
+  - id: several-zones-in-production
+    questions: [zone-count]
+    when: design.goals.survive_zone_loss || design.goals.environment == "production"
+    prefer: plan.zone_count >= 2
+    reason: production nodes belong in at least 2 AZs
+    source: &eks-subnets
+      ref: "EKS Best Practices Guide, VPC and Subnet Considerations"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/subnets.html
+      seen: 2026-05
+
+  - id: managed-control-plane
+    questions: [control-plane, tool, etcd-topology]
+    prefer: design.control_plane.managed
+    reason: AWS runs the API servers and etcd for you in 3 AZs
+    source:
+      ref: "EKS Best Practices Guide, Control Plane"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/control-plane.html
+      seen: 2026-05
+
+  - id: redundant-control-plane
+    questions: [control-plane-count, etcd-members]
+    when: design.goals.survive_zone_loss || design.goals.environment == "production"
+    prefer: design.control_plane.managed || (design.control_plane.count >= 3 && design.etcd.members >= 3)
+    reason: the API stays up during upgrades and when 1 member fails
+    source: *kops-ha
+
+  - id: five-members-when-large
+    questions: [control-plane-count, etcd-members]
+    when: plan.nodes_max >= 1000 && design.goals.environment == "production"
+    prefer: design.control_plane.managed || design.etcd.members == 5
+    reason: "at up to {plan.nodes_max} nodes, etcd should tolerate 2 failed members"
+    source: {ref: "etcd documentation, FAQ", url: "https://etcd.io/docs/v3.5/faq/", seen: 2026-12}
+
+  # The guide sizes etcd on dedicated machines, and calls 1,000 nodes a large cluster.
+  - id: external-etcd-when-large
+    questions: [etcd-topology]
+    when: plan.nodes_max >= 1000
+    prefer: design.etcd.topology != "stacked"
+    reason: "at up to {plan.nodes_max} nodes, etcd needs its CPU and memory to itself"
+    source:
+      ref: "etcd documentation, Hardware recommendations"
+      url: https://etcd.io/docs/v3.5/op-guide/hardware/
+      seen: 2026-12
+
+  - id: stacked-etcd
+    questions: [etcd-topology]
+    when: plan.nodes_max < 1000
+    prefer: design.etcd.topology != "dedicated"
+    reason: "at up to {plan.nodes_max} nodes, etcd needs no dedicated instances"
+    source:
+      ref: "Kubernetes documentation, Options for Highly Available Topology"
+      url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
+      seen: 2026-12
+
+  - id: complete-tool
+    questions: [tool]
+    when: "!design.control_plane.managed && design.etcd.topology != 'dedicated'"
+    prefer: design.control_plane.managed || design.provisioner.tool == "kops"
+    reason: kops creates the instances and replaces failed control plane nodes
+    source: *kops-ha
+
+  - id: recommended-version
+    questions: [kubernetes-version]
+    when: "!has(design.origin.tool)"
+    prefer: design.kubernetes.version == recommended_version
+    reason: "{recommended_version} is the newest version that both EKS and kops support"
+    source: {ref: "data/limits.json, kubernetes.recommended", url: "", seen: 2026-12}
+
+  - id: private-nodes
+    questions: [node-subnets]
+    prefer: design.network.node_subnets == "private"
+    reason: nodes are not reachable from the internet
+    source: *eks-subnets
+
+  - id: nat-in-each-zone
+    questions: [nat]
+    when: design.goals.survive_zone_loss || design.goals.environment == "production"
+    prefer: design.network.nat.mode in ["per-zone", "external", "none"]
+    reason: each AZ keeps its egress when another one fails
+    source: *eks-subnets
+
+  - id: vpc-cni-on-eks
+    questions: [cni]
+    when: design.control_plane.managed && !plan.zone_addresses.exists(z, z.needed > z.free)
+    prefer: design.network.cni == "amazonvpc"
+    reason: AWS supports it on EKS, and the subnets have enough addresses
+    source:
+      ref: "EKS Best Practices Guide, Networking"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/networking.html
+      seen: 2026-05
+
+  - id: stable-cni
+    questions: [cni]
+    when: "!design.control_plane.managed"
+    prefer: design.network.cni in ["cilium", "cilium-eni", "calico", "amazonvpc"]
+    reason: kops lists it as stable, and it can enforce network policies
+    source: {ref: "kops documentation, Networking", url: "https://kops.sigs.k8s.io/networking/", seen: 2026-08}
+
+  - id: cilium-by-default
+    questions: [cni]
+    when: "!design.control_plane.managed && !(design.network.cni in ['calico', 'amazonvpc', 'cilium-eni'])"
+    prefer: design.network.cni == "cilium"
+    reason: it is the kops default for production, and pods use no VPC addresses
+    source:
+      ref: "kops documentation, Recommendations for production setups"
+      url: https://kops.sigs.k8s.io/getting_started/production/
+      seen: 2026-08
+
+  - id: nlb-for-tcp
+    questions: [load-balancer, ingress]
+    when: design.load_balancing.gateways.exists(g, g.l4_routes)
+    prefer: design.load_balancing.kind == "nlb"
+    reason: your Gateway has TCP or UDP routes, which need an NLB
+    source: &eks-load-balancing
+      ref: "EKS Best Practices Guide, Load Balancing"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/load-balancing.html
+      seen: 2026-05
+
+  - id: alb-for-http
+    questions: [load-balancer, ingress]
+    when: >-
+      design.control_plane.managed && design.mesh.kind != "istio"
+      && design.load_balancing.ingress != "none"
+      && !design.load_balancing.gateways.exists(g, g.l4_routes)
+    prefer: design.load_balancing.kind == "alb"
+    reason: an ALB routes HTTP with no proxy pods to operate
+    source: *eks-load-balancing
+
+  - id: gateway-api
+    questions: [load-balancer, ingress]
+    when: design.load_balancing.ingress != "none"
+    prefer: "!(design.load_balancing.ingress in ['alb', 'skipper', 'ingress-nginx'])"
+    reason: it supports Gateway API, and the Ingress API is frozen
+    source:
+      ref: "Kubernetes documentation, Ingress controllers"
+      url: https://github.com/kubernetes/website/commit/de9d224f736280f4e766aacfecd5587454ae914c
+      seen: 2026-12
+
+  - id: no-burstable-in-production
+    questions: [pool-types]
+    when: design.goals.environment == "production"
+    prefer: "!design.nodes.pools.exists(p, p.instance_types[0].matches('^t[0-9]'))"
+    reason: its CPU does not depend on burst credits
+    source: &eks-data-plane
+      ref: "EKS Best Practices Guide, Kubernetes Data Plane"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/scale-data-plane.html
+      seen: 2026-05
+
+  # The guide weighs node size against availability. The limit of a quarter is k8s-advisor's.
+  - id: several-medium-nodes
+    questions: [pool-types]
+    when: design.goals.environment == "production" && plan.peak_vcpus >= 16.0
+    prefer: plan.largest_node_share <= 0.25
+    reason: "a failed node takes only {int(plan.largest_node_share * 100.0 + 0.5)}% of the capacity"
+    source: *eks-data-plane
+
+  - id: autoscaler-for-varying-demand
+    questions: [autoscaler]
+    when: design.workload.peak_factor > 1.0
+    prefer: design.autoscaling.engine != "none"
+    reason: "nodes follow a demand that peaks at {design.workload.peak_factor} times the usual"
+    source:
+      ref: "EKS Best Practices Guide, Compute and Autoscaling"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/cost-opt-compute.html
+      seen: 2026-05
+
+  - id: keep-auto-mode
+    questions: [autoscaler]
+    when: design.autoscaling.engine == "auto-mode"
+    prefer: design.autoscaling.engine == "auto-mode"
+    reason: AWS operates the nodes, the autoscaler and the load balancer controller
+    source:
+      ref: "EKS Best Practices Guide, EKS Auto Mode"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/automode.html
+      seen: 2026-05
+
+  # The guide contrasts spiky with static demand. The factor of 2 is k8s-advisor's.
+  - id: karpenter-for-spikes
+    questions: [autoscaler]
+    when: design.workload.peak_factor >= 2.0
+    prefer: design.autoscaling.engine in ["karpenter", "auto-mode"]
+    reason: "it launches nodes faster, and demand peaks at {design.workload.peak_factor} times the usual"
+    source: &eks-karpenter
+      ref: "EKS Best Practices Guide, Karpenter"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/karpenter.html
+      seen: 2026-05
+
+  - id: karpenter-for-spot
+    questions: [autoscaler]
+    when: design.nodes.pools.exists(p, p.kind == "karpenter" && p.spot_percent > 0)
+    prefer: design.autoscaling.engine == "karpenter"
+    reason: it spreads Spot nodes over many instance types
+    source: *eks-karpenter
+
+  - id: node-groups-for-steady-demand
+    questions: [autoscaler]
+    when: design.workload.peak_factor < 2.0
+    prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
+    reason: "node groups suit a demand that peaks at only {design.workload.peak_factor} times the usual"
+    source: *eks-karpenter
+
+# When to choose an option that is not the recommended one, by question ID and value.
+choose_if:
+  zone-count:
+    "1": the cluster may be down for as long as its AZ is
+    "2": nothing needs a quorum to survive an AZ outage
+    "3": the cluster must keep a quorum through an AZ outage
+  control-plane:
+    "true": you would rather not operate etcd and the API servers
+    "false": you need API server flags or access to etcd
+  tool:
+    kops: you want to run the control plane yourself
+    eksctl: you want the shortest config file
+    cloudformation: your team deploys CloudFormation stacks
+    terraform: your team already uses Terraform
+    capa: you run many clusters from a management cluster
+    kubeadm: you need external etcd or want to script every step
+  control-plane-count:
+    "1": the API may be down during upgrades and failures
+    "3": the API must stay up during upgrades and failures
+    "5": a node may fail while another is in maintenance
+  etcd-topology:
+    stacked: you need access to etcd on the fewest instances
+    dedicated: etcd needs its own instances, as from about 1,000 nodes
+    managed: you would rather not operate etcd
+  etcd-members:
+    "1": restoring a backup after any failure is acceptable
+    "3": tolerating one failed member is enough
+    "5": a member may fail while another is in maintenance
+    "7": three members may fail at once
+  node-subnets:
+    private: nodes must not be reachable from the internet
+    public: the cluster is a short-lived experiment
+  nat:
+    per-zone: egress must survive an AZ outage
+    single: egress may stop when one AZ is down
+    regional: you want one gateway that follows new AZs
+    external: your network team provides a transit gateway or firewall
+    none: nodes must not reach the internet
+  cni:
+    amazonvpc: pods need VPC addresses or security groups
+    cilium: VPC addresses are scarce or you need layer 7 policies
+    cilium-eni: you want Cilium with pods that the VPC can route to
+    calico: your team already writes Calico policies
+    kubenet: the cluster stays small and needs no network policies
+    flannel: you need no network policies
+    kube-router: you want routing, policies and proxy in one component
+    kindnet: you are testing kindnet
+  load-balancer:
+    nlb: you need TCP, UDP or static IP addresses
+    alb: all traffic is HTTP and you want no proxy pods
+    none: no traffic comes from outside the cluster
+  ingress:
+    gateway-api-envoy: you need TCP routes or a portable proxy
+    gateway-api-alb: all traffic is HTTP and you want no proxy pods
+    gateway-api-cilium: you want Cilium to route HTTP too
+    alb: your charts contain only Ingress resources
+    traefik: you are moving Ingress resources from ingress-nginx
+    istio: you run Istio as your service mesh
+    skipper: you need Skipper's filters
+    none: each Service can have a load balancer
+  autoscaler:
+    cluster-autoscaler: demand is steady and you want a guaranteed minimum size
+    karpenter: demand is spiky or pods need many instance types
+    auto-mode: you want AWS to operate the nodes
+    none: demand never changes
