@@ -37,7 +37,7 @@ DesignEvaluator = Callable[[Design], Evaluation]
 """A function that evaluates a design with a fixed catalog, rule set and date."""
 
 _EVALUATION_CACHE_SIZE: Final = 128
-"""Size of the evaluation cache. Entries are about 100 kB, and 128 cover every architecture option."""
+"""Entries are about 100 kB, and this many cover every architecture option."""
 _UNDO_STEPS: Final = 200
 _RESIZE_LABEL: Final = "Resize the nodes for the workload"
 
@@ -223,7 +223,7 @@ class Session:
         if resized is design or resized.nodes == needed_before.nodes:
             return None
         option = Option(None, _RESIZE_LABEL, "")
-        return OptionRow(option, "", False, self.evaluation, self.evaluate(resized))
+        return OptionRow(option, "", False, self.evaluation, self.evaluate(resized), resized)
 
     def accept_resize(self) -> bool:
         """Apply ``resize_offer``, and return whether there was one."""

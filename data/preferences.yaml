@@ -90,7 +90,7 @@ preferences:
     questions: [kubernetes-version]
     when: "!has(design.origin.tool)"
     prefer: design.kubernetes.version == recommended_version
-    reason: "{recommended_version} is the newest version that both EKS and kops support"
+    reason: "{recommended_version} is the version that the presets and exports are tested with"
     source: {ref: "data/limits.json, kubernetes.recommended", url: "", seen: 2026-12}
 
   - id: private-nodes
@@ -154,7 +154,7 @@ preferences:
     source: *eks-load-balancing
 
   - id: gateway-api
-    questions: [load-balancer, ingress]
+    questions: [ingress]
     when: design.load_balancing.ingress != "none"
     prefer: "!(design.load_balancing.ingress in ['alb', 'skipper', 'ingress-nginx'])"
     reason: it supports Gateway API, and the Ingress API is frozen
@@ -219,18 +219,30 @@ preferences:
     reason: it spreads Spot nodes over many instance types
     source: *eks-karpenter
 
+  # A NodePool costs less mostly because it runs no spare nodes.
+  - id: spare-nodes-for-steady-demand
+    questions: [autoscaler]
+    when: >-
+      design.workload.peak_factor < 2.0 && design.goals.survive_zone_loss
+      && design.autoscaling.engine != "karpenter"
+    prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
+    reason: it keeps spare nodes running, so an AZ outage needs no launches
+    source: *eks-karpenter
+
   - id: node-groups-for-steady-demand
     questions: [autoscaler]
-    when: design.workload.peak_factor < 2.0
+    when: design.workload.peak_factor < 2.0 && design.autoscaling.engine != "karpenter"
     prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
     reason: "node groups suit a demand that peaks at only {design.workload.peak_factor} times the usual"
     source: *eks-karpenter
 
-# When to choose an option that is not the recommended one, by question ID and value.
+# When to choose an option that is not the recommended one, by question ID and value. A key
+# "A over B" applies only if B is recommended.
 choose_if:
   zone-count:
     "1": the cluster may be down for as long as its AZ is
-    "2": nothing needs a quorum to survive an AZ outage
+    "2": workloads must keep running through an AZ outage
+    2 over 3: you cannot use a third AZ, and nothing needs a quorum
     "3": the cluster must keep a quorum through an AZ outage
   control-plane:
     "true": you would rather not operate etcd and the API servers
@@ -248,7 +260,7 @@ choose_if:
     "5": a node may fail while another is in maintenance
   etcd-topology:
     stacked: you need access to etcd on the fewest instances
-    dedicated: etcd needs its own instances, as from about 1,000 nodes
+    dedicated: the cluster will grow to about 1,000 nodes
     managed: you would rather not operate etcd
   etcd-members:
     "1": restoring a backup after any failure is acceptable
@@ -260,6 +272,7 @@ choose_if:
     public: the cluster is a short-lived experiment
   nat:
     per-zone: egress must survive an AZ outage
+    per-zone over none: pods must reach the internet
     single: egress may stop when one AZ is down
     regional: you want one gateway that follows new AZs
     external: your network team provides a transit gateway or firewall

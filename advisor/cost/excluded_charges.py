@@ -132,11 +132,7 @@ def _iter_charges_from_design_choices(design: Design) -> Iterator[tuple[str, str
         yield "nodes launched by EKS Auto Mode", ""
     if omits_karpenter_nodes(design):
         yield "nodes launched by Karpenter", ""
-    if uses_existing_nat_gateway(design) and not count_imported_nat_gateways(design):
-        yield "existing NAT gateways", "NAT/gateway_hour"
-    network = design.network
-    if network.nat.mode == NatMode.EXTERNAL and network.node_subnets == NodeSubnets.PRIVATE:
-        yield "the existing egress route, such as a transit gateway", ""
+    yield from _iter_egress_charges(design)
     for path, charges in _UNBILLED_CHOICES.items():
         if charge := charges.get(paths.get(design, path)):
             yield charge
@@ -149,6 +145,14 @@ def _iter_charges_from_design_choices(design: Design) -> Iterator[tuple[str, str
         yield "EKS Hybrid Nodes fee", "EKS/hybrid_nodes_vcpu_hour_tier1"
     if any(pool.warm_pool for pool in design.nodes.pools):
         yield "EBS volumes of warm pool instances", "EBS/gp3_gb_month"
+
+
+def _iter_egress_charges(design: Design) -> Iterator[tuple[str, str]]:
+    if uses_existing_nat_gateway(design) and not count_imported_nat_gateways(design):
+        yield "existing NAT gateways", "NAT/gateway_hour"
+    network = design.network
+    if network.nat.mode == NatMode.EXTERNAL and network.node_subnets == NodeSubnets.PRIVATE:
+        yield "the existing egress route, such as a transit gateway", ""
 
 
 def _iter_addon_charges(design: Design) -> Iterator[tuple[str, str]]:

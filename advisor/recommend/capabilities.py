@@ -76,7 +76,9 @@ def _list_outside_needs(design: Design) -> dict[str, str]:
     for purchase, family in purchases:
         for way, _ in list_purchase_shares(purchase):
             if way != Purchase.ON_DEMAND:
-                needs[way if way in _FLEXIBLE_PURCHASES else f"{way} {family}"] = "a new commitment"
+                # Until a cluster exists, its commitment is a plan that suits any instance family.
+                is_bound = design.origin.tool is not None and way not in _FLEXIBLE_PURCHASES
+                needs[f"{way} {family}" if is_bound else way] = "a new commitment"
     return needs
 
 

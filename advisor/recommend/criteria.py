@@ -40,7 +40,7 @@ class Candidate:
     name: str
     evaluation: Evaluation
     objection: str = ""
-    """Why it is not what the user asked for, as a predicate such as "gives up ingress"."""
+    """Why it is not what the user asked for: a sentence with ``{name}`` and ``{cost}`` in it."""
 
     @cached_property
     def facts(self) -> Variables:

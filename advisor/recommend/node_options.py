@@ -19,6 +19,7 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import pool_zones
+from advisor.plan.node_groups import follows_pods
 from advisor.plan.required_sizes import is_workload_assumed, resize_pool
 from advisor.plan.right_sizing import compute_resize_changes, resize_node_groups
 
@@ -46,7 +47,7 @@ def list_instance_type_options(
     """Return the group's instance types, and then the cheapest sizes that fit the workload."""
     group = find_node_group(design, pool)
     lists = [group.instance_types]
-    if not explain_fixed_instance_types(design, group, catalog):
+    if not explain_fixed_instance_types(group, catalog):
         sizes = _list_sizes(design, group, catalog, keep)
         # The cheapest sizes tend to be a few large nodes, which production should avoid.
         several = [size for size in sizes if size.count >= _SEVERAL_NODES]
@@ -69,7 +70,7 @@ def describe_instance_types(types: Collection[str], design: Design, catalog: Cat
     return Option(list(types), label, f"{', '.join(facts)}.")
 
 
-def explain_fixed_instance_types(design: Design, group: NodePool, catalog: Catalog) -> str:
+def explain_fixed_instance_types(group: NodePool, catalog: Catalog) -> str:
     """Return why no other instance types are compared for the group; empty if they are."""
     if engine := _SELF_SELECTING.get(group.kind):
         count = len(group.instance_types)
@@ -124,7 +125,9 @@ def list_node_count_options(
     decision: Decision, design: Design, pool: str, catalog: Catalog
 ) -> tuple[Option, ...]:
     """Return the group's current count and, if it differs, the count that the workload needs."""
-    needed = decisions.get_answer(decision, resize_node_groups(design, catalog), pool)
+    is_launched = decision.id == "pool-min" and follows_pods(find_node_group(design, pool), design)
+    resized = design if is_launched else resize_node_groups(design, catalog)
+    needed = decisions.get_answer(decision, resized, pool)
     counts = sorted({decisions.get_answer(decision, design, pool), needed})
     return tuple(Option(count, decisions.label(decision.path, count), "") for count in counts)
 
@@ -132,13 +135,15 @@ def list_node_count_options(
 def explain_node_count(decision: Decision, design: Design, pool: str, catalog: Catalog) -> str:
     """Return why a count that needs no change is right."""
     group, workload = find_node_group(design, pool), design.workload
+    if decision.id == "pool-min" and follows_pods(group, design):
+        return "A NodePool has no minimum size: it launches the nodes that the pods need."
     if is_workload_assumed(design):
         return "The workload size is not set, so the count cannot be checked."
     if _count_nodes(design, group, group.instance_types, catalog, ()) is None:
-        return f"The workload totals do not determine the size of this group of {group.desired}."
+        return f"This group of {group.desired} has a purpose that the workload totals do not size."
     peak = f"the peak of {workload.cpu_requests_vcpus * workload.peak_factor:,g} vCPUs"
     if decision.id == "pool-max":
-        return f"It leaves space to scale beyond {peak}."
+        return f"The group can scale out to {peak}."
     if design.goals.survive_zone_loss:
         return f"It serves {peak} with one AZ down, without launching nodes."
     return f"The cluster serves the usual requests of {workload.cpu_requests_vcpus:,g} vCPUs."

@@ -39,12 +39,9 @@ class OptionRow:
     baseline: Evaluation
     evaluation: Evaluation | None
     """The evaluation of the design with this option. None if the option is ``refused``."""
+    design: Design | None
+    """The design with this option. The evaluation's has the nodes that a NodePool would launch."""
     refused: str = ""
-
-    @property
-    def design(self) -> Design | None:
-        """The design with this option."""
-        return self.evaluation.design if self.evaluation else None
 
     @property
     def _result(self) -> Evaluation:

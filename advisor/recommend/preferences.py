@@ -59,9 +59,10 @@ def list_preferences(question_id: str | None = None) -> tuple[Preference, ...]:
     return tuple(p for p in _load().preferences if question_id in (None, *p.questions))
 
 
-def find_reason_to_choose(question_id: str, value: str) -> str:
-    """Return the condition under which to choose an option; empty if none is known."""
-    return _load().choose_if.get(question_id, {}).get(value, "")
+def find_reason_to_choose(question_id: str, value: str, recommended: str) -> str:
+    """Return when to choose ``value`` over the recommended one; empty if that is not known."""
+    conditions = _load().choose_if.get(question_id, {})
+    return conditions.get(f"{value} over {recommended}") or conditions.get(value, "")
 
 
 def build_preference_facts(evaluation: Evaluation) -> Variables:

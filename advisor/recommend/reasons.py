@@ -14,7 +14,7 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
     """
     cost = describe_cost(winner, rival)
     if test is None:
-        return f"{rival.name} would {cost} and is equivalent for this design."
+        return f"The best options are equivalent for this design; {rival.name} would {cost}."
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
         lead = _capitalize(reason) if subject == "It" else f"With {subject}, {reason}"
@@ -25,10 +25,10 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
     if test.criterion is Criterion.OPERATIONS:
         own = {component.name for component in winner.evaluation.own_work}
         extra = next(part.label for part in rival.evaluation.own_work if part.name not in own)
-        return f"{rival.name} would {cost}, and you would also operate the {extra}."
+        return f"{subject} leaves you no {extra} to operate; {rival.name} would {cost}."
     joint = "but" if cost.startswith("save") else "and"
     if test.criterion is Criterion.KEEP:
-        return f"{rival.name} would {cost}, {joint} it {rival.objection}."
+        return rival.objection.format(name=rival.name, cost=cost)
     if scenario := _explain_scenario(winner, rival, subject, f"{cost} {joint}"):
         return scenario
     return f"{rival.name} would {cost} {joint} {describe_problem(winner, rival)}."
@@ -64,7 +64,8 @@ def _explain_scenario(winner: Candidate, rival: Candidate, subject: str, cost: s
     event = lower_first_word(missed.scenario.title)
     if missed.scenario.id in also_missed:
         return f"{subject} loses less when {event}; {rival.name} would {cost} fare worse."
-    return f"{subject} keeps working when {event}, as you require; {rival.name} would {cost} fail that."
+    lead = f"{subject} keeps working when {event}, as you require"
+    return f"{lead}; {rival.name} would {cost} would not."
 
 
 def _describe_tie(winner: Candidate) -> str:

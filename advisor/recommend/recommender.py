@@ -9,6 +9,7 @@ from typing import Final
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision, Input, Option, Step
+from advisor.decisions.conditions import is_eks
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import name_tool
 from advisor.decisions.registry import are_values_equal, find_node_group
@@ -116,13 +117,14 @@ class Recommender:
         option = self._find_option(design, answer)
         path = decision.path.replace("[]", f"[{pool}]")
         if answer.holds_in(design):
-            return OptionRow(option, path, True, baseline, baseline)
+            return OptionRow(option, path, True, baseline, baseline, design)
         try:
-            evaluation = self._evaluate(self._applier.apply(design, answer))
+            result = self._applier.apply(design, answer)
+            evaluation = self._evaluate(result)
         except AdvisorError as error:
-            return OptionRow(option, path, False, baseline, None, error.message)
-        option = _name_resulting_tool(decision, option, design, evaluation.design)
-        return OptionRow(option, path, False, baseline, evaluation)
+            return OptionRow(option, path, False, baseline, None, None, error.message)
+        option = _name_resulting_tool(decision, option, design, result)
+        return OptionRow(option, path, False, baseline, evaluation, result)
 
     def _find_option(self, design: Design, answer: Answer) -> Option:
         decision, value, pool = answer
@@ -187,18 +189,16 @@ class Recommender:
     ) -> str:
         """Return how an option departs from what the user asked for; empty if it does not."""
         if row.removes:
-            return f"gives up {' and '.join(row.removes)}"
+            return f"It keeps your {' and '.join(row.removes)}; {{name}} would not, and would {{cost}}."
         if row.needs:
-            return f"needs {row.needs}"
+            return f"{{name}} would {{cost}}, and needs {row.needs}."
         old, new = design.provisioner.tool, evaluation.design.provisioner.tool
-        may_switch = decision.id in ("control-plane", "tool") and (
-            self._keep_tool is False or self._keep_tool == new or old == Tool.KUBE_AWS
-        )
-        if old != new and not may_switch:
-            return f"replaces {name_tool(old)}, which this design uses"
-        changes_platform = design.control_plane.managed != evaluation.design.control_plane.managed
-        if changes_platform and decision.id not in ("control-plane", "tool"):
-            return "replaces the control plane"
+        is_asked = decision.id in ("control-plane", "tool")
+        may_switch = is_asked and (self._keep_tool is False or old == Tool.KUBE_AWS)
+        if old != new and self._keep_tool != new and not may_switch:
+            return f"It keeps {name_tool(old)}, which this design uses; {{name}} would {{cost}}."
+        if old == new and not is_asked and is_eks(design) != is_eks(evaluation.design):
+            return "It keeps your control plane; {name} would replace it and {cost}."
         return ""
 
     def _complete(
@@ -216,7 +216,7 @@ class Recommender:
             reason = node_options.explain_node_count(decision, design, pool, self._catalog)
         elif pool is not None and decision.id == "pool-types" and not reason:
             group = find_node_group(design, pool)
-            reason = node_options.explain_fixed_instance_types(design, group, self._catalog)
+            reason = node_options.explain_fixed_instance_types(group, self._catalog)
         reason = reason or "No other option suits this design."
         if row is not None and row.design is not None and _needs_new_cluster(design, row.design):
             reason = f"{reason.removesuffix('.')} (the change needs a new cluster)."

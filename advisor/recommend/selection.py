@@ -60,7 +60,7 @@ def select_option(
     winner = _break_tie(best, rows)
     runner_up = _find_runner_up(decision, winner, rows, tests)
     rival = _find_rival(winner, runner_up, rows, failed)
-    test = failed.get(rival) if rival else None
+    test = _find_deciding_test(winner, rival, failed, tests) if rival else None
     recommendation = Recommendation(
         value=rows[winner].option.value,
         label=winner.name,
@@ -73,6 +73,22 @@ def select_option(
     return Selection(recommendation, _describe_missed_scenario(winner) if always else "")
 
 
+def _find_deciding_test(
+    winner: Candidate, rival: Candidate, failed: Mapping[Candidate, Test], tests: list[Test]
+) -> Test | None:
+    """Return the test to give as the reason.
+
+    That an option would replace the tool says little if it is also the worse one on its merits.
+    """
+    test = failed.get(rival)
+    if test is None or test.criterion is not Criterion.KEEP:
+        return test
+    if not is_materially_cheaper(rival.evaluation, winner.evaluation):
+        preferences = (test for test in tests if test.preference)
+        return choose([winner, rival], preferences).failed.get(rival, test)
+    return test
+
+
 def _break_tie(best: Sequence[Candidate], rows: Mapping[Candidate, OptionRow]) -> Candidate:
     """Prefer the current answer, then one without unpriced charges, then the first listed."""
     return min(best, key=lambda c: (not rows[c].is_current, bool(rows[c].unpriced)))
@@ -82,11 +98,21 @@ def _find_runner_up(
     decision: Decision, winner: Candidate, rows: Mapping[Candidate, OptionRow], tests: list[Test]
 ) -> Candidate | None:
     rejected = {finding.rule for finding in winner.evaluation.findings.refused}
+
+    def has_advantage(candidate: Candidate) -> bool:
+        """Whether it is cheaper, a different kind of thing, or at least as sound."""
+        is_sound = candidate.problems.keys() <= winner.problems.keys()
+        is_cheaper = is_materially_cheaper(candidate.evaluation, winner.evaluation)
+        return (
+            is_sound or is_cheaper or rows[candidate].switches_tool or bool(rows[candidate].needs)
+        )
+
     others = [
         candidate
         for candidate, row in rows.items()
         if candidate is not winner
         and not row.option.history
+        and has_advantage(candidate)
         and all(finding.rule in rejected for finding in candidate.evaluation.findings.refused)
     ]
     if not others:
@@ -133,12 +159,14 @@ def _find_condition(
 ) -> str:
     row, count = rows[other], rows[winner].node_count
     if decision.id != "pool-types":
-        return find_reason_to_choose(decision.id, format_answer(row.option.value))
+        return find_reason_to_choose(
+            decision.id, format_answer(row.option.value), format_answer(rows[winner].option.value)
+        )
     if row.node_count > count:
         return f"you want {row.node_count} smaller nodes, so that one failure matters less"
     if row.node_count < count:
         return f"you have large pods or per-node fees, which favor {row.node_count} nodes"
-    return "your applications are tuned for that instance family"
+    return "your applications need that processor or instance family"
 
 
 def _describe_preference(suitable: int, total: int) -> str:

@@ -1,0 +1,39 @@
+"""Sessions on presets, with the bundled prices and rules."""
+
+from functools import cache
+
+from advisor import presets
+from advisor.actions.context import Context
+from advisor.catalog import bundled
+from advisor.model import paths
+from advisor.recommend.answers import get_question
+from advisor.session import Session
+
+CURRENT_PRESETS = [name for name in presets.names() if not name[0].isdigit()]
+
+
+@cache
+def get_context():
+    return Context.create(at=bundled().as_of)
+
+
+def open_session(preset, changes=None, **options):
+    design = paths.replace(presets.load(preset), changes or {})
+    return Session(design, get_context().evaluate, **options)
+
+
+def find_group(session, question):
+    """Return the last node group for a question about node groups, as presets list workers last."""
+    return session.design.nodes.pools[-1].name if get_question(question).pool else None
+
+
+def answer(session, question, value, **options):
+    return session.answer(get_question(question), value, find_group(session, question), **options)
+
+
+def advise(session, question):
+    return session.advise(get_question(question), find_group(session, question))
+
+
+def preview(session, question, value):
+    return session.preview(get_question(question), value, find_group(session, question))
