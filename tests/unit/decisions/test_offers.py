@@ -62,7 +62,7 @@ def test_an_option_that_switches_the_tool_gives_a_consistent_design(preset):
 @pytest.mark.parametrize("preset", ["ha-kops", "eks-standard", "eks-auto", "dev"])
 def test_the_short_path_has_about_a_dozen_questions(preset):
     design = presets.load(preset)
-    offered = decisions.list_offered_decisions(design)
+    offered = decisions.list_wizard_decisions(design)
     short = {each.id for each in offered if decisions.is_on_short_path(each, design)}
-    assert {"zones", "control-plane", "etcd-topology", "cni", "load-balancer"} <= short
+    assert {"zone-count", "control-plane", "etcd-topology", "cni", "load-balancer"} <= short
     assert 11 <= len(short) <= 13
