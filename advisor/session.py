@@ -244,6 +244,10 @@ class Session:
         """Replace the whole design as a single undoable edit."""
         return self._commit_edit(design, label)
 
+    def amend(self, design: Design) -> None:
+        """Make ``design`` the result of the last edit, without a new undo step."""
+        self._design = design
+
     def _commit_edit(self, design: Design, label: str) -> bool:
         if design == self._design:
             return False

@@ -35,7 +35,9 @@ from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
+from advisor.tui.screens.design import DesignScreen
 from advisor.tui.theme import DARK
+from advisor.tui.widgets.question_pane import QuestionPane
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
 TODAY = date(2026, 12, 18)
@@ -58,16 +60,17 @@ _CHROMIUM_OPTIONS = (
 
 @dataclass(frozen=True)
 class ScreenshotSpec:
-    """The keys to press for a screenshot, and the text that shows the screen is ready."""
+    """A screenshot of the wizard: the question to open, and the keys to press there."""
 
-    design: str | None
-    keys: tuple[str, ...]
-    ready: str
-    size: tuple[int, int] = (104, 32)
+    design: str
+    question: str
+    """The ID of a decision."""
+    keys: tuple[str, ...] = ()
+    size: tuple[int, int] = (120, 36)
 
 
 SCREENSHOTS = {
-    "wizard": ScreenshotSpec("ha-kops", ("]",), "/month"),
+    "wizard": ScreenshotSpec("ha-kops", "control-plane-count", ("up",)),
 }
 
 _TEXT = re.compile(r'x="([\d.]+)"( y="[\d.]+") textLength="([\d.]+)"([^>]*>)((?:&#160;)+)([^<]*)')
@@ -110,13 +113,17 @@ async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
     """Run the wizard and return its screen as SVG."""
     app = AdvisorApp(build_wizard_options(folder, picture.design))
     async with app.run_test(size=picture.size) as pilot:
-        await pilot.pause(1)
-        for key in picture.keys:
-            await pilot.press(key)
-        async with asyncio.timeout(_TIMEOUT_SECONDS):
-            while picture.ready not in re.sub(r"&#160;", " ", app.export_screenshot()):
-                await pilot.pause(0.5)
-        await pilot.pause(2)
+        await pilot.pause()
+        screen = app.screen
+        assert isinstance(screen, DesignScreen)
+        screen.open_question(picture.question)
+        pane = screen.query_one(QuestionPane)
+        for key in ("", *picture.keys):
+            await (pilot.press(key) if key else pilot.pause())
+            async with asyncio.timeout(_TIMEOUT_SECONDS):
+                while app.crash is None and not pane.state.previews.is_complete:
+                    await pilot.pause(0.1)
+        await pilot.pause(0.5)
         svg = app.export_screenshot(title="k8s-advisor")
         app.exit()
     # The SVG refers to a web font. A local monospaced font renders the same grid.
@@ -124,11 +131,10 @@ async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
     return _TEXT.sub(_without_leading_blanks, svg)
 
 
-def capture_screenshot(name: str, target: Path) -> None:
-    """Capture the screenshot ``name`` and write it to ``target``."""
-    picture = SCREENSHOTS[name]
+def capture_screenshot(picture: ScreenshotSpec, target: Path) -> None:
+    """Capture a screenshot and write it to ``target`` as PNG."""
     with tempfile.TemporaryDirectory() as folder:
-        svg = Path(folder) / f"{name}.svg"
+        svg = Path(folder) / "screen.svg"
         svg.write_text(asyncio.run(capture_svg(picture, Path(folder))), encoding="utf-8")
         width = str(picture.size[0] * PIXELS_PER_COLUMN)
         subprocess.run(["rsvg-convert", "-w", width, "-o", str(target), str(svg)], check=True)
@@ -172,7 +178,7 @@ def _reduce_png(target: Path) -> None:
 def main() -> None:
     """Regenerate the named pictures, or all of them."""
     pictures: dict[str, tuple[str, Callable[[Path], None]]] = {
-        **{name: ("png", partial(capture_screenshot, name)) for name in SCREENSHOTS},
+        **{name: ("png", partial(capture_screenshot, spec)) for name, spec in SCREENSHOTS.items()},
         "diagram": ("svg", write_diagram),
         "report": ("png", capture_report),
     }

@@ -116,7 +116,8 @@ def require_terminal() -> None:
     """Fail without a usable terminal, where Textual would emit escape codes and hang.
 
     Raises:
-        AdvisorError: stdin or stderr is not a terminal, or the terminal has no cursor control.
+        AdvisorError: stdin or stderr is not a terminal, or the terminal has no cursor control
+            or no Unicode.
     """
     if is_served_to_browser():
         return
@@ -124,6 +125,11 @@ def require_terminal() -> None:
         problem = "Cannot start the wizard: stdin and stderr must be a terminal."
     elif os.environ.get("TERM", "") in _NO_CURSOR:
         problem = "Cannot start the wizard: TERM is not set or is 'dumb'."
+    elif not _can_encode(sys.stderr, "╭★✓"):
+        problem = (
+            f"Cannot start the wizard: the locale's encoding, {sys.stderr.encoding}, lacks the "
+            "characters that it draws with. Set LC_ALL to a UTF-8 locale, such as C.UTF-8."
+        )
     else:
         return
     raise AdvisorError(
@@ -133,6 +139,14 @@ def require_terminal() -> None:
             "DESIGN` to check a design, or `k8s-advisor --export TARGET DESIGN` to export it."
         ),
     )
+
+
+def _can_encode(stream: object, text: str) -> bool:
+    try:
+        text.encode(getattr(stream, "encoding", None) or "utf-8")
+    except (UnicodeError, LookupError):
+        return False
+    return True
 
 
 def _is_terminal(stream: object) -> bool:

@@ -17,15 +17,12 @@ from advisor.model.validation_errors import InvalidDesign
 from advisor.session import Changes
 from advisor.tui.questions import (
     QuestionChoice,
+    QuestionKind,
     WizardQuestion,
     format_number,
-    get_decision_field_path,
 )
 
 _THOUSANDS: Final = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?")
-
-_MAX_DEPENDENT_CHANGES_SHOWN: Final = 3
-"""The maximum number of dependent changes listed in a notification."""
 
 
 class InvalidAnswerError(AdvisorError):
@@ -34,7 +31,7 @@ class InvalidAnswerError(AdvisorError):
 
 def get_value_after_choice(question: WizardQuestion, choice: QuestionChoice) -> Any:
     """Return the field's value after ``choice`` is selected, or toggled in a multi-select."""
-    if not question.several:
+    if question.kind is not QuestionKind.MANY:
         return choice.value
     return [
         each.value
@@ -43,33 +40,11 @@ def get_value_after_choice(question: WizardQuestion, choice: QuestionChoice) -> 
     ]
 
 
-def build_choice_changes(question: WizardQuestion, position: int, design: Design) -> Changes:
-    """Return the changes that selecting the option at ``position`` would make."""
-    value = get_value_after_choice(question, question.choices[position])
-    return build_answer_changes(question, value, design)
-
-
 def build_answer_changes(question: WizardQuestion, value: Any, design: Design) -> Changes:
     """Return the design changes that set ``value`` as the answer to ``question``."""
     if question.decision is None:
         return {}
     return decisions.build_offered_answer_patch(question.decision, value, design, question.pool)
-
-
-def describe_dependent_changes(question: WizardQuestion, changes: Changes) -> str:
-    """Describe the dependent fields that an answer changes. Empty if there are none."""
-    own = get_decision_field_path(question.decision, question.pool) if question.decision else ""
-    said = []
-    for path, value in changes.items():
-        decision = decisions.find_decision_by_path(path)
-        if path != own and decision is not None:
-            said.append(f"{decision.title}: {decisions.label(decision.path, value)}")
-    more = (
-        f"\nand {len(said) - _MAX_DEPENDENT_CHANGES_SHOWN} more"
-        if len(said) > _MAX_DEPENDENT_CHANGES_SHOWN
-        else ""
-    )
-    return "\n".join(said[:_MAX_DEPENDENT_CHANGES_SHOWN]) + more
 
 
 def parse_typed_answer(question: WizardQuestion, text: str, design: Design) -> Any:

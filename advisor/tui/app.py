@@ -30,6 +30,7 @@ from advisor.tui.base_app import (
     BaseApp,
     is_action_allowed,
 )
+from advisor.tui.hangup import watch_for_hangup
 from advisor.tui.messages import DesignWanted, JumpWanted
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.theme import ANSI_16_COLOR, DARK, THEMES, ReverseCursorLineFilter
@@ -83,7 +84,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         (120, "-roomy"),
         (160, "-vast"),
     ]
-    VERTICAL_BREAKPOINTS = [(0, TOO_FLAT), (MIN_ROWS, "-tall")]  # noqa: RUF012
+    VERTICAL_BREAKPOINTS = [(0, TOO_FLAT), (MIN_ROWS, "-tall"), (32, "-high")]  # noqa: RUF012
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("ctrl+q", "leave", "Quit", show=False, id="app.quit"),
@@ -119,7 +120,7 @@ class AdvisorApp(BaseApp[WizardResult]):
 
     def get_theme_variable_defaults(self) -> dict[str, str]:
         """Return the variables that Textual's built-in themes lack."""
-        return {"pane-border": "#808080"}
+        return {"pane-border": "#808080", "row-cursor": "#80808040"}
 
     def get_line_filters(self) -> Sequence[LineFilter]:
         """Add the reverse-video cursor filter on terminals with few colors."""
@@ -201,7 +202,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         return screen
 
     def _install_signal_handlers(self) -> None:
-        """Install signal handlers that preserve unsaved work before exiting."""
+        """Preserve unsaved work and exit on a signal, or when the terminal is gone."""
         if self.is_headless:
             return
         loop = asyncio.get_running_loop()
@@ -211,6 +212,7 @@ class AdvisorApp(BaseApp[WizardResult]):
                 if number is not None:
                     ended = self._exit_on_hangup if name == "SIGHUP" else self.action_interrupt
                     loop.add_signal_handler(number, ended)
+        watch_for_hangup(self._exit_on_hangup)
 
     def _exit_on_hangup(self) -> None:
         """Preserve unsaved work and exit at once, because Textual's threads would hang."""
@@ -402,7 +404,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         region = self.work.design.placement.region
         if await self.push_screen_wait(RefreshDialog(region)) and self.opening.reload is not None:
             self.opening.catalog, self.opening.evaluator = self.opening.reload()
-            self.work.set_evaluator(self.opening.evaluator)
+            self.work.set_evaluator(self.opening.evaluator, self.opening.catalog)
 
     # --- help and commands ----------------------------------------------------------------------
 

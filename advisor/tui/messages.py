@@ -45,11 +45,34 @@ class Typing(Message):
 
 
 @dataclass(eq=False, repr=False)
-class CardPressed(Message):
-    """The user clicked the card for ``question``. ``choice`` is -1 outside the options."""
+class OptionClicked(Message):
+    """The user clicked the option at ``position``, or None for another part of the question."""
+
+    position: int | None
+
+
+@dataclass(eq=False, repr=False)
+class QuestionChosen(Message):
+    """The user clicked the question at ``position`` in the step's list."""
+
+    position: int
+
+
+@dataclass(eq=False, repr=False)
+class CursorMoved(Message):
+    """Another option of the active question is highlighted."""
+
+
+@dataclass(eq=False, repr=False)
+class RecommendationWanted(Message):
+    """A request to answer ``question`` as recommended."""
 
     question: WizardQuestion
-    choice: int
+
+
+@dataclass(eq=False, repr=False)
+class ZoneFailureWanted(Message):
+    """A request to fail the next AZ in the picture beside the question."""
 
 
 @dataclass(eq=False, repr=False)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from textual.signal import Signal
 
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
     from advisor.actions.rewrite import OriginalFile
     from advisor.catalog import Catalog
+    from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
     from advisor.formats.import_result import ImportResult
     from advisor.tui import WizardContext
@@ -60,7 +61,6 @@ class OpenDesign:
         case, ``made_from`` says where it came from. ``file`` is the source file it was just
         imported from.
         """
-        self.session = Session(design, opening.evaluator, saved=saved and recovered is None)
         self.opened = design
         """The design as it was opened."""
         self.changed: Signal[OpenDesign] = Signal(owner, "design changed")
@@ -69,6 +69,13 @@ class OpenDesign:
         self.made_from = made_from
         self.is_new = not origin and design.origin.tool is None and made_from != "imported"
         """Whether the design started from a preset or a proposal and has no file yet."""
+        self.session = Session(
+            design,
+            opening.evaluator,
+            saved=saved and recovered is None,
+            catalog=opening.catalog,
+            stored=not self.is_new,
+        )
         self._inherits_description = self.is_new and recovered is None
         self._digest = digest
         self._store = opening.store
@@ -131,6 +138,20 @@ class OpenDesign:
         """Apply ``changes`` and return whether the design changed. Raises ``DesignError``."""
         return self.replace(apply_changes(self.design, changes), label)
 
+    def answer(self, decision: Decision, value: Any, pool: str | None = None) -> bool:
+        """Answer a question and return whether the design changed. Raises ``DesignError``."""
+        return self._finish_edit(changed=self.session.answer(decision, value, pool))
+
+    def accept_resize(self) -> bool:
+        """Resize the nodes for a changed workload, and return whether the design changed."""
+        return self._finish_edit(changed=self.session.accept_resize())
+
+    def _finish_edit(self, *, changed: bool) -> bool:
+        if changed:
+            self.session.amend(self._drop_inherited_description(self.design))
+            self.changed.publish(self)
+        return changed
+
     def replace(self, design: Design, label: str) -> bool:
         """Replace the whole design as a single undoable edit, and return whether it changed."""
         if design == self.design:
@@ -163,9 +184,9 @@ class OpenDesign:
             self.changed.publish(self)
         return label
 
-    def set_evaluator(self, evaluator: DesignEvaluator) -> None:
+    def set_evaluator(self, evaluator: DesignEvaluator, catalog: Catalog | None = None) -> None:
         """Replace the evaluation function and notify the views."""
-        self.session.set_evaluator(evaluator)
+        self.session.set_evaluator(evaluator, catalog)
         self.changed.publish(self)
 
     # --- files ----------------------------------------------------------------------------------

@@ -1,128 +1,128 @@
-"""Computes the effect of each possible answer while the user is idle."""
+"""Evaluates the options of the active question in short slices between key presses."""
 
 from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Iterator
 from time import perf_counter
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from textual.timer import Timer
 from textual.widget import Widget
 
+from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
-from advisor.report.effects import describe_effect
-from advisor.rules import RuleBook
-from advisor.session import ChangeEffect, Session
-from advisor.tui.answers import build_answer_changes, build_choice_changes, parse_typed_answer
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.answers import get_value_after_choice, parse_typed_answer
+from advisor.tui.decision.state import Previews
+from advisor.tui.questions import QuestionKind, WizardQuestion
 
-IDLE_SECONDS: Final = 0.05
-_FINDINGS_NAMED: Final = 3
+if TYPE_CHECKING:
+    from advisor.recommend import Advice, OptionRow
+    from advisor.session import Session
+
 _TYPING_SECONDS: Final = 0.15
 _SLICE_SECONDS: Final = 0.012
+_PAUSE_SECONDS: Final = 0.002
+"""The time between two slices, in which keys are handled."""
+IDLE_SECONDS: Final = 0.05
 _MAX_PREVIEWED_OPTIONS: Final = 40
-"""The number of options nearest the cursor for which effects are computed."""
-
-ShowEffects = Callable[[str, dict[int, str]], None]
-"""A callback that receives a question key and the effect text by option index.
-
-The first line of each text is the effect. Further lines list new and resolved findings.
-"""
-
-ShowTyped = Callable[[str, str], None]
-"""A callback that receives a question key and the effect of the value being typed."""
+"""The number of options nearest the cursor that are evaluated."""
 
 
-class AnswerPreviews:
-    """Computes option effects for one question in short time slices between key presses.
+class OptionPreviewer:
+    """Evaluates one question's options, and then those of the question that follows it.
 
     Pending work is dropped when the design or the active question changes.
     """
 
-    def __init__(
-        self,
-        screen: Widget,
-        show: ShowEffects,
-        show_typed: ShowTyped | None = None,
-        rules: RuleBook | None = None,
-    ) -> None:
-        """Create the previewer. If ``rules`` is given, previews include finding titles."""
-        self._screen = screen
-        self._rules = rules
-        self._show = show
-        self._show_typed = show_typed
+    def __init__(self, owner: Widget, session: Session, show: Callable[[Previews], None]) -> None:
+        """Create the previewer. ``show`` receives the results as they arrive."""
+        self._owner, self._session, self._show = owner, session, show
         self._timer: Timer | None = None
-        self._session: Session | None = None
-        self._question: WizardQuestion | None = None
-        self._open: list[int] = []
-        self._effects: dict[int, str] = {}
+        self._typing_timer: Timer | None = None
 
-    def start(self, question: WizardQuestion, session: Session, cursor: int = 0) -> None:
-        """Compute the effects of this question's options, those near ``cursor`` first."""
+    def start(
+        self,
+        question: WizardQuestion,
+        cursor: int,
+        find_next: Callable[[], WizardQuestion | None] = lambda: None,
+    ) -> None:
+        """Evaluate the options, those near ``cursor`` first. Cached ones are shown at once."""
         self.stop()
-        self._session, self._question = session, question
-        self._design = session.design
-        decision = question.decision
-        self._is_goal = decision is not None and decision.path.startswith("goals.")
-        near = sorted(
-            range(len(question.choices) if decision else 0), key=lambda i: abs(i - cursor)
-        )
-        self._open = near[:_MAX_PREVIEWED_OPTIONS]
-        self._effects = {}
-        if self._open:
-            self._timer = self._screen.set_timer(IDLE_SECONDS, self._compute_next_slice)
 
-    def _describe_effect(self, effect: ChangeEffect) -> str:
-        told = describe_effect(effect)
-        if self._is_goal and told == describe_effect(ChangeEffect()):
-            return (
-                f"{told} yet\nA requirement does not change resources. Press v to find designs "
-                f"that meet it."
-            )
-        return told
+        def prepare_next() -> None:
+            if (following := find_next()) is not None and following.kind is not QuestionKind.LIST:
+                self._run(self._evaluate_options(following, 0), lambda _: None)
 
-    def _describe_finding_changes(self, effect: ChangeEffect) -> Iterator[str]:
-        if self._rules is not None:
-            titles = {each.id: each.title for each in self._rules.rules}
-            for sign, ids in (("▲ New: ", effect.appears), ("✓ Resolves: ", effect.clears)):
-                yield from (f"{sign}{titles.get(each, each)}" for each in ids[:_FINDINGS_NAMED])
+        def show(previews: Previews) -> None:
+            # A short table appears at once, so that its columns do not move.
+            if previews.is_complete or question.kind is QuestionKind.LIST:
+                self._show(previews)
+            if previews.is_complete:
+                self._timer = self._owner.set_timer(IDLE_SECONDS, prepare_next)
 
-    def start_typed(self, question: WizardQuestion, text: str, session: Session) -> None:
-        """Compute the effect of ``text`` as an answer after typing pauses."""
-        self.stop()
-        self._timer = self._screen.set_timer(
-            _TYPING_SECONDS, lambda: self._compute_typed_effect(question, text, session)
-        )
+        self._run(self._evaluate_options(question, cursor), show)
 
-    def _compute_typed_effect(self, question: WizardQuestion, text: str, session: Session) -> None:
-        self._timer = None
-        effect = ""
-        with contextlib.suppress(AdvisorError):  # invalid input is reported on Enter
-            changes = build_answer_changes(
-                question, parse_typed_answer(question, text, session.design), session.design
-            )
-            effect = describe_effect(session.what_if(changes))
-        if self._show_typed is not None:
-            self._show_typed(question.key, effect)
+    def preview_typed(
+        self, question: WizardQuestion, text: str, show: Callable[[OptionRow | None], None]
+    ) -> None:
+        """Evaluate ``text`` as an answer after typing pauses."""
+
+        def evaluate() -> None:
+            row = None
+            with contextlib.suppress(AdvisorError):  # invalid input is reported on Enter
+                value = parse_typed_answer(question, text, self._session.design)
+                assert question.decision is not None
+                row = self._session.preview(question.decision, value, question.pool)
+            show(row)
+
+        if self._typing_timer is not None:
+            self._typing_timer.stop()
+        self._typing_timer = self._owner.set_timer(_TYPING_SECONDS, evaluate)
 
     def stop(self) -> None:
         """Cancel pending work."""
-        self._open = []
-        if self._timer is not None:
-            self._timer.stop()
-            self._timer = None
+        for timer in (self._timer, self._typing_timer):
+            if timer is not None:
+                timer.stop()
+        self._timer = self._typing_timer = None
 
-    def _compute_next_slice(self) -> None:
-        session, question = self._session, self._question
-        if session is None or question is None or session.design is not self._design:
+    def _run(self, steps: Iterator[Previews], show: Callable[[Previews], None]) -> None:
+        design = self._session.design
+
+        def run_slice() -> None:
+            if self._session.design is not design:
+                return
+            end, previews = perf_counter() + _SLICE_SECONDS, next(steps)
+            while not previews.is_complete and perf_counter() < end:
+                previews = next(steps)
+            if not previews.is_complete:
+                self._timer = self._owner.set_timer(_PAUSE_SECONDS, run_slice)
+            show(previews)
+
+        run_slice()
+
+    def _evaluate_options(self, question: WizardQuestion, cursor: int) -> Iterator[Previews]:
+        decision, rows = question.decision, {}
+        if decision is None or not question.choices:
+            yield Previews(is_complete=True)
             return
-        end = perf_counter() + _SLICE_SECONDS
-        while self._open and perf_counter() < end:
-            position = self._open.pop(0)
-            effect = session.what_if(build_choice_changes(question, position, session.design))
-            lines = (self._describe_effect(effect), *self._describe_finding_changes(effect))
-            self._effects[position] = "\n".join(lines)
-        self._show(question.key, dict(self._effects))
-        if self._open:
-            self._timer = self._screen.set_timer(0.001, self._compute_next_slice)
+        nearest = sorted(range(len(question.choices)), key=lambda position: abs(position - cursor))
+        for position in nearest[:_MAX_PREVIEWED_OPTIONS]:
+            value = get_value_after_choice(question, question.choices[position])
+            rows[position] = self._session.preview(decision, value, question.pool)
+            yield Previews(dict(rows))
+        if question.kind in (QuestionKind.ENTRY, QuestionKind.MANY):
+            yield Previews(rows, is_complete=True)
+            return
+        advice = self._session.advise(decision, question.pool)
+        yield Previews(rows, advice, find_recommended(question, advice), is_complete=True)
+
+
+def find_recommended(question: WizardQuestion, advice: Advice) -> int | None:
+    """Return the position of the recommended option among the question's choices."""
+    if advice.recommendation is None:
+        return None
+    value = advice.recommendation.value
+    matches = (are_values_equal(choice.value, value) for choice in question.choices)
+    return next((position for position, is_match in enumerate(matches) if is_match), None)

@@ -15,13 +15,12 @@ from advisor.decisions.notation import (
     STRUCTURED_INPUTS,
     format_structured_answer,
 )
-from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.rules import Severity
 
 LONG_LIST: Final = 16
-"""Questions with more options than this open a filterable picker."""
+"""Questions with more options than this can be searched."""
 
 
 class QuestionKind(StrEnum):
@@ -32,7 +31,7 @@ class QuestionKind(StrEnum):
     ENTRY = "entry"
     """A typed number, text or CIDR list. A number's choices are the adjacent values."""
     LIST = "list"
-    """A long list that opens in a picker dialog."""
+    """A long list that scrolls, and that a dialog can search."""
     SUBNETS = "subnets"
     """The list of subnets, which is edited in a form."""
     POOLS = "pools"
@@ -48,8 +47,8 @@ class QuestionChoice(NamedTuple):
     label: str
     tradeoff: str = ""
     chosen: bool = False
-    note: str = ""
-    """Text shown next to the label instead of the effect."""
+    facts: tuple[tuple[str, str], ...] = ()
+    """Further columns of the table, each as its heading and this option's value."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,6 +89,20 @@ class WizardQuestion:
         return self.decision is not None and self.decision.input == Input.NUMBER
 
     @property
+    def is_text(self) -> bool:
+        """Whether the answer is typed text, in which any letter can occur."""
+        return self.kind is QuestionKind.ENTRY and not self.number
+
+    def shorten_answer(self, room: int) -> str:
+        """Return the answer, shortened at a natural break if it is longer than ``room``."""
+        if self.kind is QuestionKind.SUBNETS and self.text:
+            return f"{self.text.count(', ') + 1} listed"
+        first, *others = self.answer.split(", ")
+        if len(self.answer) <= room:
+            return self.answer
+        return f"{first} +{len(others)}" if others and self.several else first.partition(" (")[0]
+
+    @property
     def range(self) -> str:
         """The allowed numeric range as text. Empty for non-numeric questions."""
         decision = self.decision
@@ -116,16 +129,21 @@ def build_question(
     mark: Severity | None,
 ) -> WizardQuestion:
     """Build the view model for ``decision`` in ``design``."""
-    value = paths.get(design, get_decision_field_path(decision, pool))
+    value = decisions.get_answer(decision, design, pool)
     options = decisions.list_offered_options(decision, design, catalog, pool)
     kind = _select_question_kind(decision, options)
     assumed = is_assumed(design.origin.assumed, get_decision_field_path(decision, pool))
-    answer = decisions.label(decision.path, value)
+    labels = (
+        option.label
+        for option in options
+        if decision is decisions.ZONE_COUNT and option.value == value
+    )
+    answer = next(labels, None) or decisions.label(decision.path, value)
     return WizardQuestion(
         key=f"{decision.id}@{pool}" if pool else decision.id,
         kind=kind,
         title=decision.title,
-        why=decision.why,
+        why=decisions.explain(decision.why, design, catalog),
         answer=f"{answer}, assumed" if assumed else answer,
         assumed=assumed,
         choices=_build_adjacent_number_choices(decision, value)

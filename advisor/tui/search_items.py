@@ -15,7 +15,7 @@ from advisor.decisions import STEPS, Decision
 from advisor.rules.search import build_search_entry
 from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.questions import WizardQuestion, build_question
-from advisor.tui.widgets.cost_and_downtime_rows import build_cost_rows
+from advisor.tui.widgets.cost_rows import build_cost_rows
 from advisor.tui.widgets.detail_list import DetailRow, pad_or_truncate
 from advisor.tui.widgets.findings import build_finding_rows, row_id
 

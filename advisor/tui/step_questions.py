@@ -15,6 +15,7 @@ from advisor.tui.node_groups import build_node_group_selector, get_selected_node
 from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
 
 MORE: Final = "more"
+STEP_TITLES: Final = {info.step: info.title for info in decisions.STEPS}
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +51,31 @@ def map_severity_by_decision(findings: Sequence[Finding]) -> dict[str, Severity]
     return {
         name: found for name, each in by_decision.items() if (found := find_highest_severity(each))
     }
+
+
+def group_findings_by_step(findings: Sequence[Finding]) -> dict[Step, list[Finding]]:
+    """Group the findings about the design by the step that asks for their field."""
+    by_step: dict[Step, list[Finding]] = {}
+    for finding in findings:
+        if not finding.about_file:
+            step = decisions.find_step_for_path(finding.path) if finding.path else Step.REVIEW
+            by_step.setdefault(step, []).append(finding)
+    return by_step
+
+
+def list_main_answers(design: Design, pool: str | None) -> dict[Step, list[str]]:
+    """Return the answers that shape the architecture, by step. Each must be clear by itself."""
+    group = get_selected_node_group(design, pool)
+    answers: dict[Step, list[str]] = {}
+    for decision in decisions.list_wizard_decisions(design):
+        is_main = decisions.is_architecture_question(decision, design) or decision.id == "region"
+        if is_main and (group or not decision.pool):
+            name = group.name if group and decision.pool else None
+            value = decisions.get_answer(decision, design, name)
+            labels = (option.label for option in decision.options if option.value == value)
+            label = next(labels, None) or decisions.label(decision.path, value)
+            answers.setdefault(decision.step, []).append(label)
+    return answers
 
 
 def list_route_steps(design: Design, sight: QuestionFilter) -> tuple[Step, ...]:
@@ -88,11 +114,7 @@ def build_step_questions(
 
     Node group questions follow a node group selector.
     """
-    asked = [
-        each
-        for each in decisions.registry()
-        if each.step == step and decisions.is_offered(each, design)
-    ]
+    asked = [each for each in decisions.list_wizard_decisions(design) if each.step == step]
     shown = _filter_questions(asked, design, sight, marked)
     own = [
         build_question(each, design, catalog, None, marked.get(each.id))
@@ -109,7 +131,7 @@ def build_step_questions(
             if each.pool and pool and decisions.applies_to(each, design, pool.name)
         ]
     more = (
-        [_build_advanced_toggle(len(asked) - len(shown))]
+        [_build_advanced_toggle([each for each in asked if each not in shown])]
         if len(asked) > len(shown) or sight.everything
         else []
     )
@@ -117,8 +139,9 @@ def build_step_questions(
     return (*pool_questions, *own, *more)
 
 
-def _build_advanced_toggle(hidden: int) -> WizardQuestion:
-    if hidden:
-        noun = "question" if hidden == 1 else "questions"
-        return WizardQuestion(MORE, QuestionKind.MORE, f"Show {hidden} more {noun} (m)")
-    return WizardQuestion(MORE, QuestionKind.MORE, "Show fewer questions (m)")
+def _build_advanced_toggle(hidden: Sequence[Decision]) -> WizardQuestion:
+    if not hidden:
+        why = "Hide the advanced questions again."
+        return WizardQuestion(MORE, QuestionKind.MORE, "Show fewer questions (m)", why)
+    title = f"Show {len(hidden)} more question{'' if len(hidden) == 1 else 's'} (m)"
+    return WizardQuestion(MORE, QuestionKind.MORE, title, " · ".join(d.title for d in hidden))

@@ -1,88 +1,37 @@
-"""The key figures of a design that the wizard always displays."""
+"""Renders the key figures of a design: cost, requirements, failure scenarios and findings."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from decimal import Decimal
-from typing import Final, NamedTuple
+from typing import Final
 
-from advisor.availability import DowntimeBreakdown, TargetComparison, TargetOutcome
+from textual.content import Content
+
 from advisor.evaluate import Evaluation
-from advisor.report.downtime import API_LABEL, NO_WORKERS, format_downtime, format_with_percent
-from advisor.report.totals import (
-    format_without_commitment,
+from advisor.recommend import Requirement, list_requirements
+from advisor.report.totals import format_without_commitment
+from advisor.scenarios import ScenarioId, ScenarioResult
+from advisor.tui.outcomes import name_failure, render_outcome
+from advisor.tui.theme import (
+    ERROR,
+    FAINT,
+    FRAME,
+    MUTED,
+    SEVERITY_SYMBOLS,
+    SUCCESS,
+    WARNING,
+    render_finding_counts,
 )
-from advisor.rules import Finding
-
-OUTCOMES = {
-    TargetOutcome.MET: "met, even in the pessimistic case",
-    TargetOutcome.EXPECTED: "likely met, except in the pessimistic case",
-    TargetOutcome.UNLIKELY: "at risk, met only in the optimistic case",
-    TargetOutcome.MISSED: "missed",
-}
-
 
 _CAPACITY_RULES: Final = frozenset({"AZ-006", "NODE-047", "NODE-048", "NODE-074"})
 """Rules that report insufficient node capacity for the workload."""
-
-
-class DesignSummary(NamedTuple):
-    """The key figures of a design. Cost is in USD per month and downtime in minutes per year."""
-
-    usd: Decimal
-    unpriced: int
-    categories: tuple[tuple[str, Decimal], ...]
-    """Cost by category, most expensive first."""
-    api: DowntimeBreakdown
-    serving: DowntimeBreakdown
-    target_percent: float
-    verdict: TargetComparison | None
-    """The result against the availability target, or None if there are no worker nodes."""
-    findings: tuple[Finding, ...]
-    passed: int
-    not_evaluated: int
-    without_commitment: str = ""
-    """The total without Savings Plans and RIs, as a phrase; empty if nothing is committed."""
-    estimated: bool = False
-
-    @property
-    def total(self) -> str:
-        """The total in whole dollars, marked if it is a lower bound."""
-        return f"{'≥' if self.unpriced else ''}{format_whole_dollars(self.usd)}"
-
-    @property
-    def price_basis(self) -> str:
-        """A short phrase to follow the total."""
-        if self.unpriced:
-            return "or more (prices missing)"
-        return "at estimated rates" if self.estimated else "at list price"
-
-    @property
-    def too_few_nodes(self) -> bool:
-        """Whether the estimate is for too few nodes to run the workload."""
-        return any(finding.rule in _CAPACITY_RULES for finding in self.findings)
-
-    @classmethod
-    def of(cls, evaluation: Evaluation) -> DesignSummary:
-        """Build the summary of an evaluated design."""
-        target = evaluation.design.goals.availability_percent
-        serving = evaluation.availability.serving
-        sums = evaluation.bill.by_category()
-        return cls(
-            usd=evaluation.bill.total,
-            unpriced=len(evaluation.bill.unpriced),
-            categories=tuple(
-                (str(name), usd) for name, usd in sorted(sums.items(), key=lambda each: -each[1])
-            ),
-            api=evaluation.availability.api,
-            serving=serving,
-            target_percent=target,
-            verdict=serving.estimate.within(target / 100) if serving.applies else None,
-            findings=evaluation.findings.fired,
-            passed=len(evaluation.findings.passed),
-            not_evaluated=len(evaluation.findings.not_evaluated),
-            without_commitment=format_without_commitment(evaluation.bill, format_whole_dollars),
-            estimated=bool(evaluation.bill.estimated),
-        )
+_VERDICTS: Final = {
+    True: ("✓", "met", SUCCESS),
+    False: ("✖", "missed", ERROR),
+    None: ("?", "unknown", WARNING),
+}
+_BUDGET: Final = "budget"
 
 
 def format_whole_dollars(usd: Decimal) -> str:
@@ -90,14 +39,123 @@ def format_whole_dollars(usd: Decimal) -> str:
     return f"${usd.quantize(Decimal(1)):,}"
 
 
-def format_total_downtime(answer: DowntimeBreakdown) -> str:
-    """Return the total downtime and availability: ``39 min/yr (99.993%)``."""
-    return format_with_percent(answer.estimate.base) if answer.applies else NO_WORKERS
+def render_total(evaluation: Evaluation) -> Content:
+    """Render the monthly cost, marked if it is a lower bound."""
+    bill = evaluation.bill
+    total = f"{'≥' if bill.unpriced else ''}{format_whole_dollars(bill.total)}"
+    return Content.assemble((total, "bold"), ("/month", MUTED))
 
 
-def list_secondary_downtime(summary: DesignSummary) -> list[tuple[str, str]]:
-    """Return the label and value of each downtime figure that follows the headline."""
-    figures = [(API_LABEL, format_downtime(summary.api.estimate.base))]
-    if summary.serving.applies:
-        figures.insert(0, ("Design-dependent", format_downtime(summary.serving.own.base)))
-    return figures
+def render_price_basis(evaluation: Evaluation) -> Content:
+    """Render what the total rests on, or its most important caveat."""
+    bill = evaluation.bill
+    if bill.unpriced:
+        return Content.styled("some prices missing", WARNING)
+    if any(finding.rule in _CAPACITY_RULES for finding in evaluation.findings.fired):
+        return Content.styled("but too few nodes", WARNING)
+    basis = "at estimated rates" if bill.estimated else "at list price"
+    return Content.styled(format_without_commitment(bill, format_whole_dollars) or basis, MUTED)
+
+
+def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
+    """Render a line for the budget and for each required scenario, as met or missed."""
+    requirements = list_requirements(evaluation)
+    lines = []
+    for requirement in requirements:
+        symbol, verdict, style = _VERDICTS[requirement.met]
+        title = Content.assemble((f"{symbol} ", style), _name_requirement(requirement, evaluation))
+        if requirement.id == _BUDGET:
+            title += _render_gauge(evaluation, width - title.cell_length - len(" unknown"), style)
+        lines.append(align_right(title, Content.styled(verdict, style), width))
+    if all(requirement.id != _BUDGET for requirement in requirements):
+        lines.append(Content.styled("· No budget set", FAINT))
+    if all(requirement.id == _BUDGET for requirement in requirements):
+        lines.append(Content.styled("· No failure must be survived", FAINT))
+    return lines
+
+
+def _name_requirement(requirement: Requirement, evaluation: Evaluation) -> str:
+    if requirement.id == _BUDGET:
+        return f"Budget {format_whole_dollars(_get_budget(evaluation))}"
+    if requirement.id == ScenarioId.ZONE:
+        return "Survive an AZ outage"
+    scenario = evaluation.scenarios[ScenarioId(requirement.id)].scenario
+    return f"Survive: {name_failure(scenario)}"
+
+
+def _get_budget(evaluation: Evaluation) -> Decimal:
+    return Decimal(evaluation.design.goals.monthly_budget_usd or 0)
+
+
+def _render_gauge(evaluation: Evaluation, room: int, style: str) -> Content:
+    """Render the share of the budget that the design uses."""
+    budget, length = _get_budget(evaluation), room - 1
+    if not budget or length < 4:
+        return Content()
+    used = round(length * min(evaluation.bill.total / budget, Decimal(1)))
+    return Content.assemble(" ", ("━" * used, style), ("─" * (length - used), FRAME))
+
+
+def render_summary_line(evaluation: Evaluation, width: int) -> Content:
+    """Render the cost, the requirements and the number of findings on one line, missed first."""
+    requirements = sorted(list_requirements(evaluation), key=lambda each: each.met is True)
+    counts = render_finding_counts(evaluation.findings.fired)
+    parts = [render_total(evaluation)]
+    room = width - parts[0].cell_length - counts.cell_length - 3
+    for position, requirement in enumerate(requirements):
+        symbol, verdict, style = _VERDICTS[requirement.met]
+        name = _name_requirement(requirement, evaluation)
+        part = Content.assemble((f"{symbol} ", style), f"{name}: ", (verdict, style))
+        rest = requirements[position:]
+        if part.cell_length + 3 + (len("   ✓ 9 more met") if rest[1:] else 0) > room:
+            missed = sum(each.met is not True for each in rest)
+            text = f"✖ {missed} more missed" if missed else f"✓ {len(rest)} more met"
+            parts.append(Content.styled(text, ERROR if missed else SUCCESS))
+            break
+        parts.append(part)
+        room -= part.cell_length + 3
+    return Content("   ").join(part for part in (*parts, counts) if part)
+
+
+def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Content]:
+    """Render the cost and requirements, then as many scenarios and findings as fit."""
+    total, basis = render_total(evaluation), render_price_basis(evaluation)
+    fits = total.cell_length + basis.cell_length + 2 <= width
+    lines = [align_right(total, basis, width)] if fits else [total, basis]
+    lines += render_requirements(evaluation, width)
+    room = height - len(lines)
+    fired = evaluation.findings.fired
+    findings = list(_render_findings(evaluation, width))
+    scenario_room = room - 2 - (2 + min(len(fired), 4) if room > 16 else 0)
+    if scenario_room > 0:
+        lines += [Content(), *_render_scenarios(evaluation, width, scenario_room)]
+    if height - len(lines) > 1:
+        lines += [Content(), *findings]
+    return lines[:height]
+
+
+def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator[Content]:
+    """Render every scenario if they fit, or else those with the worst outcomes."""
+    results: list[ScenarioResult] = list(evaluation.scenarios)
+    hidden = Content.styled(f"{len(results) - room} more (a)" if results[room:] else "", FAINT)
+    yield align_right(Content.styled("What happens if", "bold"), hidden, width)
+    if len(results) > room:
+        results = sorted(results, key=lambda result: -result.outcome.rank)[:room]
+    for result in results:
+        name = Content.styled(name_failure(result.scenario), MUTED if result.survived else "")
+        yield align_right(name, render_outcome(result).truncate(15, pad=True), width)
+
+
+def _render_findings(evaluation: Evaluation, width: int) -> Iterator[Content]:
+    fired = evaluation.findings.fired
+    counts = render_finding_counts(fired) or Content.styled("✓ none", SUCCESS)
+    yield align_right(Content.styled("Findings", "bold"), counts, width)
+    for finding in fired:
+        symbol, style = SEVERITY_SYMBOLS[finding.severity]
+        yield Content.assemble((f"{symbol} ", style), finding.title).truncate(width, ellipsis=True)
+
+
+def align_right(left: Content, right: Content, width: int) -> Content:
+    """Put ``right`` at the end of a line of ``width`` columns, and shorten ``left`` to fit."""
+    room = max(1, width - right.cell_length - 1)
+    return left.truncate(room, ellipsis=True, pad=True) + " " + right

@@ -34,6 +34,7 @@ DARK: Final = Theme(
         "foreground-disabled": "#7f8b9c",
         "text-disabled": "auto 65%",
         "pane-border": "#3d4a60",
+        "row-cursor": "#1f3049",
         "scrollbar": "#303b4d",
         "scrollbar-hover": "#41506a",
         "scrollbar-active": "#5b9bf3",
@@ -82,6 +83,7 @@ LIGHT: Final = Theme(
         "text-disabled": "auto 70%",
         "panel-lighten-2": "#d3dae4",
         "pane-border": "#a9b4c4",
+        "row-cursor": "#dbe7f9",
         "scrollbar": "#b8c2d0",
         "scrollbar-hover": "#98a5b8",
         "scrollbar-active": "#1f5fbf",
@@ -123,6 +125,7 @@ ANSI_16_COLOR: Final = Theme(
         "border": "ansi_bright_cyan",
         "border-blurred": _QUIET,
         "pane-border": _QUIET,
+        "row-cursor": "ansi_bright_black",
         "block-cursor-foreground": _GROUND,
         "block-cursor-background": _PLAIN,
         "input-cursor-foreground": _GROUND,
@@ -171,12 +174,14 @@ FRAME: Final = "$pane-border"
 ERROR: Final = "$text-error"
 WARNING: Final = "$text-warning"
 SUCCESS: Final = "$text-success"
+CURSOR_LINE: Final = "on $row-cursor"
 
 CHOSEN: Final = "●"
 OPEN: Final = "○"
 TICKED: Final = "[x]"
 UNTICKED: Final = "[ ]"
 CURSOR: Final = "▸"
+RECOMMENDED: Final = "★"
 DONE: Final = "✓"
 ONE_WAY: Final = "⊘"
 BAR: Final = "█"

@@ -24,7 +24,7 @@ from advisor.tui.node_groups import (
 from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
 from advisor.tui.screens.start import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
-from advisor.tui.widgets.cost_and_downtime_rows import make_cost_header_renderer
+from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
 from advisor.tui.widgets.frame import make_step_header_renderer
 from advisor.tui.widgets.question_card import CardState, lay_out_card

@@ -171,6 +171,8 @@ class Outcome:
     title: str
     detail: str
     works: bool
+    is_down: bool = True
+    """False if a function that does not work is only degraded."""
 
 
 @dataclass(frozen=True, slots=True)

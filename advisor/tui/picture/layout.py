@@ -14,7 +14,7 @@ from advisor.report.architecture import model
 from advisor.report.architecture.model import Area
 from advisor.tui.picture.cells import CHANGED, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Picture, Row
-from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS
+from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS, WARNING
 
 _COST_WIDTH: Final = 8
 _CHANGE_WIDTH: Final = 7
@@ -216,5 +216,7 @@ def _format_cost(rows: Sequence[Row]) -> str:
 
 
 def _draw_outcome(outcome: model.Outcome) -> Content:
-    symbol, style = ("✓", SUCCESS) if outcome.works else ("✖", ERROR)
+    symbol, style = (
+        ("✓", SUCCESS) if outcome.works else ("✖", ERROR) if outcome.is_down else ("▲", WARNING)
+    )
     return Content.assemble((f"{symbol} {outcome.title}", f"bold {style}"), f"  {outcome.detail}")

@@ -1,241 +1,281 @@
-"""The Design view, which shows the questions of a step and applies their answers."""
+"""The Design view: one question with its options, and the architecture that they lead to."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from textual import work as in_background
 from textual.app import ComposeResult
-from textual.containers import Vertical
+from textual.containers import Horizontal, Vertical
+from textual.content import Content
 
-from advisor.decisions import STEPS, describe_region_change
-from advisor.errors import AdvisorError
-from advisor.report.effects import describe_effect
 from advisor.tui import messages
-from advisor.tui.answers import (
-    build_answer_changes,
-    describe_dependent_changes,
-    describe_rejection,
-    parse_typed_answer,
-)
-from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
-from advisor.tui.node_groups import (
-    PoolAction,
-    build_node_group_action_changes,
-    get_selected_node_group,
-)
-from advisor.tui.previews import AnswerPreviews
+from advisor.tui.decision.frame import render_key_hints, render_question_title
+from advisor.tui.decision.state import Previews
+from advisor.tui.navigation import DECIDE, NavigationState
+from advisor.tui.node_groups import PoolAction, get_selected_node_group
+from advisor.tui.previews import OptionPreviewer
 from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.screens.answering import AnswerController
+from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import (
+    STEP_TITLES,
     build_step_questions,
+    group_findings_by_step,
+    list_main_answers,
     list_route_steps,
     map_severity_by_decision,
 )
-from advisor.tui.widgets.detail_list import Fluid
-from advisor.tui.widgets.frame import (
-    make_step_header_renderer,
-)
+from advisor.tui.widgets.preview_picture import PreviewPicture
+from advisor.tui.widgets.question_list import QuestionList
 from advisor.tui.widgets.question_pane import QuestionPane
+from advisor.tui.widgets.steps import Rail, StepBar, StepProgress
+from advisor.tui.widgets.summary import SummaryBar, SummaryPane
 
 if TYPE_CHECKING:
+    from advisor.decisions import Step
+    from advisor.evaluate import Evaluation
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
-_NO_QUESTIONS: Final = "Nothing to configure: other answers determine this step."
+_FRAME_LINES: Final = 6
+"""The title bar, the tabs, the steps or the summary, the footer and the question's border."""
+_PICTURE_LINES: Final = ((48, 24), (38, 14), (30, 11), (23, 7), (0, 0))
+"""The lines that the picture keeps, by the least terminal height."""
+
+
+class Row(Horizontal):
+    """A container that its children cover, so that it is never rendered."""
+
+    BLANK = True
+
+
+class Column(Vertical):
+    """A container that its children cover, so that it is never rendered."""
+
+    BLANK = True
 
 
 class DecideView(Vertical):
-    """The step heading and its questions."""
+    """Shows the active question, and previews the option under the cursor in the other panes."""
 
-    BLANK = True  # its children cover it
+    BLANK = True
 
     def __init__(self, work: OpenDesign, opening: WizardContext, look: NavigationState) -> None:
         super().__init__(id=DECIDE)
         self.work, self.look = work, look
         self._opening = opening
-        self.pane = QuestionPane(self._build_questions())
-        self.previews = AnswerPreviews(self, self._show_effects, self._show_typed, opening.rules)
-        self.notice_covers_question = False
-        """Whether the next key dismisses a notification, which covers the next question."""
+        self.pane = QuestionPane()
+        self.rail = Rail()
+        self.picture = PreviewPicture(work.evaluation)
+        self.answers = AnswerController(self.pane, work, look)
+        self._step_bar = StepBar()
+        self._summary = SummaryPane(work.evaluation)
+        self._question_list = QuestionList()
+        self._previewer = OptionPreviewer(self, work.session, self._show_previews)
+        self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
+        """The question and the design that the previews belong to."""
 
     def compose(self) -> ComposeResult:
-        """Create the heading and the questions."""
-        yield Fluid(id="step-head")
+        """Create the steps, the question, the picture and the panes beside it."""
+        yield self.rail
+        yield self._step_bar
         yield self.pane
+        with Row(id="results"):
+            yield self.picture
+            with Column(id="side"):
+                yield self._summary
+                yield self._question_list
+
+    def on_resize(self) -> None:
+        """Share the height between the question and the picture."""
+        self._limit_question_height()
+
+    def _limit_question_height(self) -> None:
+        height = self.app.size.height
+        picture = next(lines for least, lines in _PICTURE_LINES if height >= least)
+        is_enlarged = self.screen.has_class("-enlarged")
+        self.pane.limit_height(height - _FRAME_LINES - (0 if is_enlarged else picture))
 
     def take_focus(self) -> None:
         """Move the focus to the active question."""
-        self.pane.focus()
+        self.pane.take_focus()
 
-    def _show_effects(self, key: str, effects: dict[int, str]) -> None:
-        self.pane.set_effects(key, effects)
+    # --- drawing ---------------------------------------------------------------------------------
 
-    def _show_typed(self, key: str, effect: str) -> None:
-        self.pane.set_typed_effect(key, effect)
-
-    def preview_answers(self) -> None:
-        question = self.pane.current
-        if question is not None and question.kind is not QuestionKind.LIST:
-            self.previews.start(question, self.work.session, self.pane.cursor)
-
-    def _build_questions(self) -> Sequence[WizardQuestion]:
-        return build_step_questions(
-            self.work.design,
-            self._opening.catalog,
-            self.look.step,
-            self.look.sight,
-            map_severity_by_decision(self.work.evaluation.findings.fired),
+    def draw(self, active: str | None = None) -> None:
+        """Draw the steps and the current step's questions, with the one with key ``active``."""
+        design, look = self.work.design, self.look
+        progress = StepProgress(
+            look.step,
+            list_route_steps(design, look.sight),
+            frozenset(look.visited),
+            group_findings_by_step(self.work.evaluation.findings.fired),
         )
+        self._step_bar.show(progress)
+        self.rail.show(progress, list_main_answers(design, look.sight.pool))
+        self._limit_question_height()
+        self.pane.show(self._build_questions(look.step), active)
+        self._draw_question()
 
-    def draw_questions(self, active: str | None = None) -> None:
-        """Redraw the step's questions, and open the one whose key is ``active``."""
-        step, questions = self.look.step, self._build_questions()
-        info = STEPS[STEP_ORDER.index(step)]
+    def _build_questions(self, step: Step) -> list[WizardQuestion]:
+        catalog, session = self._opening.catalog, self.work.session
+        marked = map_severity_by_decision(self.work.evaluation.findings.fired)
+        questions = build_step_questions(session.design, catalog, step, self.look.sight, marked)
+        return [shorten_option_list(question, session, catalog) for question in questions]
+
+    def _draw_question(self) -> None:
+        """Draw what depends on the active question, and start to evaluate its options."""
+        pane, question = self.pane, self.pane.current
+        position = pane.questions.index(question) if question else 0
+        step = STEP_TITLES[self.look.step]
+        pane.border_title = render_question_title(step, pane.questions, position)
+        self._question_list.show(step, pane.questions, position)
+        known, evaluation = self._previewed, self.work.session.evaluation
+        if known is None or known[0] != question or known[1] is not evaluation:
+            self._previewed = question, evaluation
+            self._previewer.stop()
+            pane.update_state(previews=Previews())
+            if question is not None:
+                self._previewer.start(question, pane.cursor, self._find_next_question)
+        pane.border_subtitle = render_key_hints(question, pane.state.previews)
+        self._draw_preview()
+        self.screen.refresh_bindings()
+
+    def _find_next_question(self) -> WizardQuestion | None:
+        """Return the question that Enter leads to, if the answer stays the same."""
+        questions, current = self.pane.questions, self.pane.current
+        following = list(questions[questions.index(current) + 1 :] if current else ())
         route = list_route_steps(self.work.design, self.look.sight)
-        is_short = self.look.sight.is_short and step in route
-        steps = route if is_short else STEP_ORDER
-        head = make_step_header_renderer(
-            f"{steps.index(step) + 1}/{len(steps)}",
-            info.title,
-            "Short path (m: all questions)"
-            if is_short
-            else info.intro
-            if questions
-            else _NO_QUESTIONS,
-            tight=lambda: (
-                bool(questions)
-                and (self.screen.has_class("-narrow") or self.screen.has_class("-slim"))
-            ),
-        )
-        self.query_one("#step-head", Fluid).show(head)
-        self.pane.show(questions, active)
+        if not any(question.decision for question in following) and self.look.step in route[:-1]:
+            following = self._build_questions(route[route.index(self.look.step) + 1])
+        return next((question for question in following if question.decision), None)
+
+    def _show_previews(self, previews: Previews) -> None:
+        self.pane.update_state(previews=previews)
+        self._draw_preview()
+        if previews.is_complete:
+            self.pane.border_subtitle = render_key_hints(self.pane.current, previews)
+            self.screen.refresh_bindings()
+
+    def _draw_preview(self) -> None:
+        """Draw the design that the option under the cursor leads to, or else the current one."""
+        state, question = self.pane.state, self.pane.current
+        row, label = None, ""
+        if question is not None and question.kind is QuestionKind.ENTRY:
+            row, label = state.typed, state.typed.option.label if state.typed else ""
+        elif question is not None and question.choices:
+            choice = question.choices[state.cursor]
+            label = choice.label
+            if question.kind is QuestionKind.MANY:
+                label = f"{'without' if choice.chosen else 'with'} {label}"
+            if not choice.chosen or question.kind is QuestionKind.MANY:
+                row = state.previews.rows.get(state.cursor)
+        current = self.work.evaluation
+        shown = row.evaluation if row and row.evaluation and not row.is_current else current
+        self.picture.preview(current, shown, label)
+        self._summary.show(shown)
+        self._summary.border_subtitle = Content("" if shown is current else "preview")
+        if self.look.view == DECIDE:
+            self.screen.query_one(SummaryBar).show(
+                shown, self.look.change if shown is current else ""
+            )
+
+    def on_focused(self, event: messages.Focused) -> None:
+        """Follow the pane to another question."""
+        event.stop()
+        self._draw_question()
+
+    def on_cursor_moved(self, event: messages.CursorMoved) -> None:
+        """Preview the option under the cursor."""
+        event.stop()
+        question, state = self.pane.current, self.pane.state
+        if question and state.previews.is_complete and state.cursor not in state.previews.rows:
+            self._previewer.start(question, state.cursor)  # far down a long list
+        self._draw_preview()
+
+    def on_typing(self, event: messages.Typing) -> None:
+        """Preview the value that is being typed."""
+        event.stop()
+
+        def show(row: Any) -> None:
+            self.pane.update_state(typed=row)
+            self._draw_preview()
+
+        self._previewer.preview_typed(event.question, event.text, show)
+
+    def on_zone_failure_wanted(self, event: messages.ZoneFailureWanted) -> None:
+        """Fail the next AZ in the picture."""
+        event.stop()
+        self.picture.fail_next_zone()
+
+    def on_question_chosen(self, event: messages.QuestionChosen) -> None:
+        """Open the question that was clicked in the list."""
+        event.stop()
+        if self.pane.questions[event.position].kind is QuestionKind.MORE:
+            self.post_message(messages.MoreWanted())
+        else:
+            self.pane.activate(event.position)
+        self.take_focus()
+
+    # --- answers ---------------------------------------------------------------------------------
 
     def on_answered(self, event: messages.Answered) -> None:
         """Apply the selected option."""
         event.stop()
-        if event.question.kind is QuestionKind.POOLS:
-            done = self._change_pools(event.value) and event.value is not PoolAction.REMOVE
-        else:
-            done = self._apply_answer(event.question, event.value)
-        if done and event.finished:
+        is_accepted = self.answers.select(event.question, event.value)
+        if is_accepted and event.finished and event.value is not PoolAction.REMOVE:
             self._advance()
+        elif event.question.kind is QuestionKind.POOLS:
+            self.draw()
 
-    def _advance(self) -> None:
-        """Continue with the next question, which the last answer may have just raised."""
-        self.draw_questions()
-        self.pane.advance()
+    def on_recommendation_wanted(self, event: messages.RecommendationWanted) -> None:
+        """Apply the recommended option."""
+        event.stop()
+        if self.answers.take_recommendation(event.question):
+            self._advance()
 
     def on_text_entered(self, event: messages.TextEntered) -> None:
-        """Parse and apply typed input, or show why it is invalid."""
+        """Apply typed input."""
         event.stop()
-        try:
-            value = parse_typed_answer(event.question, event.text, self.work.design)
-        except AdvisorError as problem:
-            self._show_answer_error(event.question, problem)
-            return
-        if self._apply_answer(event.question, value) and event.finished:
-            self.pane.finish_typing()
+        if self.answers.enter_text(event.question, event.text) and event.finished:
             self._advance()
 
-    def on_typing(self, event: messages.Typing) -> None:
-        """Preview the effect of the value being typed."""
-        event.stop()
-        self.previews.start_typed(event.question, event.text, self.work.session)
-
-    def on_focused(self, event: messages.Focused) -> None:
-        """Preview the option effects for the newly active question."""
-        event.stop()
-        self.preview_answers()
-
     def on_picker_wanted(self, event: messages.PickerWanted) -> None:
-        """Open the picker for a long list, previewing only the highlighted option."""
+        """Search all options of a long list."""
         event.stop()
-        from advisor.tui.screens.dialogs import Picker, PickerItem  # the first paint needs none
+        from advisor.tui.screens.option_picker import build_option_picker  # not for the first paint
 
-        question, session = event.question, self.work.session
+        question = event.question
 
-        def would_change(values: list[Any]) -> str:
-            value = values if question.several else values[0]
-            found = session.what_if(build_answer_changes(question, value, session.design))
-            if found.refused and not values:
-                return "Select another item before you remove the last one."
-            return describe_effect(found)
-
-        def chosen(values: list[Any] | None) -> None:
-            if values is None:
-                return
-            if self._apply_answer(question, values if question.several else values[0]):
+        def select(values: list[Any] | None) -> None:
+            if values is not None and self.answers.select(
+                question, values if question.several else values[0]
+            ):
                 self._advance()
 
-        items = [PickerItem(c.value, c.label, c.tradeoff, c.chosen) for c in question.choices]
-        picker = Picker(question.title, items, several=question.several, effect=would_change)
-        self.app.push_screen(picker, chosen)
+        picker = build_option_picker(question, self.work.session, self._opening.catalog)
+        self.app.push_screen(picker, select)
 
     @in_background(exclusive=True, group="dialog")
     async def on_subnet_form_wanted(self, event: messages.SubnetFormWanted) -> None:
         """Edit the subnets in a form."""
         event.stop()
-        from advisor.tui.screens.prompts import prompt_for_answer  # the first paint needs none
+        from advisor.tui.screens.prompts import prompt_for_answer  # not for the first paint
 
         if await prompt_for_answer(self.app, self.work, event.question):
             self._advance()
 
-    def _apply_answer(self, question: WizardQuestion, value: Any) -> bool:
-        """Apply ``value`` as the answer. Return False if the design would be invalid."""
-        before = self.work.design
-        try:
-            changes = build_answer_changes(question, value, before)
-            self.work.apply(changes, question.title)
-        except AdvisorError as problem:
-            self._show_answer_error(question, problem)
-            return False
-        if question.decision is not None and question.decision.id == "pool-name":
-            self.look.sight = replace(self.look.sight, pool=value)
-        if also := describe_dependent_changes(question, changes):
-            self.notify(also, title="Also changed", timeout=6, markup=False)
-            self.notice_covers_question = True
-        if notes := describe_region_change(before, self.work.design.placement.region):
-            self.notify("\n".join(notes), title="Region changed", timeout=12, markup=False)
-            self.notice_covers_question = False  # these notes need time to read
-        self.pane.set_problem(question.key, "")
-        return True
-
-    def _show_answer_error(self, question: WizardQuestion, problem: AdvisorError) -> None:
-        current = self.pane.current
-        if current is not None and current.key == question.key:
-            self.pane.set_problem(question.key, describe_rejection(problem))
-            return
-        reason = describe_rejection(problem).removesuffix(".")
-        text = f"{reason}. The value is still {question.answer}."
-        self.notify(text, title=question.title, severity="warning", markup=False)
-
-    def _change_pools(self, value: Any) -> bool:
-        """Select, add, duplicate or remove a node group. Return False if that is rejected."""
-        if not isinstance(value, PoolAction):
-            self._select_node_group(value)
-            return True
-        shown = get_selected_node_group(self.work.design, self.look.sight.pool)
-        changes, pool = build_node_group_action_changes(
-            value, self.work.design, shown.name if shown else None
-        )
-        try:
-            changed = self.work.apply(changes, f"{value.value} a node group")
-        except AdvisorError as problem:
-            self.notify(describe_rejection(problem), severity="warning", markup=False)
-            return False
-        if changed:
-            self.look.sight = replace(self.look.sight, pool=pool)
-        return True
-
-    def _select_node_group(self, name: str) -> None:
-        self.look.sight = replace(self.look.sight, pool=name)
-        self.draw_questions()
+    def _advance(self) -> None:
+        """Continue with the next question, which the last answer may have just raised."""
+        self.pane.show(self._build_questions(self.look.step))
+        self.pane.advance()
 
     def select_next_node_group(self) -> None:
-        """Select the next node group."""
+        """Ask the node group questions for the next node group."""
         pools = self.work.design.nodes.pools
-        shown = get_selected_node_group(self.work.design, self.look.sight.pool)
-        if shown is not None:
-            self._select_node_group(pools[(pools.index(shown) + 1) % len(pools)].name)
+        if shown := get_selected_node_group(self.work.design, self.look.sight.pool):
+            name = pools[(pools.index(shown) + 1) % len(pools)].name
+            self.look.sight = replace(self.look.sight, pool=name)
+            self.draw()

@@ -10,38 +10,32 @@ from textual import events
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Horizontal
-from textual.content import Content
 from textual.screen import Screen
 from textual.timer import Timer
 
 from advisor import decisions
 from advisor.decisions import Step
 from advisor.report.effects import describe_effect
-from advisor.rules import Finding
 from advisor.session import compute_effect
 from advisor.tui import messages
 from advisor.tui.base_app import TooSmall, is_terminal_too_small, update_focus_after_resize
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
+from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.screens.decide import DecideView
 from advisor.tui.screens.view_switcher import ViewSwitcher
 from advisor.tui.step_questions import (
     QuestionFilter,
     list_route_steps,
 )
-from advisor.tui.summary import DesignSummary, format_total_downtime, format_whole_dollars
 from advisor.tui.theme import render_finding_counts
 from advisor.tui.widgets.footer import Footer
 from advisor.tui.widgets.frame import (
     VIEWS,
-    Panel,
-    Rail,
-    StepListState,
-    SummaryBar,
     TitleBar,
     ViewBar,
 )
 from advisor.tui.widgets.question_pane import QuestionPane
+from advisor.tui.widgets.summary import SummaryBar
 
 if TYPE_CHECKING:
     from advisor.explore import SearchResult
@@ -52,25 +46,16 @@ _AT_ONCE_SECONDS: Final = 0.001
 """A minimal delay that lets the triggering key finish processing first."""
 _DEBOUNCE_SECONDS: Final = 0.03
 _BURST_SECONDS: Final = 0.1
-_FULL_WIDTH_VIEWS: Final = frozenset({"bill", "availability", "topology", "export"})
-"""Views that hide the summary panel because they repeat its figures or need the width."""
 _DESCRIPTIVE_FIELDS: Final = ("name", "title", "story", "sources")
 """Fields that saving changes, which has no effect to report."""
 _EXPORT: Final = "export"
-
-
-# BLANK skips rendering a container that its children cover.
-class Body(Horizontal):
-    """The horizontal container for the step list, views and summary panel."""
-
-    BLANK = True
 
 
 class DesignScreen(Screen[None]):
     """The screen for editing one design and viewing its evaluation."""
 
     CSS_PATH = "design.tcss"
-    AUTO_FOCUS = "#questions"
+    AUTO_FOCUS = ""
     BLANK = True
 
     BINDINGS: ClassVar[list[BindingType]] = [
@@ -85,6 +70,7 @@ class DesignScreen(Screen[None]):
         Binding("slash", "find", "Find", key_display="/", id="design.find"),
         Binding("m", "more", "Show more or fewer questions", show=False, id="design.more"),
         Binding("p", "pool", "Next node group", show=False, id="design.pool"),
+        Binding("N", "resize", "Resize nodes", key_display="N", id="design.resize"),
         Binding("v", "variants", "Variants", id="design.variants"),
         Binding("u,ctrl+z", "undo", "Undo", id="design.undo"),
         Binding("r,ctrl+r,ctrl+y", "redo", "Redo", show=False, id="design.redo"),
@@ -127,19 +113,17 @@ class DesignScreen(Screen[None]):
         self._opening = opening
         self._timer: Timer | None = None
         self._drawn_at = 0.0
+        self._can_resize = False
         self._decide = DecideView(work, opening, self.look)
         self.views = ViewSwitcher(work, opening)
 
     def compose(self) -> ComposeResult:
-        """Create the bars, step list, views, summary panel and footer."""
+        """Create the bars, the views and the footer."""
         yield TitleBar()
         yield ViewBar()
-        yield SummaryBar(id="summary")
-        with Body(id="body"):
-            yield Rail()
-            with self.views:
-                yield self._decide
-            yield Panel()
+        yield SummaryBar(self.shown)
+        with self.views:
+            yield self._decide
         yield Footer()
         yield TooSmall()
 
@@ -151,6 +135,7 @@ class DesignScreen(Screen[None]):
             self.action_view("findings")
         else:
             self._draw()
+            self._decide.take_focus()
 
     def on_screen_resume(self, event: events.ScreenResume) -> None:
         """Skip the redundant style refresh before the first layout."""
@@ -166,7 +151,9 @@ class DesignScreen(Screen[None]):
         if action in ("step", "more", "pool", "steps") and self.look.view != DECIDE:
             return False
         if action == "back":
-            return self.look.view != DECIDE
+            return self.look.view != DECIDE or self._decide.picture.has_failure
+        if action == "resize":
+            return self._can_resize
         if action == "view":
             return parameters != (self.look.view,)
         if action == "undo":
@@ -183,8 +170,6 @@ class DesignScreen(Screen[None]):
 
     def _design_changed(self, _: OpenDesign) -> None:
         """Schedule a redraw, immediately for a single edit and debounced for a burst."""
-        self._decide.previews.stop()
-        self._pane.forget_effects()
         if self._timer is None:
             in_burst = monotonic() - self._drawn_at < _BURST_SECONDS
             pause = _DEBOUNCE_SECONDS if in_burst else _AT_ONCE_SECONDS
@@ -192,10 +177,10 @@ class DesignScreen(Screen[None]):
 
     def on_key(self) -> None:
         """Refresh stale questions so that a typed-ahead key acts on the current answers."""
-        if self.shown.design != self.work.design:
-            self._decide.draw_questions()
-        if self._decide.notice_covers_question:
-            self._decide.notice_covers_question = False
+        if self.shown is not self.work.evaluation and self.look.view == DECIDE:
+            self._decide.draw()
+        if self._decide.answers.has_notice:
+            self._decide.answers.has_notice = False
             self.app.clear_notifications()
 
     def _show_change(self) -> None:
@@ -206,24 +191,21 @@ class DesignScreen(Screen[None]):
         if before.design.model_copy(update=texts) != self.shown.design:
             self.look.change = describe_effect(compute_effect(before, self.shown))
         self._draw()
-        self._decide.preview_answers()
+        self._offer_resize()
 
     # --- drawing ---------------------------------------------------------------------------------
 
-    def _draw(self) -> None:
-        """Redraw all parts of the screen in one batch."""
-        summary = DesignSummary.of(self.shown)
+    def _draw(self, question: str | None = None) -> None:
+        """Redraw all parts of the screen in one batch, with the ``question`` of that key open."""
         with self.app.batch_update():
-            self._draw_bars(summary)
-            self.query_one(Panel).show(summary, self.look.change)
-            self._draw_rail()
-            self._decide.draw_questions()
-            self.set_class(self.look.view != DECIDE, "-full")
-            self.set_class(self.look.view in _FULL_WIDTH_VIEWS, "-alone")
+            self._draw_bars()
+            self.set_class(self.look.view == DECIDE, "-deciding")
+            if self.look.view == DECIDE:
+                self._decide.draw(question)
             self.views.show(self.look.view, self.shown)
         self.refresh_bindings()
 
-    def _draw_bars(self, summary: DesignSummary) -> None:
+    def _draw_bars(self) -> None:
         design, saved = self.work.design, self.work.is_saved
         about = (
             f"{design.placement.region} · {design.provisioner.tool.value} · "
@@ -231,30 +213,9 @@ class DesignScreen(Screen[None]):
         )
         name = self.work.origin or design.name
         self.query_one(TitleBar).show(name, self.work.save_status if saved else "", about)
-        notes = {
-            "findings": render_finding_counts(summary.findings),
-            "bill": Content.styled(format_whole_dollars(summary.usd), "$foreground-muted"),
-            "availability": Content.styled(
-                f"downtime {format_total_downtime(summary.serving)}", "$foreground-muted"
-            ),
-        }
-        if self.look.view not in _FULL_WIDTH_VIEWS:
-            notes = {}  # the summary panel shows the same figures
-        notes.pop(self.look.view, None)
+        notes = {"findings": render_finding_counts(self.shown.findings.fired)}
         self.query_one(ViewBar).show(self.look.view, notes)
-        self.query_one(SummaryBar).show(summary, self.look.change)
-
-    def _draw_rail(self) -> None:
-        """Redraw the step list with the finding counts for each step."""
-        asked = list_route_steps(self.shown.design, self.look.sight)
-        findings: dict[Step, list[Finding]] = {}
-        settled = (each for each in self.shown.findings.fired if not each.about_file)
-        for finding in settled:
-            step = decisions.find_step_for_path(finding.path) if finding.path else Step.REVIEW
-            findings.setdefault(step, []).append(finding)
-        idle = frozenset(step for step in STEP_ORDER if step not in asked)
-        state = StepListState(self.look.step, frozenset(self.look.visited), idle)
-        self.query_one(Rail).show(state, findings)
+        self.query_one(SummaryBar).show(self.shown, self.look.change)
 
     # --- edits ----------------------------------------------------------------------------------
 
@@ -272,6 +233,20 @@ class DesignScreen(Screen[None]):
             self.notify(f"{what}: {label}", timeout=3, markup=False)
         else:
             self.notify("There is nothing to undo or redo.", timeout=2)
+
+    def _offer_resize(self) -> None:
+        """Offer new node counts if the workload of a stored design has changed."""
+        offer = self.work.session.resize_offer
+        if offer is not None and not self._can_resize:
+            text = f"Press N for {offer.node_count} worker nodes, at {offer.cost_text}/month."
+            self.notify(text, title="The nodes no longer match the workload", timeout=10)
+        if self._can_resize != (offer is not None):
+            self._can_resize = offer is not None
+            self.refresh_bindings()
+
+    def action_resize(self) -> None:
+        """Resize the nodes for the changed workload."""
+        self.work.accept_resize()
 
     def action_pool(self) -> None:
         """Select the next node group."""
@@ -301,16 +276,22 @@ class DesignScreen(Screen[None]):
 
     def go_to(self, step: Step, key: str = "") -> None:
         """Show ``step``, with the question ``key`` open."""
-        moved_on = step != self.look.step and self.look.change
-        if moved_on:
+        if step != self.look.step:
             self.look.change = ""  # the edited question is no longer visible
-        self.look.step = step
+        self.look.step, self.look.view = step, DECIDE
         self.look.visited.add(step)
-        if moved_on or self.look.view != DECIDE:
-            self.look.view = DECIDE
-            self._draw()
-        self._draw_rail()
-        self._decide.draw_questions(key)
+        self._draw(key)
+
+    def open_question(self, decision_id: str) -> None:
+        """Open a question by its ID, which must be offered for the design."""
+        offered = decisions.list_wizard_decisions(self.work.design)
+        decision = next(each for each in offered if each.id == decision_id)
+        group = get_selected_node_group(self.work.design, self.look.sight.pool)
+        self.look.sight = replace(self.look.sight, pinned=decision_id)
+        self.go_to(
+            decision.step, f"{decision_id}@{group.name}" if decision.pool and group else decision_id
+        )
+        self._decide.take_focus()
 
     def jump(self, path: str) -> None:
         """Open the question that sets the field ``path``, or offer the editor if there is none."""
@@ -391,7 +372,9 @@ class DesignScreen(Screen[None]):
 
     def action_back(self) -> None:
         """Clear any simulated failures, or else return to the Design view."""
-        if not self.views.clear_failures():
+        if self.look.view == DECIDE:
+            self._decide.picture.restore_zones()
+        elif not self.views.clear_failures():
             self.action_view(DECIDE)
 
     def _focus(self) -> None:
@@ -403,13 +386,12 @@ class DesignScreen(Screen[None]):
     def action_enlarge(self) -> None:
         """Toggle full-screen mode for the current view."""
         self.toggle_class("-enlarged")
+        self._draw()
         self.call_after_refresh(self._focus)
 
     def action_steps(self) -> None:
         """Move the focus to the step list."""
-        rail = self.query_one(Rail)
-        if rail.display:
-            rail.focus()
+        self._decide.rail.open()
 
     def on_more_wanted(self, event: messages.MoreWanted) -> None:
         """Toggle the advanced questions."""
@@ -419,8 +401,7 @@ class DesignScreen(Screen[None]):
     def action_more(self) -> None:
         """Toggle the advanced questions."""
         self.look.sight = replace(self.look.sight, everything=not self.look.sight.everything)
-        self._draw_rail()
-        self._decide.draw_questions()
+        self._decide.draw()
 
     @in_background(exclusive=True, group="dialog")
     async def action_edit(self, path: str = "") -> None:
@@ -440,4 +421,6 @@ class DesignScreen(Screen[None]):
         from advisor.tui.screens.help import build_help_dialog
 
         asked = self.look.view == DECIDE and not is_terminal_too_small(self)
-        self.app.push_screen(build_help_dialog(self, self._pane.current if asked else None))
+        self.app.push_screen(
+            build_help_dialog(self, self._pane.current if asked else None, self._pane.state)
+        )

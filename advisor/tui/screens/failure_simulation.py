@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.availability import Parameters, describe_minutes
 from advisor.errors import AdvisorError
+from advisor.report.architecture import build_architecture
 from advisor.report.availability import format_mitigation
 from advisor.report.text import capitalize_first
 from advisor.tui.widgets.topology import FailureImpactDisplay
@@ -84,5 +86,5 @@ class FailureSimulation:
             ),
             states=tuple((state.label, state.works, state.said) for state in found.states),
             help=format_mitigation(helping[0]) if helping else "",
-            zones=frozenset(part.zone for part in found.lost if part.name.startswith("zone:")),
+            architecture=replace(build_architecture(evaluation, catalog, found), outcomes=()),
         )

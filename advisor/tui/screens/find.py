@@ -14,7 +14,9 @@ from textual.widgets import Input, OptionList, Static
 from textual.widgets.option_list import Option
 
 from advisor.search import SearchIndex
-from advisor.tui.previews import AnswerPreviews
+from advisor.tui.decision.consequences import summarize_option
+from advisor.tui.decision.state import Previews
+from advisor.tui.previews import OptionPreviewer
 from advisor.tui.questions import WizardQuestion
 from advisor.tui.search_items import SearchItem
 from advisor.tui.widgets.detail_list import pad_or_truncate
@@ -44,9 +46,9 @@ class FindScreen(ModalScreen[SearchItem | None]):
 
     def __init__(self, index: SearchIndex[SearchItem], session: Session) -> None:
         super().__init__()
-        self._index, self._session = index, session
+        self._index = index
         self._shown: dict[str, SearchItem] = {}
-        self._previews = AnswerPreviews(self, self._show_effects)
+        self._previews = OptionPreviewer(self, session, self._show_effects)
 
     def compose(self) -> ComposeResult:
         """Create the search input, result list and effect preview."""
@@ -94,13 +96,11 @@ class FindScreen(ModalScreen[SearchItem | None]):
         item = self._current
         self._show_preview(item.detail if item else "")
         if item is not None and item.question is not None and item.question.choices:
-            self._previews.start(
-                item.question, self._session, _get_current_choice_index(item.question)
-            )
+            self._previews.start(item.question, _get_current_choice_index(item.question))
 
-    def _show_effects(self, key: str, effects: dict[int, str]) -> None:
+    def _show_effects(self, previews: Previews) -> None:
         item = self._current
-        if item is None or item.question is None or item.question.key != key:
+        if item is None or item.question is None:
             return
         choices, given = item.question.choices, _get_current_choice_index(item.question)
 
@@ -108,8 +108,8 @@ class FindScreen(ModalScreen[SearchItem | None]):
             return abs(position - given)
 
         lines = [
-            f"{pad_or_truncate(choices[position].label, 34)} {effects[position].splitlines()[0]}"
-            for position in sorted(sorted(effects, key=near)[:_EFFECTS])
+            f"{pad_or_truncate(choices[position].label, 34)} {summarize_option(previews.rows[position])}"
+            for position in sorted(sorted(previews.rows, key=near)[:_EFFECTS])
         ]
         self._show_preview("\n".join(lines))
 

@@ -107,7 +107,7 @@ class FixPreviews:
 class FindingActions:
     """Applies fixes and waivers to the open design and updates the Findings view."""
 
-    def __init__(self, screen: Screen[None], work: OpenDesign, opening: WizardContext) -> None:
+    def __init__(self, screen: Screen[Any], work: OpenDesign, opening: WizardContext) -> None:
         self._screen = screen
         self._work = work
         self._opening = opening

@@ -12,9 +12,13 @@ from textual.screen import Screen
 
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
+from advisor.recommend import OptionRow
 from advisor.tui import WizardContext
-from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.decision.consequences import list_consequences
+from advisor.tui.decision.state import DecisionState, Previews
+from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.screens.dialogs import Reading
+from advisor.tui.theme import RECOMMENDED, SUCCESS
 
 _MUTED = "$foreground-muted"
 _PALETTE = "app.commands"
@@ -41,14 +45,18 @@ def _is_app_binding(binding: Binding) -> bool:
     return bool(binding.id and binding.description and not binding.system)
 
 
-def render_question_help(question: WizardQuestion) -> Content:
-    """Render the full help text for a question."""
+def render_question_help(question: WizardQuestion, previews: Previews) -> Content:
+    """Render the background of a question, with everything that its table has no room for."""
     parts: list[Content | str | tuple[str, str]] = [question.why, "\n"]
+    if previews.advice is not None and (recommendation := previews.advice.recommendation):
+        parts += ["\n", (f"{RECOMMENDED} Recommended: {recommendation.label}\n", f"bold {SUCCESS}")]
+        parts += [f"{recommendation.reason} {recommendation.runner_up}".strip(), "\n"]
+        parts += [(f"Source: {recommendation.source}\n" if recommendation.source else "", _MUTED)]
     if question.one_way:
         parts += ["\n", ("⊘ Irreversible. ", "bold $text-warning"), question.one_way, "\n"]
     if question.kind is not QuestionKind.LIST:
-        for choice in question.choices:
-            parts += ["\n", (choice.label, "bold"), "\n", choice.tradeoff, "\n"]
+        for position, choice in enumerate(question.choices):
+            parts += ["\n", _render_option_help(choice, previews.rows.get(position)), "\n"]
     if question.range:
         parts += ["\n", ("Allowed values: ", _MUTED), question.range, "\n"]
     parts += ["\n", ("Current value: ", _MUTED), question.answer]
@@ -61,13 +69,29 @@ def render_question_help(question: WizardQuestion) -> Content:
     return Content.assemble(*parts)
 
 
-def build_help_dialog(screen: Screen[Any], question: WizardQuestion | None) -> Reading:
+def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Content:
+    lines = [Content.styled(choice.label, "bold"), Content(choice.tradeoff)]
+    if row is not None:
+        lines += list_consequences(row)
+        lines += (
+            Content.styled(f"  {change.title}: {change.before} → {change.after}", _MUTED)
+            for change in row.dependent_changes
+        )
+    return Content("\n").join(line for line in lines if line)
+
+
+def build_help_dialog(
+    screen: Screen[Any], question: WizardQuestion | None, state: DecisionState | None = None
+) -> Reading:
     """Build the help dialog with the screen's keys and, if given, help for ``question``."""
     keys = render_key_list(screen)
     if question is None:
         return Reading("Keys", keys)
     text = Content.assemble(
-        render_question_help(question), "\n\n", ("Keys\n", "bold $text-primary"), keys
+        render_question_help(question, state.previews if state else Previews()),
+        "\n\n",
+        ("Keys\n", "bold $text-primary"),
+        keys,
     )
     return Reading(question.title, text)
 

@@ -23,12 +23,18 @@ from textual.widgets.option_list import Option, OptionDoesNotExist
 from advisor import __version__, presets
 from advisor.compare import DecisionDifferenceRow, find_decision_differences
 from advisor.errors import AdvisorError
+from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.store.designs import DesignListEntry, DesignStore
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
 from advisor.tui.base_app import TooSmall, update_focus_after_resize
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
-from advisor.tui.summary import DesignSummary, format_total_downtime, list_secondary_downtime
+from advisor.tui.summary import (
+    format_whole_dollars,
+    render_price_basis,
+    render_requirements,
+    render_total,
+)
 from advisor.tui.theme import render_finding_counts
 from advisor.tui.widgets.footer import Footer
 
@@ -283,9 +289,11 @@ class StartScreen(Screen[None]):
         try:
             design = item.design()
             if design is not None:
-                summary = DesignSummary.of(self._opening.evaluator(design))
+                bill = self._opening.evaluator(design).bill
                 # The preview explains the asterisk.
-                self._prices[item.id] = summary.total + ("*" if summary.without_commitment else " ")
+                self._prices[item.id] = format_whole_dollars(bill.total) + (
+                    "*" if bill.commitments else " "
+                )
             if design is not None and item.recovery is not None:
                 item = replace(
                     item, note=f"{item.note}: {_summarize_unsaved_work(item.changes(), design)}"
@@ -329,7 +337,7 @@ class StartScreen(Screen[None]):
             design = start.design()
             if design is None:
                 return Content.styled(start.note, _MUTED)
-            figures = _render_key_figures(DesignSummary.of(self._opening.evaluator(design)))
+            figures = _render_key_figures(self._opening.evaluator(design))
         except AdvisorError as problem:
             return Content.assemble(
                 (f"✖ {problem.message}", "$text-error"),
@@ -420,22 +428,7 @@ def _render_item_line(start: StartItem, price: str) -> Content:
     )
 
 
-def _render_key_figures(summary: DesignSummary) -> Content:
-    def row(label: str, figure: str, note: str = "") -> Content:
-        return Content.assemble((f"{label:<18}", _MUTED), (figure, "bold"), (f" {note}", _MUTED))
-
-    without = summary.without_commitment
-    return Content("\n").join(
-        [
-            row("Monthly cost", summary.total + ("*" if without else ""), summary.price_basis),
-            *([Content.styled(f"  * {without}", _MUTED)] if without else []),
-            row("Downtime", format_total_downtime(summary.serving)),
-            *(
-                Content.assemble((f"{label:<18}", _MUTED), value)
-                for label, value in list_secondary_downtime(summary)
-            ),
-            Content.assemble(
-                (f"{'Findings':<18}", _MUTED), render_finding_counts(summary.findings) or "none"
-            ),
-        ]
-    )
+def _render_key_figures(evaluation: Evaluation) -> Content:
+    total = Content("  ").join((render_total(evaluation), render_price_basis(evaluation)))
+    findings = Content("Findings ") + (render_finding_counts(evaluation.findings.fired) or "none")
+    return Content("\n").join([total, *render_requirements(evaluation, 40), findings])

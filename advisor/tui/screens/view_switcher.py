@@ -104,7 +104,7 @@ class ViewSwitcher(ContentSwitcher):
     def on_finding_shown(self, event: messages.FindingShown) -> None:
         """Preview the fix for the highlighted finding."""
         event.stop()
-        if self._shown.design == self.work.design:
+        if self._shown is self.work.evaluation:
             self._finding_actions.preview_fix(event.finding)
 
     def on_finding_opened(self, event: messages.FindingOpened) -> None:
@@ -123,7 +123,9 @@ class ViewSwitcher(ContentSwitcher):
     async def on_fill_wanted(self, event: messages.FillWanted) -> None:
         """Prompt for the values of placeholders, and stay in the Export view."""
         event.stop()
-        from advisor.tui.screens.placeholder_form import fill_placeholders  # the first paint needs none
+        from advisor.tui.screens.placeholder_form import (
+            fill_placeholders,  # the first paint needs none
+        )
 
         await fill_placeholders(self.app, self.work, self._opening.catalog, event.paths)
 

@@ -9,8 +9,11 @@ from textual.widget import Widget
 
 from advisor.explore.resizing import resize_to_fit_workload
 from advisor.report.cost_outlook import describe_undersizing
-from advisor.tui.summary import DesignSummary
-from advisor.tui.widgets import cost_and_downtime_rows
+from advisor.tui.widgets import cost_rows
+from advisor.tui.widgets.availability_rows import (
+    build_availability_rows,
+    render_availability_header,
+)
 from advisor.tui.widgets.detail_list import Detailed
 from advisor.tui.widgets.export import ExportView
 from advisor.tui.widgets.findings import FindingsView
@@ -44,7 +47,7 @@ def focus_view(view: Widget) -> None:
 def show_topology(view: Widget, evaluation: Evaluation, loss: FailureImpactDisplay) -> None:
     """Update the Topology view with the plan and the simulated failure."""
     assert isinstance(view, TopologyView)
-    view.show(evaluation.design, evaluation.plan, loss)
+    view.show(evaluation, loss)
 
 
 def show_exports(view: Widget, exports: ExportController) -> None:
@@ -66,22 +69,17 @@ def update_list_view(
         costs, today = evaluation.bill, evaluation.today
         larger = resize_to_fit_workload(evaluation, opening.catalog, opening.evaluator)
         small = (
-            [
-                cost_and_downtime_rows.build_undersized_warning_row(
-                    describe_undersizing(evaluation, larger)
-                )
-            ]
+            [cost_rows.build_undersized_warning_row(describe_undersizing(evaluation, larger))]
             if larger
             else []
         )
         view.show(
-            cost_and_downtime_rows.make_cost_header_renderer(costs, today),
+            cost_rows.make_cost_header_renderer(costs, today),
             [
                 *small,
-                *cost_and_downtime_rows.build_price_caveat_rows(costs),
-                *cost_and_downtime_rows.build_cost_rows(costs, today),
+                *cost_rows.build_price_caveat_rows(costs),
+                *cost_rows.build_cost_rows(costs, today),
             ],
         )
     elif isinstance(view, Detailed):
-        head = cost_and_downtime_rows.render_availability_header(DesignSummary.of(evaluation))
-        view.show(head, cost_and_downtime_rows.build_availability_rows(evaluation.availability))
+        view.show(render_availability_header(evaluation), build_availability_rows(evaluation))

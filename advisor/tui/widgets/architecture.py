@@ -36,7 +36,7 @@ class ArchitecturePicture(Widget):
         """Draw a design, and mark what it adds to ``baseline`` or removes from it."""
         self.show_architecture(
             describe_architecture(evaluation, max_node_groups=MAX_NODE_GROUPS),
-            baseline and describe_architecture(baseline, max_node_groups=MAX_NODE_GROUPS),
+            describe_architecture(baseline, max_node_groups=MAX_NODE_GROUPS) if baseline else None,
         )
 
     def show_architecture(

@@ -208,7 +208,7 @@ def _build_finding_row(finding: Finding) -> DetailRow:
         room = width - 2 - 9 - len(right) - 1
         return Content.assemble(
             (f"{glyph} ", style),
-            (f"{finding.rule:<9}", _MUTED),
+            (f"{finding.rule:<8} ", _MUTED),
             f"{pad_or_truncate(finding.title, room)} ",
             (right, _MUTED),
         )
@@ -236,7 +236,7 @@ def _build_unused_waiver_row(waiver: Waiver) -> DetailRow:
         right = f"until {waiver.until}" if width >= 70 else ""
         room = width - 2 - 9 - len(right) - 1
         return Content.assemble(
-            (f"{WAIVED} {waiver.rule:<9}", _MUTED),
+            (f"{WAIVED} {waiver.rule:<8} ", _MUTED),
             f"{pad_or_truncate(waiver.reason, room)} ",
             (right, _MUTED),
         )

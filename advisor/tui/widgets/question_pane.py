@@ -1,353 +1,317 @@
-"""The pane that lists a step's questions and handles keyboard navigation."""
+"""The pane that shows one question of a step at a time, and handles its keys."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import ClassVar, Final
 
 from textual import events
+from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import VerticalScroll
-from textual.geometry import Region
+from textual.containers import Vertical
 
+from advisor.tui import messages
 from advisor.tui.answers import get_value_after_choice
-from advisor.tui.messages import (
-    Answered,
-    CardPressed,
-    Focused,
-    MoreWanted,
-    PickerWanted,
-    StepLeft,
-    SubnetFormWanted,
-)
+from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.widgets.question_card import Card, CardState
+from advisor.tui.widgets.decision_text import DecisionText
+from advisor.tui.widgets.entry_input import EntryInput
 
-_ROOMY_LINES: Final = 35
-"""The minimum terminal height for showing every option's trade-off."""
+_PAGE: Final = 8
+_SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
 
 
-class QuestionPane(VerticalScroll, can_focus=True):
-    """A scrollable column of question cards. Cards are reused rather than removed."""
+class QuestionPane(Vertical, can_focus=True):
+    """The active question with its options or its input."""
 
     ALLOW_SELECT = False
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("down,j", "move(1)", "Next option", show=False, id="question.down"),
         Binding("up,k", "move(-1)", "Previous option", show=False, id="question.up"),
+        Binding("pagedown", "page(1)", "Next page", show=False, id="question.page_down"),
+        Binding("pageup", "page(-1)", "Previous page", show=False, id="question.page_up"),
         Binding("tab", "go(1)", "Next question", show=False, id="question.next"),
         Binding("shift+tab", "go(-1)", "Previous question", show=False, id="question.previous"),
         Binding("enter", "take", "Select", id="question.choose"),
+        Binding("y,asterisk", "recommended", "Take ★", id="question.recommended"),
+        Binding("z", "fail_zone", "Fail an AZ", id="question.fail_zone"),
+        Binding("right,l", "search", "Search the list", show=False, id="question.search"),
         Binding("space", "switch", "Toggle", show=False, id="question.switch"),
         Binding("plus,equals_sign", "nudge(1)", "Increase value", show=False, id="question.more"),
         Binding("minus", "nudge(-1)", "Decrease value", show=False, id="question.less"),
-        Binding("escape", "leave_input", "Cancel", id="question.leave"),
+        Binding("escape", "leave_input", "Leave the input", id="question.leave"),
         Binding("home", "edge(-1)", "First question", show=False, id="question.first"),
         Binding("end", "edge(1)", "Last question", show=False, id="question.last"),
     ]
 
-    def __init__(self, first: Sequence[WizardQuestion]) -> None:
-        """Create cards for the ``first`` questions now, so that the first frame shows them."""
-        self._cards = [Card(question) for question in first]
-        super().__init__(*self._cards, id="questions")
-        self._questions: tuple[WizardQuestion, ...] = ()
+    def __init__(self) -> None:
+        super().__init__(id="questions", classes="pane")
+        self.questions: tuple[WizardQuestion, ...] = ()
+        self.state = DecisionState()
         self._active = 0
-        self._states: dict[str, CardState] = {}
-        """Display state by question key."""
-        self._option_values: dict[str, list[object]] = {}
+        self._max_lines = 0
+        self._text = DecisionText()
+        self._input: EntryInput | None = None
+
+    def compose(self) -> ComposeResult:
+        """Create the text. The input is added when a question first needs it."""
+        yield self._text
 
     @property
     def current(self) -> WizardQuestion | None:
         """The active question."""
-        return self._questions[self._active] if self._questions else None
+        return self.questions[self._active] if self.questions else None
 
     @property
     def cursor(self) -> int:
-        """The index of the highlighted option."""
-        return self._state(self.current).cursor if self.current else 0
+        """The position of the highlighted option."""
+        return self.state.cursor
 
     @property
     def is_typing(self) -> bool:
-        """Whether an input has the focus."""
-        return bool(self._cards) and self._cards[self._active].is_typing
+        """Whether the input has the focus."""
+        return self._input is not None and self.screen.focused is self._input
 
     def show(self, questions: Sequence[WizardQuestion], active: str | None = None) -> None:
-        """Show ``questions`` and activate the one whose key is ``active``.
+        """Show the one of ``questions`` whose key is ``active``.
 
         If ``active`` is None, keep the current question, or the one that took its position.
         """
-        before = self.current.key if self.current else None
-        self._reset_stale_cursors(questions)
-        self._questions = tuple(questions)
+        before = self.current
         keys = [question.key for question in questions]
-        wanted = before if active is None else active
+        wanted = before.key if active is None and before else active
+        self.questions = tuple(questions)
         if wanted in keys:
             self._active = keys.index(wanted)
-        elif active is None:
-            self._active = min(self._active, max(0, len(keys) - 1))
         else:
-            self._active = 0
+            self._active = min(self._active, max(0, len(keys) - 1)) if active is None else 0
+        self._open(before)
+
+    def update_state(self, **fields: object) -> None:
+        """Change fields of the active question's ``DecisionState`` and redraw."""
+        self.state = replace(self.state, **fields)  # type: ignore[arg-type]
         self._draw()
-        if self.current and self.current.key != before:
-            self.post_message(Focused(self.current))
-        self.call_after_refresh(self._scroll_to_active_card)
 
-    def _reset_stale_cursors(self, questions: Sequence[WizardQuestion]) -> None:
-        """Put the cursor back on the current answer of questions whose options have changed."""
-        for question in (each for each in questions if each.kind is not QuestionKind.ENTRY):
-            values = [choice.value for choice in question.choices]
-            if self._option_values.get(question.key, values) != values:
-                self._states.pop(question.key, None)
-            self._option_values[question.key] = values
+    def limit_height(self, lines: int) -> None:
+        """Set the number of lines that the pane may use within its border."""
+        self._max_lines = lines
+        self._draw()
 
-    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        """Enable Escape only while typing, and plus and minus only for numbers."""
-        if action == "nudge":
-            question = self.current
-            return question is not None and question.number and not self.is_typing
-        return self.is_typing if action == "leave_input" else True
+    def take_focus(self) -> None:
+        """Focus the input of a text question, so that it takes typing at once, or the pane."""
+        question = self.current
+        is_text = question is not None and question.is_text
+        self.screen.set_focus(self._input if is_text and self._input else self)
 
-    def set_effects(self, key: str, effects: dict[int, str]) -> None:
-        """Set the option effects for the question ``key``."""
-        self._update(key, effects=effects)
+    def _open(self, before: WizardQuestion | None) -> None:
+        """Show the active question. It keeps its cursor while its options stay the same."""
+        question = self.current
+        is_same = before is not None and question is not None and before.key == question.key
+        if not is_same and self._input is not None:
+            self._input.submit_if_changed()
+        if not is_same or _list_values(before) != _list_values(question):
+            self.state = DecisionState(cursor=_find_answer(question))
+        had_focus = self.has_focus_within or self.has_focus
+        self._show_input(question)
+        if had_focus and not is_same:
+            self.take_focus()
+        self._draw()
+        self.post_message(messages.Focused(question))
 
-    def set_typed_effect(self, key: str, effect: str) -> None:
-        """Set the effect of the number being typed."""
-        self._update(key, typed_effect=effect)
-
-    def set_problem(self, key: str, problem: str) -> None:
-        """Set the validation error for a question. An empty string clears it."""
-        self._update(key, problem=problem)
-
-    def forget_effects(self) -> None:
-        """Invalidate all effects after the design changes.
-
-        Visible effects are replaced with dots of the same length, so the cards below do not jump.
-        """
-        here = self.current.key if self.current else ""
-        self._states = {
-            key: replace(
-                each,
-                effects=_mask_effects_with_dots(each.effects) if key == here else None,
-                typed_effect="",
-            )
-            for key, each in self._states.items()
-        }
-
-    def finish_typing(self) -> None:
-        """Move the focus from the input back to the pane."""
-        self.focus()
-
-    def _update(self, key: str, **fields: object) -> None:
-        state = self._states.get(key, CardState())
-        self._states[key] = replace(state, **fields)  # type: ignore[arg-type]
-        if self.current and self.current.key == key:
-            self._draw_card(self._active)
-
-    def _state(self, question: WizardQuestion) -> CardState:
-        state = self._states.get(question.key)
-        if state is None:
-            chosen = [i for i, choice in enumerate(question.choices) if choice.chosen]
-            first = (
-                chosen[0]
-                if chosen and question.kind in (QuestionKind.ONE, QuestionKind.POOLS)
-                else 0
-            )
-            state = self._states[question.key] = CardState(cursor=first)
-        if state.cursor >= max(1, len(question.choices)):
-            state = self._states[question.key] = replace(state, cursor=0)
-        return state
+    def _show_input(self, question: WizardQuestion | None) -> None:
+        is_entry = question is not None and question.kind is QuestionKind.ENTRY
+        if question is not None and is_entry:
+            if self._input is None:
+                self._input = EntryInput(question)
+                self.mount(self._input, before=self._text)
+            self._input.show(question)
+        if self._input is not None:
+            self._input.display = is_entry
 
     def _draw(self) -> None:
-        missing = len(self._questions) - len(self._cards)
-        if missing > 0:
-            added = [Card(question) for question in self._questions[-missing:]]
-            self._cards += added
-            self.mount_all(added)
-        for position, card in enumerate(self._cards):
-            card.display = position < len(self._questions)
-            if card.display:
-                self._draw_card(position)
+        has_input = self._input is not None and self._input.display
+        lines = self._max_lines - (2 if has_input else 0)
+        self._text.show(self.current, self.state, max(3, lines))
 
-    def _draw_card(self, position: int) -> None:
-        question = self._questions[position]
-        roomy = self.app.size.height >= _ROOMY_LINES
-        state = replace(self._state(question), active=position == self._active, roomy=roomy)
-        self._cards[position].show(question, state)
-
-    def _activate(self, position: int, *, at_end: bool = False) -> None:
-        typing = self.is_typing
-        before, self._active = self._active, position
+    def activate(self, position: int, *, at_end: bool = False) -> None:
+        """Open the question at ``position``. ``at_end`` highlights a multi-select's last option."""
+        before, self._active = self.current, position
+        self._open(before)
         if at_end and (question := self.current) and question.kind is QuestionKind.MANY:
-            self._update(question.key, cursor=len(question.choices) - 1)
-        self._draw_card(before)
-        self._draw_card(position)
-        if typing:
-            self.focus()
-        self.post_message(Focused(self.current))
-        self.refresh_bindings()
-        self.call_after_refresh(self._scroll_to_active_card)
+            self._move_cursor(len(question.choices) - 1)
 
-    def _scroll_to_active_card(self) -> None:
-        """Scroll the active card into view, or its highlighted option if the card is too tall."""
-        if not self._questions:
-            return
-        card = self._cards[self._active]
-        card.fit()
-        region = card.virtual_region
-        if region.height <= self.size.height:
-            self.scroll_to_region(region, animate=False)
-            return
-        owners = card.get_choice_index_per_line()
-        line = owners.index(self.cursor) if self.cursor in owners else 0
-        below = sum(1 for owner in owners if owner == self.cursor)
-        self.scroll_to_region(
-            Region(region.x, region.y + line, region.width, max(1, below)), animate=False
-        )
+    def _move_cursor(self, position: int) -> None:
+        self.update_state(cursor=position)
+        self.post_message(messages.CursorMoved())
 
-    def on_resize(self, event: events.Resize) -> None:
-        """Redraw the cards for the new size and keep the active one visible."""
-        self._draw()
-        self.call_after_refresh(self._scroll_to_active_card)
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """Enable only the keys that apply to the active question."""
+        question = self.current
+        if action == "nudge":
+            return question is not None and question.number and not self.is_typing
+        if action == "search":
+            return question is not None and question.kind is QuestionKind.LIST
+        if action == "recommended":
+            is_choice = question is not None and question.kind in _SINGLE_CHOICE
+            previews = self.state.previews
+            return is_choice and (previews.recommended is not None or not previews.is_complete)
+        return self.is_typing if action == "leave_input" else True
 
     def action_move(self, direction: int) -> None:
         """Move to the adjacent option, or to the adjacent question at either end."""
-        question = self.current
-        if question is None:
-            return
-        steps = (
-            0 if question.kind in (QuestionKind.LIST, QuestionKind.ENTRY) else len(question.choices)
-        )
-        target = self.cursor + direction
-        if 0 <= target < steps:
-            self._update(question.key, cursor=target)
-            self.post_message(Focused(self.current))
-            self._scroll_to_active_card()
+        if 0 <= self.cursor + direction < self._count_rows():
+            self._move_cursor(self.cursor + direction)
         else:
             self.action_go(direction, at_end=direction < 0)
 
-    def action_go(self, direction: int, *, at_end: bool = False) -> None:
-        """Move to the adjacent question, or to the adjacent step at either end.
+    def action_page(self, direction: int) -> None:
+        """Move several options at once, but stay within the question."""
+        self._move_within_question(direction * _PAGE)
 
-        ``at_end`` highlights the last option of a multi-select question when moving upward.
-        """
-        target = self._active + direction
-        if 0 <= target < len(self._questions):
-            self._activate(target, at_end=at_end)
+    def _move_within_question(self, distance: int) -> None:
+        self._move_cursor(max(0, min(self._count_rows() - 1, self.cursor + distance)))
+
+    def _count_rows(self) -> int:
+        question = self.current
+        return (
+            0 if question is None or question.kind is QuestionKind.ENTRY else len(question.choices)
+        )
+
+    def action_go(self, direction: int, *, at_end: bool = False) -> None:
+        """Move to the adjacent question, or to the adjacent step at either end."""
+        if 0 <= self._active + direction < len(self.questions):
+            self.activate(self._active + direction, at_end=at_end)
         else:
-            self.post_message(StepLeft(direction))
+            self.post_message(messages.StepLeft(direction))
 
     def advance(self) -> None:
         """Advance to the next question, skipping the toggle for advanced questions."""
-        rest = self._questions[self._active + 1 :]
+        rest = self.questions[self._active + 1 :]
         if rest and rest[0].kind is not QuestionKind.MORE:
             self.action_go(1)
         else:
-            self.post_message(StepLeft(1))
+            self.post_message(messages.StepLeft(1))
 
     def action_edge(self, direction: int) -> None:
         """Move to the first or last question."""
-        if self._questions:
-            self._activate(0 if direction < 0 else len(self._questions) - 1)
+        if self.questions:
+            self.activate(0 if direction < 0 else len(self.questions) - 1)
 
     def action_take(self) -> None:
         """Select the highlighted option and continue with the next question."""
         question = self.current
         if question is None:
             return
-        if question.kind is QuestionKind.ENTRY:
-            self._cards[self._active].edit()
-        elif question.kind is QuestionKind.MANY or self._is_already_selected(question):
+        is_given = question.kind in _SINGLE_CHOICE and question.choices[self.cursor].chosen
+        is_confirmed = (is_given or question.number) and not question.assumed
+        if question.kind is QuestionKind.MANY or is_confirmed:
             self.advance()
         else:
             self._select_choice(self.cursor, finished=True)
 
-    def _is_already_selected(self, question: WizardQuestion) -> bool:
-        """Return whether the highlighted option is the current answer or a confirmation."""
-        given = (
-            question.kind in (QuestionKind.ONE, QuestionKind.POOLS)
-            and question.choices[self.cursor].chosen
-        )
-        return given and not question.assumed
-
     def action_switch(self) -> None:
-        """Select the highlighted option, or toggle it in a multi-select question."""
-        question = self.current
-        if question is not None and question.kind is QuestionKind.ENTRY:
-            self._cards[self._active].edit()
-        elif question is not None:
-            self._select_choice(self.cursor)
+        """Select the highlighted option and stay, or toggle it in a multi-select question."""
+        self._select_choice(self.cursor)
+
+    def action_recommended(self) -> None:
+        """Select the recommended option and continue."""
+        if self.current is not None:
+            self.post_message(messages.RecommendationWanted(self.current))
+
+    def action_search(self) -> None:
+        """Open all options of a long list in a dialog with a filter."""
+        if self.current is not None:
+            self.post_message(messages.PickerWanted(self.current))
+
+    def action_fail_zone(self) -> None:
+        """Fail the next AZ in the picture."""
+        self.post_message(messages.ZoneFailureWanted())
 
     def _select_choice(self, position: int, *, finished: bool = False) -> None:
         question = self.current
         if question is None:
             return
         if question.kind is QuestionKind.MORE:
-            self.post_message(MoreWanted())
-        elif question.kind is QuestionKind.LIST:
-            self.post_message(PickerWanted(question))
+            self.post_message(messages.MoreWanted())
         elif question.kind is QuestionKind.SUBNETS:
-            self.post_message(SubnetFormWanted(question))
+            self.post_message(messages.SubnetFormWanted(question))
+        elif question.kind is QuestionKind.ENTRY and self._input is not None:
+            self._input.reset()
+            self.screen.set_focus(self._input)
         elif 0 <= position < len(question.choices):
-            choice = question.choices[position]
-            self._update(question.key, cursor=position)
-            value = get_value_after_choice(question, choice)
-            self.post_message(Answered(question, value, finished))
+            value = get_value_after_choice(question, question.choices[position])
+            self.post_message(messages.Answered(question, value, finished))
 
     def action_nudge(self, direction: int) -> None:
         """Increase or decrease a numeric answer by one step."""
         question = self.current
         if question is None or not question.number or not question.text:
             return
-        now = float(question.text)
         for choice in question.choices:
-            if (choice.value > now) == (direction > 0):
-                self.post_message(Answered(question, choice.value))
+            if (choice.value > float(question.text)) == (direction > 0):
+                self.post_message(messages.Answered(question, choice.value))
 
     def action_leave_input(self) -> None:
-        """Discard the typed text."""
-        if self.is_typing and self.current:
-            self._cards[self._active].reset()
-            self.set_problem(self.current.key, "")
-            self.focus()
+        """Discard the typed text, so that letters are commands again."""
+        if self._input is not None:
+            self._input.reset()
+            self.update_state(problem="", typed=None)
+            self.screen.set_focus(self)
+            self.post_message(messages.CursorMoved())
 
-    def on_card_pressed(self, event: CardPressed) -> None:
-        """Activate the clicked card and select the clicked option."""
+    def on_option_clicked(self, event: messages.OptionClicked) -> None:
+        """Preview the clicked option, and select it on a second click."""
         event.stop()
-        self.focus()
-        keys = [question.key for question in self._questions]
-        if event.question.key not in keys:
+        self.take_focus()
+        question, position = self.current, event.position
+        if question is None:
             return
-        position = keys.index(event.question.key)
-        opened = position == self._active
-        if not opened:
-            self._activate(position)
-        if (
-            event.choice >= 0
-            or event.question.kind is QuestionKind.MORE
-            or (opened and event.question.kind in (QuestionKind.LIST, QuestionKind.SUBNETS))
-        ):
-            self._select_choice(event.choice)
+        if position is None:
+            if question.kind in (QuestionKind.MORE, QuestionKind.SUBNETS):
+                self._select_choice(0)
+        elif question.kind is QuestionKind.ENTRY:
+            self.post_message(messages.Answered(question, question.choices[position].value))
+        else:
+            is_selecting = position == self.cursor or question.kind is QuestionKind.MANY
+            self._move_cursor(position)
+            if is_selecting:
+                self._select_choice(position)
+
+    def on_mouse_scroll_down(self) -> None:
+        """Move the cursor with the mouse wheel."""
+        self._move_within_question(1)
+
+    def on_mouse_scroll_up(self) -> None:
+        """Move the cursor with the mouse wheel."""
+        self._move_within_question(-1)
+
+    def on_paste(self, event: events.Paste) -> None:
+        """Paste into the input of the active question, even if it does not have the focus."""
+        if self._input is not None and self._input.display and event.text.strip():
+            event.stop()
+            self._input.start_typing(event.text.strip().splitlines()[0])
 
     def on_key(self, event: events.Key) -> None:
-        """Handle a digit by starting numeric input or highlighting the option at that position."""
-        question = self.current
-        if question is None or self.is_typing or not (event.character or "").isdecimal():
+        """Handle a digit by starting to type it, or by highlighting the option at that position."""
+        character = event.character or ""
+        if self.is_typing or not character.isdecimal():
             return
-        digit = int(event.character or "0")
-        if question.number:
+        if self._input is not None and self._input.display:
             event.stop()
-            self._cards[self._active].edit(str(digit))
-        elif question.kind in (
-            QuestionKind.ONE,
-            QuestionKind.MANY,
-            QuestionKind.POOLS,
-        ) and 1 <= digit <= len(question.choices):
+            self._input.start_typing(character)
+        elif 1 <= int(character) <= self._count_rows():
             event.stop()
-            self.action_move(digit - 1 - self.cursor)
+            self._move_cursor(int(character) - 1)
 
 
-def _mask_effects_with_dots(effects: Mapping[int, str] | None) -> dict[int, str] | None:
-    return {at: re.sub(r"\S", "·", text) for at, text in effects.items()} if effects else None
+def _list_values(question: WizardQuestion | None) -> list[object]:
+    return [choice.value for choice in question.choices] if question else []
+
+
+def _find_answer(question: WizardQuestion | None) -> int:
+    """Return the position of the current answer of a single-choice question, or else 0."""
+    if question is None or question.kind not in _SINGLE_CHOICE:
+        return 0
+    return next((at for at, choice in enumerate(question.choices) if choice.chosen), 0)

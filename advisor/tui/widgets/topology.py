@@ -1,11 +1,7 @@
-"""The Topology view, which draws the region, AZs, subnets and resources as nested boxes.
-
-Nesting shows failure domains: resources that fail together share a box.
-"""
+"""The Topology view: the architecture in full, and the impact of simulated failures."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import ClassVar, Final
 
@@ -14,17 +10,21 @@ from textual.binding import Binding, BindingType
 from textual.containers import VerticalScroll
 from textual.content import Content
 
-from advisor.model.design import Design
-from advisor.plan import Plan
-from advisor.report.diagram import DiagramZone, build_diagram
+from advisor.evaluate import Evaluation
+from advisor.report.architecture import Architecture, describe_architecture
+from advisor.scenarios import ScenarioId
 from advisor.tui.messages import LossFixWanted, LossWanted
+from advisor.tui.outcomes import name_failure, render_outcome
+from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.detail_list import Fluid, truncate_text
 
-_FRAME: Final = "$foreground-disabled"
 _MUTED: Final = "$foreground-muted"
 _RESTORE: Final = "   Esc: reset"
-_NARROWEST: Final = 24
-"""The minimum width of an AZ box."""
+_SCENARIO_KEYS: Final = {
+    "z": ScenarioId.ZONE,
+    "n": ScenarioId.NODE,
+    "g": ScenarioId.NAT_GATEWAY,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,93 +36,26 @@ class FailureImpactDisplay:
     """For each capability: its label, whether it still works and an explanation."""
     help: str = ""
     """The most effective fix, with its cost."""
-    zones: frozenset[str] = frozenset()
-    """The failed Availability Zones."""
+    architecture: Architecture | None = None
+    """The architecture with what the failure takes down."""
 
 
-def render_topology_diagram(
-    design: Design, plan: Plan, width: int, dark: Collection[str] = ()
+def render_failure_impact(
+    loss: FailureImpactDisplay, evaluation: Evaluation, width: int
 ) -> Content:
-    """Render the plan at ``width`` columns, marking the AZs in ``dark`` as down."""
-    inner = width - 4
-    found = build_diagram(design, plan)
-    lines: list[Content] = [
-        *(Content.styled(truncate_text(f"{sign} {text}", inner), "") for sign, text in found.front),
-        *_render_zone_boxes(found.zones, inner, dark),
-        *(
-            Content.styled(truncate_text(f"{sign} {text}", inner), _MUTED)
-            for sign, text in found.beside
-        ),
-    ]
-    return Content("\n").join(draw_box(found.title, lines, width))
-
-
-def draw_box(title: str, lines: Iterable[Content], width: int) -> list[Content]:
-    """Draw a titled border around ``lines``, padding each to the inner width."""
-    head = f"╭ {truncate_text(title, width - 5)} "
-    framed = [
-        Content.assemble(
-            ("╭ ", _FRAME),
-            (truncate_text(title, width - 5), "bold"),
-            (f" {'─' * (width - len(head) - 1)}╮", _FRAME),
-        )
-    ]
-    for line in lines:
-        gap = " " * max(0, width - 4 - line.cell_length)
-        framed.append(Content.assemble(("│ ", _FRAME), line, gap, (" │", _FRAME)))
-    framed.append(Content.styled(f"╰{'─' * (width - 2)}╯", _FRAME))
-    return framed
-
-
-def _render_zone_boxes(
-    zones: Sequence[DiagramZone], width: int, dark: Collection[str]
-) -> list[Content]:
-    """Lay out the AZ boxes in rows, with as many per row as fit."""
-    if not zones:
-        return []
-    columns = max(1, min(len(zones), (width + 1) // (_NARROWEST + 1)))
-    each = (width - (columns - 1)) // columns
-    rows: list[Content] = []
-    for start in range(0, len(zones), columns):
-        framed = [
-            draw_box(f"✖ {zone.name}", [Content.styled("down", "$text-error")], each)
-            if zone.name in dark
-            else draw_box(zone.name, _render_zone_contents(zone, each - 4), each)
-            for zone in zones[start : start + columns]
-        ]
-        rows += _join_boxes_horizontally(framed, each)
-    return rows
-
-
-def _join_boxes_horizontally(framed: list[list[Content]], width: int) -> list[Content]:
-    height = max(len(lines) for lines in framed)
-    filled = []
-    for lines in framed:
-        blank = Content.assemble(("│", _FRAME), " " * (width - 2), ("│", _FRAME))
-        filled.append([*lines[:-1], *[blank] * (height - len(lines)), lines[-1]])
-    return [Content(" ").join(parts) for parts in zip(*filled, strict=True)]
-
-
-def _render_zone_contents(zone: DiagramZone, width: int) -> list[Content]:
-    """Render an AZ's subnets and their resources."""
-    lines: list[Content] = []
-    for subnet in zone.subnets:
-        if subnet.title:
-            lines.append(Content.styled(truncate_text(subnet.title, width), _MUTED))
-        for thing in subnet.things:
-            lines.append(Content.assemble(("▪ ", "$primary"), truncate_text(thing.text, width - 2)))
-            lines += [
-                Content.styled(f"   {truncate_text(each, width - 5)}", _MUTED)
-                for each in thing.details
-            ]
-    return lines
-
-
-def render_failure_impact(loss: FailureImpactDisplay, width: int) -> Content:
-    """Render the simulated failure, its impact and the suggested fix."""
+    """Render the simulated failure, its impact and the fix, or else the scenarios to simulate."""
     if not loss.title:
-        keys = "Simulate failure: z AZ, n node, g NAT gateway, i API (repeat for the next)"
-        return Content.styled(truncate_text(keys, width), _MUTED)
+        lines = []
+        for key, scenario in _SCENARIO_KEYS.items():
+            result = evaluation.scenarios[scenario]
+            name = f" {name_failure(result.scenario):<25}"
+            outcome = render_outcome(result).truncate(16, pad=True)
+            line = Content.assemble(
+                (key, "bold $text-primary"), name, outcome, (result.cause, _MUTED)
+            )
+            lines.append(line.truncate(width, ellipsis=True))
+        keys = "Press a key to simulate the failure, again for the next one, or i for the API."
+        return Content("\n").join([*lines, Content.styled(truncate_text(keys, width), _MUTED)])
     title = f"{truncate_text(loss.title, width - len(_RESTORE))}"
     lines = [Content.assemble((title, "bold $text-warning"), (_RESTORE, _MUTED))]
     for name, works, said in loss.states:
@@ -148,7 +81,6 @@ class TopologyView(VerticalScroll, can_focus=True):
     """Shows the topology diagram and the impact of simulated failures."""
 
     ALLOW_SELECT = False
-    _WIDEST: Final = 200
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("z", "lose('zone')", "Simulate AZ failure", show=False, id="topology.zone"),
@@ -168,24 +100,18 @@ class TopologyView(VerticalScroll, can_focus=True):
         super().__init__(id=id)
         self._loss = FailureImpactDisplay()
         self._lines = Fluid(id="loss")
-        self._picture = Fluid()
+        self._picture = ArchitecturePicture(id="topology-picture")
 
     def compose(self) -> ComposeResult:
         """Create the failure summary and the diagram."""
         yield self._lines
         yield self._picture
 
-    def show(self, design: Design, plan: Plan, loss: FailureImpactDisplay) -> None:
-        """Show the design's topology with ``loss`` applied."""
+    def show(self, evaluation: Evaluation, loss: FailureImpactDisplay) -> None:
+        """Show the design's architecture with ``loss`` applied."""
         self._loss = loss
-
-        def draw(width: int) -> Content:
-            if width <= _NARROWEST:
-                return Content("")
-            return render_topology_diagram(design, plan, min(width, self._WIDEST), loss.zones)
-
-        self._lines.show(lambda width: render_failure_impact(loss, max(width, _NARROWEST)))
-        self._picture.show(draw)
+        self._lines.show(lambda width: render_failure_impact(loss, evaluation, width))
+        self._picture.show_architecture(loss.architecture or describe_architecture(evaluation))
         self.refresh_bindings()
 
     def take_focus(self) -> None:

@@ -1,4 +1,4 @@
-"""Headers and rows for the Cost and Availability views."""
+"""The header and rows of the Cost view."""
 
 from __future__ import annotations
 
@@ -9,27 +9,12 @@ from decimal import Decimal
 
 from textual.content import Content
 
-from advisor.availability import (
-    Availability,
-    DowntimeBreakdown,
-    DowntimeTerm,
-    Sla,
-    describe_minutes,
-)
 from advisor.catalog import ProvenanceKind
 from advisor.catalog.freshness import is_stale, max_age_days
 from advisor.cost import Bill
 from advisor.cost.cost_drivers import find_cost_driver_field
 from advisor.cost.lines import Line
-from advisor.report.availability import format_frequency_and_duration
 from advisor.report.cost_estimate import count_stale_lines, describe_price_basis
-from advisor.report.downtime import (
-    API_LABEL,
-    DATA_LABEL,
-    WORKLOAD_LABEL,
-    format_downtime,
-    format_with_percent,
-)
 from advisor.report.prices import label_price_kind
 from advisor.report.text import capitalize_first
 from advisor.report.totals import (
@@ -38,7 +23,6 @@ from advisor.report.totals import (
     format_total,
     format_without_commitment,
 )
-from advisor.tui.summary import OUTCOMES, DesignSummary, format_total_downtime
 from advisor.tui.theme import BAR
 from advisor.tui.widgets.detail_list import (
     DetailRow,
@@ -50,9 +34,6 @@ from advisor.tui.widgets.detail_list import (
 _MUTED = "$foreground-muted"
 _BAR_CELLS = 20
 """The bar length for a category that makes up 100% of the cost."""
-
-
-# --- cost ----------------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True, slots=True)
@@ -215,95 +196,3 @@ def _render_line_item_detail(bundle: LineItemGroup, today: date) -> Content:
         parts.append((f"\n{origin.source}", _MUTED))
     parts.append(("\nEnter: go to the related question   v: find cheaper variants", _MUTED))
     return Content.assemble(*parts)
-
-
-# --- availability --------------------------------------------------------------------------------
-
-_DOWNTIME_TITLES = {
-    "serving": WORKLOAD_LABEL,
-    "api": API_LABEL,
-    "state": f"{DATA_LABEL} (per volume)",
-}
-
-
-def render_availability_header(summary: DesignSummary) -> Content:
-    """Render the downtime headline and the result against the availability target."""
-    verdict = summary.verdict
-    if verdict is None:
-        return Content.assemble(("No worker nodes", "bold"), ("   no target applies", _MUTED))
-    budget = format_downtime(verdict.budget_minutes)
-    return Content.assemble(
-        (f"Downtime {format_total_downtime(summary.serving)}\n", "bold"),
-        (f"Target {summary.target_percent:g}% allows {budget}: ", _MUTED),
-        OUTCOMES[verdict.outcome],
-    )
-
-
-def build_availability_rows(availability: Availability) -> list[DetailRow]:
-    """Build the rows for each downtime figure, largest cause first, and then the SLAs."""
-    rows: list[DetailRow] = []
-    for name, title in _DOWNTIME_TITLES.items():
-        rows += _build_downtime_section(name, title, getattr(availability, name))
-    rows.append(
-        build_heading_row("contracts", "AWS SLAs (refund terms, not used in the estimates above)")
-    )
-    return rows + [_build_sla_row(sla, i) for i, sla in enumerate(availability.slas)]
-
-
-def _build_downtime_section(
-    name: str, title: str, answer: DowntimeBreakdown
-) -> Sequence[DetailRow]:
-    if not answer.applies:
-        return [build_heading_row(name, title, "not applicable")]
-    ordered = sorted(answer.terms, key=lambda term: (term.beyond_layout, -term.minutes.base))
-    largest = max(term.minutes.base for term in ordered)
-    total, share = format_with_percent(answer.estimate.base), format_downtime(answer.own.base)
-    return [
-        build_heading_row(name, title, f"{total}, design-dependent {share}"),
-        *(_build_downtime_cause_row(name, term, largest) for term in ordered),
-    ]
-
-
-def _build_downtime_cause_row(answer: str, term: DowntimeTerm, largest: float) -> DetailRow:
-    low = describe_minutes(term.minutes.optimistic)
-    high = describe_minutes(term.minutes.pessimistic)
-    base = describe_minutes(term.minutes.base)
-
-    def draw(width: int) -> Content:
-        bar_width = 12 if width >= 70 else 0
-        length = round(term.minutes.base / largest * bar_width) if largest else 0
-        span = f"{low} to {high}"
-        room = width - 2 - bar_width - 1 - 10 - 24
-        return Content.assemble(
-            f"  {pad_or_truncate(term.title, room)} ",
-            ("█" * length + " " * (bar_width - length), "$primary"),
-            (f"{base:>10}", "bold"),
-            (f"{span:>24}", _MUTED),
-        )
-
-    detail = Content.assemble(
-        (term.title, "bold"),
-        f"   {base}/yr (range: {low} to {high})\n",
-        f"{capitalize_first(often)}. " if (often := format_frequency_and_duration(term)) else "",
-        f"{term.explanation}\n",
-        ("Evidence: ", _MUTED),
-        f"{term.kind.value}\n",
-        ("Parameters: ", _MUTED),
-        (", ".join(term.parameters), _MUTED),
-    )
-    return DetailRow(f"{answer}-{term.name}", draw, detail)
-
-
-def _build_sla_row(sla: Sla, position: int) -> DetailRow:
-    def draw(width: int) -> Content:
-        figure = f"{sla.percent:g}% {sla.period}"
-        room = width - 3 - len(figure)
-        return Content.assemble(f"  {pad_or_truncate(sla.subject, room)} ", (figure, _MUTED))
-
-    detail = Content.assemble(
-        (sla.subject, "bold"),
-        f"\n{sla.percent:g}% {sla.period}\n",
-        "If availability falls below this level, AWS refunds part of the charges.\n",
-        (f"{sla.source} ({sla.as_of})", _MUTED),
-    )
-    return DetailRow(f"sla-{position}", draw, detail)

@@ -1,0 +1,51 @@
+"""The texts in the border of the decision pane: its title and its keys."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from textual.content import Content
+
+from advisor.tui.decision.state import Previews
+from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, WARNING
+
+_KEYS: Final = {
+    QuestionKind.ONE: (("↑↓", "preview"),),
+    QuestionKind.LIST: (("↑↓", "preview"), ("→", "search all"), ("Tab", "skip")),
+    QuestionKind.MANY: (("Space", "toggle"), ("⏎", "continue")),
+    QuestionKind.SUBNETS: (("⏎", "edit"), ("Tab", "skip")),
+    QuestionKind.POOLS: (("p", "next node group"),),
+    QuestionKind.MORE: (("⏎", "show"), ("Tab", "skip")),
+    QuestionKind.ENTRY: (("⏎", "continue"), ("Esc", "other keys")),
+}
+_NUMBER_KEYS: Final = (("0-9", "type"), ("+ -", "adjust"), ("⏎", "continue"))
+
+
+def render_question_title(step: str, questions: Sequence[WizardQuestion], position: int) -> Content:
+    """Render the title of the question at ``position``, with its place in the step."""
+    if not questions:
+        return Content(f"{step}: other answers determine this step")
+    question = questions[position]
+    count = sum(each.kind is not QuestionKind.MORE for each in questions)
+    place = f"{step} {position + 1}/{count}" if position < count > 1 else step
+    return Content.assemble(
+        question.title,
+        f" of {question.pool}" if question.pool else "",
+        (f" · {place}", f"not bold {MUTED}"),
+        (f" · {ONE_WAY} irreversible" if question.one_way else "", f"not bold {WARNING}"),
+    )
+
+
+def render_key_hints(question: WizardQuestion | None, previews: Previews) -> Content:
+    """Render the keys that this kind of question adds to those in the footer."""
+    if question is None:
+        return Content()
+    keys = list(_NUMBER_KEYS if question.number else _KEYS[question.kind])
+    if previews.recommended is not None:
+        keys.append(("y", f"take {RECOMMENDED}"))
+    if question.decision is not None:
+        keys.append(("?", "background"))
+    hints = (Content.assemble((key, "bold $text-primary"), f" {text}") for key, text in keys)
+    return Content(" · ").join(hints)

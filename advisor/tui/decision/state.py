@@ -1,0 +1,34 @@
+"""What the decision pane knows about its question, besides the question itself."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from advisor.recommend import Advice, OptionRow
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Previews:
+    """The evaluated options of one question. They arrive while the question is on screen."""
+
+    rows: Mapping[int, OptionRow] = field(default_factory=dict)
+    """By the position of the option."""
+    advice: Advice | None = None
+    recommended: int | None = None
+    """The position of the recommended option."""
+    is_complete: bool = False
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class DecisionState:
+    """The display state of the active question."""
+
+    cursor: int = 0
+    previews: Previews = Previews()
+    typed: OptionRow | None = None
+    """The result of the value that is being typed."""
+    problem: str = ""
+    """Why the last input was rejected."""

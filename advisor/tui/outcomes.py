@@ -1,0 +1,41 @@
+"""The symbol, color and short name of a failure scenario's result."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from textual.content import Content
+
+from advisor.scenarios import Outcome, Scenario, ScenarioResult
+from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
+
+OUTCOME_SYMBOLS: Final = {
+    Outcome.UNAFFECTED: ("✓", SUCCESS),
+    Outcome.DEGRADED: ("▲", WARNING),
+    Outcome.DOWN: ("✖", ERROR),
+    Outcome.UNKNOWN: ("?", MUTED),
+}
+"""The symbol and style of each outcome. They match those of findings of the same gravity."""
+
+
+def name_failure(scenario: Scenario) -> str:
+    """Return the short title as an event. That of a failing component is only its name."""
+    title = scenario.short_title
+    return f"{title} fails" if scenario.title.endswith("fails") and "fails" not in title else title
+
+
+def describe_outcome(result: ScenarioResult) -> str:
+    """Name the outcome and what it applies to: ``survives``, ``API down``, ``apps degraded``."""
+    if result.outcome is Outcome.UNAFFECTED:
+        return "survives"
+    if result.outcome is Outcome.UNKNOWN:
+        return "unknown"
+    if result.api.outcome is result.workloads.outcome:
+        return f"all {result.outcome.value}"
+    return f"{'API' if result.api.outcome is result.outcome else 'apps'} {result.outcome.value}"
+
+
+def render_outcome(result: ScenarioResult) -> Content:
+    """Render the outcome with its symbol and color."""
+    symbol, style = OUTCOME_SYMBOLS[result.outcome]
+    return Content.styled(f"{symbol} {describe_outcome(result)}", style)

@@ -1,0 +1,110 @@
+"""Applies the answers that the user gives in the Design view."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, Final
+
+from advisor import decisions
+from advisor.errors import AdvisorError
+from advisor.tui.answers import describe_rejection, parse_typed_answer
+from advisor.tui.node_groups import (
+    PoolAction,
+    build_node_group_action_changes,
+    get_selected_node_group,
+)
+from advisor.tui.questions import QuestionKind, WizardQuestion
+
+if TYPE_CHECKING:
+    from advisor.recommend import OptionRow
+    from advisor.tui.navigation import NavigationState
+    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.widgets.question_pane import QuestionPane
+
+_MAX_CHANGES_LISTED: Final = 3
+
+
+class AnswerController:
+    """Changes the design for an answer. Each method returns whether the answer was accepted."""
+
+    def __init__(self, pane: QuestionPane, work: OpenDesign, look: NavigationState) -> None:
+        self._pane, self._work, self._look = pane, work, look
+        self.has_notice = False
+        """Whether the next key should dismiss a notification, which covers the picture."""
+
+    def select(self, question: WizardQuestion, value: Any) -> bool:
+        """Apply ``value`` as the answer to ``question``."""
+        if question.kind is QuestionKind.POOLS:
+            return self._change_node_groups(value)
+        decision, before = question.decision, self._work.design
+        assert decision is not None
+        try:
+            row = self._work.session.preview(decision, value, question.pool)
+            self._work.answer(decision, value, question.pool)
+        except AdvisorError as problem:
+            self._show_rejection(question, problem)
+            return False
+        if decision.id == "pool-name":
+            self._look.sight = replace(self._look.sight, pool=value)
+        self._pane.update_state(problem="", typed=None)
+        self._announce_dependent_changes(row)
+        if notes := decisions.describe_region_change(before, self._work.design.placement.region):
+            self._pane.notify("\n".join(notes), title="Region changed", timeout=12, markup=False)
+            self.has_notice = False  # these notes need time to read
+        return True
+
+    def enter_text(self, question: WizardQuestion, text: str) -> bool:
+        """Parse ``text`` and apply it. Text that the user left unchanged changes nothing."""
+        if text == question.text and not (question.assumed and text):
+            return True
+        try:
+            value = parse_typed_answer(question, text, self._work.design)
+        except AdvisorError as problem:
+            self._show_rejection(question, problem)
+            return False
+        return self.select(question, value)
+
+    def take_recommendation(self, question: WizardQuestion) -> bool:
+        """Apply the recommended answer, if the question has one."""
+        if question.decision is None:
+            return False
+        recommendation = self._work.session.advise(question.decision, question.pool).recommendation
+        if recommendation is None:
+            return False
+        is_given = recommendation.is_current and not question.assumed
+        return is_given or self.select(question, recommendation.value)
+
+    def _announce_dependent_changes(self, row: OptionRow) -> None:
+        lines = [f"{change.title}: {change.after}" for change in row.dependent_changes]
+        if rest := lines[_MAX_CHANGES_LISTED:]:
+            lines[_MAX_CHANGES_LISTED:] = [f"and {len(rest)} more"]
+        if lines:
+            self._pane.notify("\n".join(lines), title="Also changed", timeout=6, markup=False)
+            self.has_notice = True
+
+    def _show_rejection(self, question: WizardQuestion, problem: AdvisorError) -> None:
+        current = self._pane.current
+        if current is not None and current.key == question.key:
+            self._pane.update_state(problem=describe_rejection(problem))
+            return
+        reason = describe_rejection(problem).removesuffix(".")
+        text = f"{reason}. The value is still {question.answer}."
+        self._pane.notify(text, title=question.title, severity="warning", markup=False)
+
+    def _change_node_groups(self, value: PoolAction | str) -> bool:
+        """Select, add, duplicate or remove a node group."""
+        if not isinstance(value, PoolAction):
+            self._look.sight = replace(self._look.sight, pool=value)
+            return True
+        design = self._work.design
+        shown = get_selected_node_group(design, self._look.sight.pool)
+        changes, pool = build_node_group_action_changes(
+            value, design, shown.name if shown else None
+        )
+        try:
+            if self._work.apply(changes, f"{value.value} a node group"):
+                self._look.sight = replace(self._look.sight, pool=pool)
+        except AdvisorError as problem:
+            self._pane.notify(describe_rejection(problem), severity="warning", markup=False)
+            return False
+        return True

@@ -1,0 +1,64 @@
+"""The widget that draws the recommendation and the option table of the active question."""
+
+from __future__ import annotations
+
+from textual import events
+from textual.content import Content
+from textual.geometry import Size
+from textual.widget import Widget
+
+from advisor.tui.decision.layout import DecisionLayout
+from advisor.tui.decision.state import DecisionState
+from advisor.tui.decision.table import TableLine
+from advisor.tui.messages import OptionClicked
+from advisor.tui.questions import WizardQuestion
+
+
+class DecisionText(Widget):
+    """Draws a question in as many lines as it needs, up to ``max_lines``."""
+
+    ALLOW_SELECT = False
+    DEFAULT_CSS = "DecisionText { height: auto; text-wrap: nowrap; }"
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._question: WizardQuestion | None = None
+        self._state = DecisionState()
+        self._max_lines = 0
+        self._fitted: tuple[int, DecisionLayout] | None = None
+        self._drawn: tuple[int, list[TableLine]] | None = None
+
+    def show(self, question: WizardQuestion | None, state: DecisionState, max_lines: int) -> None:
+        """Draw ``question`` in this state. Moving the cursor reuses the layout."""
+        old = (self._question, self._state.previews, self._state.problem, self._max_lines)
+        if old != (question, state.previews, state.problem, max_lines):
+            self._fitted = None
+        self._question, self._state, self._max_lines = question, state, max_lines
+        self._drawn = None
+        # Only a height change needs a new layout of the screen. Otherwise, a repaint is enough.
+        width, height = self.size if self.outer_size else (0, 0)
+        self.refresh(layout=not width or len(self._list_lines(width)) != height)
+
+    def _list_lines(self, width: int) -> list[TableLine]:
+        if self._question is None:
+            return []
+        if self._fitted is None or self._fitted[0] != width:
+            layout = DecisionLayout(self._question, self._state, max(width, 20), self._max_lines)
+            self._fitted = width, layout
+        if self._drawn is None or self._drawn[0] != width:
+            self._drawn = width, self._fitted[1].draw(self._state)
+        return self._drawn[1]
+
+    def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
+        """Return the number of lines."""
+        return len(self._list_lines(width))
+
+    def render(self) -> Content:
+        """Render the lines for the current width."""
+        return Content("\n").join(line.text for line in self._list_lines(self.size.width))
+
+    def on_click(self, event: events.Click) -> None:
+        """Report the clicked option."""
+        offset, lines = event.get_content_offset(self), self._list_lines(self.size.width)
+        if offset is not None and offset.y < len(lines):
+            self.post_message(OptionClicked(lines[offset.y].option))

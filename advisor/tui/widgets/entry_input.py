@@ -1,0 +1,85 @@
+"""The input for a typed answer."""
+
+from __future__ import annotations
+
+from typing import ClassVar, Final
+
+from textual import events
+from textual.binding import Binding, BindingType
+from textual.widgets import Input
+
+from advisor.tui.messages import TextEntered, Typing
+from advisor.tui.questions import WizardQuestion
+
+_NAVIGATION_KEYS: Final = frozenset("[]?/")
+"""No answer starts with one of these, so they keep their commands until the user types."""
+
+
+class EntryInput(Input):
+    """The input of the active question. Up, Down and Tab move to the adjacent questions."""
+
+    BINDINGS: ClassVar[list[BindingType]] = [
+        Binding("enter", "submit", "Apply and continue", id="entry.take"),
+    ]
+
+    def __init__(self, question: WizardQuestion) -> None:
+        super().__init__(compact=True, select_on_focus=False)
+        self.question = question
+        self._submitted = question.text
+
+    def show(self, question: WizardQuestion) -> None:
+        """Show the answer to ``question``, but keep what the user has typed for it."""
+        is_same = (question.key, question.text) == (self.question.key, self.question.text)
+        self.question = question
+        self.placeholder = question.range or "not set"
+        self.set_class(question.number, "-number")
+        if not is_same or not self.has_focus:
+            self.reset()
+
+    def reset(self) -> None:
+        """Show the design's value, selected so that typing replaces it."""
+        with self.prevent(Input.Changed):
+            self.value = self._submitted = self.question.text
+        self.select_all()
+
+    def start_typing(self, text: str) -> None:
+        """Take the focus and replace the value with ``text``."""
+        self.screen.set_focus(self)
+        self.value = text
+        self.cursor_position = len(text)
+
+    def submit_if_changed(self) -> None:
+        """Submit a typed value that the user is leaving without pressing Enter."""
+        if self.value != self._submitted:
+            self._submitted = self.value
+            self.post_message(TextEntered(self.question, self.value))
+
+    def check_consume_key(self, key: str, character: str | None) -> bool:
+        """Return whether the key is text rather than a command."""
+        return not self._is_command(character) and super().check_consume_key(key, character)
+
+    def _is_command(self, character: str | None) -> bool:
+        is_untouched = self.value == self.question.text and self.selected_text == self.value
+        return is_untouched and character in _NAVIGATION_KEYS
+
+    def on_key(self, event: events.Key) -> None:
+        """Let a navigation key pass through to its binding."""
+        if self._is_command(event.character):
+            event.prevent_default()
+
+    def on_input_submitted(self, event: Input.Submitted) -> None:
+        """Submit the typed answer on Enter."""
+        event.stop()
+        self._submitted = event.value
+        self.post_message(TextEntered(self.question, event.value, finished=True))
+
+    def on_input_blurred(self, event: Input.Blurred) -> None:
+        """Submit a changed answer when the input loses the focus."""
+        event.stop()
+        self.submit_if_changed()
+
+    def on_input_changed(self, event: Input.Changed) -> None:
+        """Request a preview while a number is being typed."""
+        event.stop()
+        if self.question.number and self.has_focus:
+            self.post_message(Typing(self.question, event.value))

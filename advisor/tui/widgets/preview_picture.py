@@ -1,0 +1,73 @@
+"""The architecture picture that follows the cursor of the option table."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+
+from advisor.report.architecture import Architecture, describe_architecture
+from advisor.report.architecture.zone_failure import mark_zone_failure
+from advisor.scenarios import ScenarioId
+from advisor.tui.theme import ERROR
+from advisor.tui.widgets.architecture import MAX_NODE_GROUPS, ArchitecturePicture
+
+if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
+
+_HINTS: Final = {False: "z fail an AZ", True: "z next AZ · Esc restore"}
+
+
+class PreviewPicture(ArchitecturePicture):
+    """Draws the design that an option leads to against the current one, with or without an AZ."""
+
+    def __init__(self, evaluation: Evaluation) -> None:
+        super().__init__(id="picture", classes="pane")
+        self._current = self._previewed = evaluation
+        self._option = ""
+        self._baseline: Architecture | None = None
+        self._failures = 0
+        """How often the user has asked to fail an AZ since all were last up."""
+
+    @property
+    def has_failure(self) -> bool:
+        """Whether an AZ is down."""
+        return bool(self._failures)
+
+    def preview(self, current: Evaluation, previewed: Evaluation, option: str) -> None:
+        """Draw ``previewed``, which results from selecting ``option`` in the current design."""
+        if current is not self._current:
+            self._baseline = None
+        elif self._baseline and (previewed is self._previewed and option == self._option):
+            return
+        self._current, self._previewed, self._option = current, previewed, option
+        self._draw()
+
+    def fail_next_zone(self) -> None:
+        """Fail the AZ whose loss is worst, then each of the others, and then none."""
+        self._failures = (self._failures + 1) % (len(self._previewed.design.placement.zones) + 1)
+        self._draw()
+
+    def restore_zones(self) -> None:
+        """End the failure."""
+        self._failures = 0
+        self._draw()
+
+    def _draw(self) -> None:
+        baseline = self._baseline = self._baseline or _describe(self._current)
+        is_current = self._previewed is self._current
+        architecture = baseline if is_current else _describe(self._previewed)
+        title = Content("Architecture" if is_current else f"Preview: {self._option}")
+        if self._failures:
+            scenarios = self._previewed.scenarios
+            worst = scenarios[ScenarioId.ZONE].zone
+            zones = sorted(self._previewed.design.placement.zones, key=lambda name: name != worst)
+            zone = zones[min(self._failures, len(zones)) - 1]
+            architecture = mark_zone_failure(architecture, zone, scenarios.fail_zone(zone))
+            title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
+        self.border_title, self.border_subtitle = title, _HINTS[self.has_failure]
+        self.show_architecture(architecture, baseline)
+
+
+def _describe(evaluation: Evaluation) -> Architecture:
+    return describe_architecture(evaluation, max_node_groups=MAX_NODE_GROUPS)

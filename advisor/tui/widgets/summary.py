@@ -1,0 +1,66 @@
+"""The widgets that keep a design's cost and requirements in view."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from textual.content import Content
+from textual.widget import Widget
+
+from advisor.tui.messages import ViewChosen
+from advisor.tui.summary import render_summary, render_summary_line
+
+if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
+
+
+class SummaryPane(Widget):
+    """The cost, the requirements, the failure scenarios and the findings, as far as they fit."""
+
+    ALLOW_SELECT = False
+
+    def __init__(self, evaluation: Evaluation) -> None:
+        super().__init__(id="requirements", classes="pane")
+        self.border_title = "Requirements"
+        self._evaluation = evaluation
+
+    def show(self, evaluation: Evaluation) -> None:
+        """Draw the figures of ``evaluation``."""
+        if evaluation is not self._evaluation:
+            self._evaluation = evaluation
+            self.refresh()
+
+    def render(self) -> Content:
+        """Render the figures for the current size."""
+        return Content("\n").join(render_summary(self._evaluation, *self.size))
+
+    def on_click(self) -> None:
+        """Open the Availability view, which explains the scenarios."""
+        self.post_message(ViewChosen("availability"))
+
+
+class SummaryBar(Widget):
+    """The cost and the requirements on one line, wherever the summary pane is not shown."""
+
+    ALLOW_SELECT = False
+
+    def __init__(self, evaluation: Evaluation) -> None:
+        super().__init__(id="summary")
+        self._evaluation = evaluation
+        self._change = ""
+
+    def show(self, evaluation: Evaluation, change: str = "") -> None:
+        """Draw the figures of ``evaluation``. ``change`` is the effect of the last edit."""
+        self._evaluation, self._change = evaluation, change
+        self.refresh()
+
+    def render(self) -> Content:
+        """Render the figures, followed by as much of the last change as fits."""
+        line = render_summary_line(self._evaluation, self.size.width)
+        if self._change and self.size.width - line.cell_length > len("   -$1,000/month"):
+            line += Content.styled(f"   {self._change}", "$text-secondary")
+        return line.truncate(self.size.width, ellipsis=True)
+
+    def on_click(self) -> None:
+        """Open the Findings view."""
+        self.post_message(ViewChosen("findings"))
