@@ -63,6 +63,12 @@ async def test_the_wizard_tells_what_it_left_out(wizard: Callable[..., AdvisorAp
         )
 
 
+NEED_A_CONTEXT = {
+    *("Back", "Design", "Increase value", "Decrease value", "Leave the input"),
+    *("Take ★", "Search the list", "Resize nodes"),
+}
+
+
 async def test_the_palette_knows_every_key_of_the_design(
     wizard: Callable[..., AdvisorApp],
 ) -> None:
@@ -73,8 +79,6 @@ async def test_the_palette_knows_every_key_of_the_design(
         groups = ("view", "design", "step", "question", "export", "finding", "topology")
         named = {each.what for each in list_key_commands() if each.id.split(".")[0] in groups}
         # Those that have nothing to do at the first question.
-        assert named - {"Back", "Cancel", "Design", "Increase value", "Decrease value"} <= set(
-            offered
-        )
+        assert named - NEED_A_CONTEXT <= set(offered)
         offered["Simulate AZ failure"].callback()
         assert "down at peak" in await until(pilot, lambda text: "down at peak" in text)

@@ -108,8 +108,8 @@ class FindScreen(ModalScreen[SearchItem | None]):
             return abs(position - given)
 
         lines = [
-            f"{pad_or_truncate(choices[position].label, 34)} {summarize_option(previews.rows[position])}"
-            for position in sorted(sorted(previews.rows, key=near)[:_EFFECTS])
+            f"{pad_or_truncate(choices[at].label, 34)} {summarize_option(previews.rows[at])}"
+            for at in sorted(sorted(previews.rows, key=near)[:_EFFECTS])
         ]
         self._show_preview("\n".join(lines))
 

@@ -205,7 +205,7 @@ def _build_finding_row(finding: Finding) -> DetailRow:
 
     def draw(width: int) -> Content:
         right = _get_step_or_waiver_label(finding, step) if width >= 70 else ""
-        room = width - 2 - 9 - len(right) - 1
+        room = width - 3 - max(8, len(finding.rule)) - len(right) - 1
         return Content.assemble(
             (f"{glyph} ", style),
             (f"{finding.rule:<8} ", _MUTED),
@@ -234,7 +234,7 @@ def _get_step_or_waiver_label(finding: Finding, step: str) -> str:
 def _build_unused_waiver_row(waiver: Waiver) -> DetailRow:
     def draw(width: int) -> Content:
         right = f"until {waiver.until}" if width >= 70 else ""
-        room = width - 2 - 9 - len(right) - 1
+        room = width - 3 - max(8, len(waiver.rule)) - len(right) - 1
         return Content.assemble(
             (f"{WAIVED} {waiver.rule:<8} ", _MUTED),
             f"{pad_or_truncate(waiver.reason, room)} ",
