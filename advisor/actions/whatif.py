@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
+from advisor import whatif
 from advisor.actions.load import Cluster
-from advisor.topology import failure_graph
-from advisor.whatif import FailureSimulation, OutageMitigation, find_mitigations, load_incidents
-from advisor.whatif import simulate_failure as what_if
+from advisor.scenarios import ScenarioResult, get_scenario
+from advisor.whatif import FailureSimulation, OutageMitigation, find_cheapest_fix, find_mitigations
 from advisor.whatif.drains import DrainSimulation, simulate_drains
 from advisor.whatif.pending_fixes import ADD_NODE_GROUP
 
@@ -35,12 +36,11 @@ class FailureResult:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class ScenarioResult:
-    """The impact of a standard scenario, with the ``whatif`` options that simulate it."""
+class ScenarioFix(NamedTuple):
+    """The result of a scenario, and the cheapest design change that improves it, if any."""
 
-    options: tuple[str, str]
-    result: FailureResult
+    result: ScenarioResult
+    fix: OutageMitigation | None
 
 
 def simulate_failure(
@@ -48,7 +48,7 @@ def simulate_failure(
 ) -> FailureResult:
     """Fail ``parts``, such as ``zone:a``, and whatever a published ``incident`` affected."""
     context = cluster.context
-    impact = what_if(
+    impact = whatif.simulate_failure(
         cluster.design_evaluation, context.catalog, context.parameters, parts, incident
     )
     return FailureResult(cluster, impact)
@@ -59,24 +59,21 @@ def simulate_node_drains(cluster: Cluster) -> DrainSimulation:
     return simulate_drains(cluster.design, cluster.context.catalog)
 
 
-def simulate_standard_scenarios(cluster: Cluster) -> list[ScenarioResult]:
-    """Fail one instance of each kind, each AZ, each published incident and the Region in turn."""
-    scenarios = [
-        ScenarioResult(("--fail", part), simulate_failure(cluster, [part]))
-        for part in _iter_standard_parts(cluster)
+def simulate_scenario(cluster: Cluster, name: str) -> FailureResult:
+    """Simulate the worst case of a scenario. Raises ``AdvisorError`` if the name is unknown."""
+    scenario = get_scenario(name)
+    return FailureResult(cluster, whatif.simulate_scenario(cluster.design_evaluation, scenario.id))
+
+
+def list_scenario_fixes(cluster: Cluster) -> list[ScenarioFix]:
+    """Return every scenario's result with its cheapest fix."""
+    evaluation, context = cluster.design_evaluation, cluster.context.without_rules()
+    return [
+        ScenarioFix(
+            result, find_cheapest_fix(evaluation, result, context.catalog, context.evaluate)
+        )
+        for result in evaluation.scenarios
     ]
-    for incident in load_incidents():
-        result = simulate_failure(cluster, (), incident)
-        if all(each.result.impact.lost != result.impact.lost for each in scenarios):
-            scenarios.append(ScenarioResult(("--incident", incident), result))
-    return [*scenarios, ScenarioResult(("--fail", "region"), simulate_failure(cluster, ["region"]))]
-
-
-def _iter_standard_parts(cluster: Cluster) -> Iterator[str]:
-    parts = failure_graph(cluster.design, cluster.context.catalog).parts.values()
-    for kind in ("node", "machine", "nat"):
-        yield from [part.name for part in parts if part.kind == kind][:1]
-    yield from (part.name for part in parts if part.kind == "zone")
 
 
 @lru_cache(maxsize=8)  # every standard scenario asks for the same pods

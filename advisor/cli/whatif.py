@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 import click
 
 from advisor import api
@@ -22,8 +24,11 @@ from advisor.cli.output import (
 from advisor.cli.scheduling import describe_scheduling, has_pending_pods
 from advisor.errors import ExitCode
 
+if TYPE_CHECKING:
+    from advisor.actions.whatif import FailureResult
 
-@click.command("whatif", short_help="Simulate the failure of an AZ, node or NAT gateway.")
+
+@click.command("whatif", short_help="Show what happens when an AZ, a node or a service fails.")
 @click.argument("design", type=DESIGN)
 @click.option(
     "--fail",
@@ -31,6 +36,12 @@ from advisor.errors import ExitCode
     multiple=True,
     metavar="PART",
     help="Component to fail, such as zone:eu-central-1b, nat:a or region. Repeatable.",
+)
+@click.option(
+    "--scenario",
+    metavar="NAME",
+    help="Show one scenario in detail: node, control-plane-node, zone, zone-degraded, nat-gateway, "
+    "load-balancer-node, no-launches, sts, image-pulls, spot, dns or region.",
 )
 @click.option("--incident", metavar="NAME", help="Replay this past outage against the design.")
 @click.option(
@@ -49,6 +60,7 @@ from advisor.errors import ExitCode
 def whatif(
     design: str,
     fail: tuple[str, ...],
+    scenario: str | None,
     incident: str | None,
     drill: bool,
     drain: bool,
@@ -56,22 +68,30 @@ def whatif(
     output_format: str,
     common: CommonOptions,
 ) -> int:
-    """Simulate a failure and show its impact, duration and recovery.
+    """Show what a failure does to the workloads and the API, and the cheapest fix.
 
-    DESIGN is a saved design, a preset or another tool's file. Without --fail or --incident, the
-    output summarizes the standard scenarios. With -v, it also lists recovery times, single points
-    of failure and the double failures that cause an outage.
+    DESIGN is a saved design, a preset or another tool's file. By default, the output is a table of
+    all failure scenarios. --scenario, --fail and --incident show one failure in detail. With -v, it
+    also lists recovery times, single points of failure and pairs of failures that cause an outage.
 
     With --load, the output names each workload that stays Pending after rescheduling. Exits with 1
     if pods stay Pending even without a failure.
     """
+    from advisor.actions.whatif import simulate_failure, simulate_scenario
+
     if drain and (fail or incident or drill):
         raise click.UsageError("Cannot combine --drain with --fail, --incident or --drill.")
+    if scenario is not None and (fail or incident or drain):
+        raise click.UsageError("Cannot combine --scenario with --fail, --incident or --drain.")
     cluster = common.load_with_manifests(design)
     if drain:
         _print_drains(cluster, output_format)
+    elif scenario is not None:
+        result = simulate_scenario(cluster, scenario)
+        _print_failure(result, output_format, drill=drill, verbose=verbose)
     elif fail or incident or drill:
-        _print_failure(cluster, fail, incident, output_format, drill=drill, verbose=verbose)
+        result = simulate_failure(cluster, fail, incident)
+        _print_failure(result, output_format, drill=drill, verbose=verbose)
     else:
         _print_scenarios(cluster, output_format, verbose=verbose)
     if not has_pending_pods(cluster):
@@ -93,27 +113,18 @@ def _print_drains(cluster: api.Cluster, output_format: str) -> None:
 
 
 def _print_failure(
-    cluster: api.Cluster,
-    fail: tuple[str, ...],
-    incident: str | None,
-    output_format: str,
-    *,
-    drill: bool,
-    verbose: bool,
+    result: FailureResult, output_format: str, *, drill: bool, verbose: bool
 ) -> None:
-    from advisor.actions.whatif import simulate_failure
-    from advisor.report.availability import whatif_data, whatif_text
     from advisor.report.summary.whatif import summarize_failure
+    from advisor.report.whatif import whatif_data, whatif_text
 
-    design = cluster.reference
-    result, evaluation = simulate_failure(cluster, fail, incident), cluster.design_evaluation
+    cluster = result.cluster
+    design, evaluation = cluster.reference, cluster.design_evaluation
     if drill:
         from advisor.report.game_day import runbook_text
 
-        parameters = cluster.context.parameters.with_overrides(
-            cluster.design.assumptions.availability
-        )
-        click.echo(runbook_text(result.impact, evaluation, parameters.base), nl=False)
+        timings = result.impact.cluster.timings
+        click.echo(runbook_text(result.impact, evaluation, timings), nl=False)
     elif output_format == "json":
         data = whatif_data(result.impact, result.find_mitigations(), evaluation, design)
         write_json(data | input_data(cluster))
@@ -126,19 +137,16 @@ def _print_failure(
 
 
 def _print_scenarios(cluster: api.Cluster, output_format: str, *, verbose: bool) -> None:
-    """Print the table of standard scenarios. JSON and -v have one full result per scenario."""
-    from advisor.actions.whatif import simulate_standard_scenarios
-    from advisor.report.availability import whatif_data, whatif_text
+    """Print the table of scenarios. JSON and -v have one full result per scenario."""
+    from advisor.actions.whatif import list_scenario_fixes, simulate_scenario
     from advisor.report.summary.whatif import summarize_scenarios
+    from advisor.scenarios import ScenarioId
 
-    scenarios = simulate_standard_scenarios(cluster)
     if output_format == "text":
-        click.echo(summarize_scenarios(scenarios, detect_screen()), nl=False)
-    if output_format == "text" and not verbose:
-        return
-    for result in (each.result for each in scenarios):
-        details = (result.impact, result.find_mitigations(), cluster.design_evaluation)
-        if output_format == "json":
-            write_json(whatif_data(*details, cluster.reference) | input_data(cluster))
-        else:
-            click.echo(f"\n{whatif_text(*details, cluster.reference)}", nl=False)
+        fixes = list_scenario_fixes(cluster)
+        click.echo(summarize_scenarios(cluster, fixes, detect_screen()), nl=False)
+    for scenario in ScenarioId if verbose or output_format == "json" else ():
+        if output_format == "text":
+            click.echo()
+        result = simulate_scenario(cluster, scenario)
+        _print_failure(result, output_format, drill=False, verbose=True)

@@ -16,7 +16,8 @@ from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import ApplicationVolume
-from advisor.report.availability import label_state
+from advisor.report.summary.markdown import escape_text
+from advisor.scenarios import Outcome
 from advisor.topology import ClusterComponent
 from advisor.whatif import FailureSimulation
 
@@ -55,16 +56,15 @@ def runbook_text(found: FailureSimulation, evaluation: Evaluation, scenario: Sce
     Raises:
         AdvisorError: the failure is not that of exactly one AZ or node.
     """
-    part = found.lost[0]
-    if len(found.lost) > 1 or part.kind not in ("zone", "node"):
+    if len(found.lost) != 1 or found.lost[0].kind not in ("zone", "node"):
         raise AdvisorError(
             "--drill supports the failure of exactly one AZ or one node.",
             hint="Other failures cannot be rolled back step by step. Try: --fail zone:"
             f"{evaluation.design.placement.zones[0]} --drill",
         )
-    broken = [
-        f"{label_state(state.name)}: {state.said}" for state in found.states if not state.works
-    ]
+    part = found.lost[0]
+    failing = (state for state in found.states if not state.works)
+    broken = [escape_text(f"{state.label}: {state.said}") for state in failing]
     steps = list(_build_steps(part, found, evaluation, scenario, survives=not broken))
     lines = [
         f"# Game day runbook for {evaluation.design.name}: failure of {part.title}",
@@ -78,8 +78,10 @@ def runbook_text(found: FailureSimulation, evaluation: Evaluation, scenario: Sce
         "",
     ]
     if broken:
+        is_unknown = found.impact.outcome is Outcome.UNKNOWN
+        verdict = "may not survive" if is_unknown else "would not survive"
         lines += [
-            "**This cluster would not survive the failure,** so the runbook does not inject it:",
+            f"**This cluster {verdict} the failure,** so the runbook does not inject it:",
             *(f"- {said}" for said in broken),
             "",
         ]
@@ -152,7 +154,7 @@ def _build_health_check_step(
     ]
     if not evaluation.design.control_plane.managed:
         run.append("kubectl -n kube-system get pods -o wide | grep etcd")
-        members = found.graph.working("etcd", found.graph.works([()]))[1]
+        members = len(found.cluster.control_plane.members)
         see.append(f"All etcd members ({members}) are Running, each on a separate instance.")
     return RunbookStep(
         "Check cluster health",
@@ -175,7 +177,7 @@ def _build_drain_steps(
         "any other node is cordoned.",
         (f"kubectl uncordon {nodes}",),
     )
-    room = next(state.said for state in found.states if state.name == "Room")
+    room = next(escape_text(state.said) for state in found.states if state.name == "Room")
     see = [
         "Pods start on other nodes and become Ready within a minute. Users see no errors.",
         f"Predicted capacity: {room}",
@@ -321,7 +323,7 @@ def _list_expected_events(
     found: FailureSimulation, scenario: Scenario, *, managed: bool
 ) -> Iterator[str]:
     """Yield the expected events of the AZ isolation, each with its time."""
-    states = {state.name: state.said for state in found.states}
+    states = {state.name: escape_text(state.said) for state in found.states}
     silent = scenario.node_detect_seconds
     evicted = silent + scenario.node_evict_seconds
     if managed:

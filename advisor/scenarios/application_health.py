@@ -60,22 +60,17 @@ def check_application(application: ApplicationModel, situation: Situation) -> Se
 def _count_hosts(application: ApplicationModel, situation: Situation) -> _Hosts:
     workers, failed = situation.cluster.workers, situation.failure.zones
     losses = [situation.losses[index] for index in workers.list_hosts(application)]
-    selected = workers.list_selected_zones(application)
-    occupied, usable, lost, left = set(), set(), 0, 0
-    # A group that is scaled to zero has no pods to lose, but its AZs can still fail.
-    is_empty = not any(loss.lost or loss.healthy for loss in losses)
+    zones = workers.list_occupied_zones(application)
+    down, lost, left = set(zones), 0, 0
     for loss in losses:
-        for zone, before in loss.group.nodes.items():
-            if selected and zone not in selected:
+        for zone in zones:
+            if (before := loss.group.nodes.get(zone)) is None:
                 continue
             after = loss.left[zone]
             lost, left = lost + before - after, left + after
-            # A NodePool launches nodes in each AZ that a spread constraint asks for.
-            if before or is_empty or (loss.group.is_node_pool and application.zone_spread):
-                occupied.add(zone)
-                if zone not in failed and (after or not before or loss.can_launch):
-                    usable.add(zone)
-    return _Hosts(len(occupied), len(occupied - usable), lost, left)
+            if zone not in failed and (after or loss.can_launch or not loss.lost):
+                down.discard(zone)
+    return _Hosts(len(zones), len(down), lost, left)
 
 
 def _check_pods(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.plan.autoscaling import SettledCluster
@@ -25,6 +26,7 @@ from advisor.scenarios.failure import (
 from advisor.scenarios.network_health import check_egress, check_ingress
 from advisor.scenarios.outcomes import (
     API,
+    CAPACITY,
     DATA,
     INGRESS,
     Impact,
@@ -33,7 +35,7 @@ from advisor.scenarios.outcomes import (
     report_unknown,
 )
 from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, StrandedWorkload, reschedule
-from advisor.scheduling import PendingCause
+from advisor.scenarios.unprotected import explain_stranded
 
 _SMALL_CLUSTER: Final = 50
 """The largest cluster in which Kubernetes stops evictions from a mostly unhealthy AZ."""
@@ -61,6 +63,11 @@ class Assessment(NamedTuple):
     def api(self) -> Impact:
         """The impact on the Kubernetes API."""
         return self.states[0].impact
+
+    @property
+    def capacity(self) -> Impact:
+        """The impact on the capacity for the peak."""
+        return next(state.impact for state in self.states if state.name == CAPACITY)
 
 
 def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assessment:
@@ -166,7 +173,8 @@ def _reschedule_pods(
     loss_key = NodeLoss(failure.zones, frozenset(nodes)), tuple(limits.items())
     if loss_key not in cluster.simulations:
         settled = workers.settled_at_peak or workers.settled
-        cluster.simulations[loss_key] = reschedule(settled, loss_key[0], limits)
+        pods = reschedule(settled, loss_key[0], limits)
+        cluster.simulations[loss_key] = replace(pods, at_peak=bool(workers.settled_at_peak))
     return cluster.simulations[loss_key]
 
 
@@ -192,10 +200,8 @@ def _iter_application_health(
         health = check_application(application, situation)
         simulated = stranded.pop(application.name, None)
         if simulated and simulated.impact.outcome.rank >= health.impact.outcome.rank:
-            if simulated.impact.outcome is health.impact.outcome:
-                simulated = simulated._replace(
-                    impact=health.impact, unprotected=health.unprotected or simulated.unprotected
-                )
+            if simulated.impact.outcome is health.impact.outcome and not health.works:
+                simulated = health._replace(detail=simulated.detail)
             health = simulated
         yield health, health if application.critical else _soften(health)
     yield from ((health, _soften(health)) for health in stranded.values())  # add-ons
@@ -218,9 +224,11 @@ def _describe_stranded(
         impact = Impact(Outcome.UNAFFECTED, "new nodes take the Pending pods", seconds)
         return ServiceHealth(pending.name, impact, f"{detail}; the autoscaler can add nodes")
     outcome = Outcome.DEGRADED if workload.available else Outcome.DOWN
-    unprotected = bool(situation.failure.zones) and pending.cause == PendingCause.SPREAD
+    unprotected = explain_stranded(pending) if situation.failure.zones else None
     cause = f"pods of {pending.name} stay Pending"
-    return ServiceHealth(pending.name, Impact(outcome, cause), detail, unprotected)
+    if unprotected is not None:
+        cause = f"{unprotected.name} {unprotected.reason}"
+    return ServiceHealth(pending.name, Impact(outcome, cause), detail, unprotected is not None)
 
 
 def _check_data(

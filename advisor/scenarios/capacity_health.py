@@ -68,7 +68,7 @@ def _compare_with_peak(
     eventually = workers.compute_served_share(counts, zone_lost=zone_lost)
     if pods is not None and pods.method == Method.SIMULATED:
         waiting = pods.count_waiting_for_nodes()
-        if waiting or workers.settled_at_peak is None:
+        if waiting or not pods.at_peak:
             now = min(now, _NEARLY_ALL)
         if pods.count_left_waiting() or (now < 1 and sum(counts) <= healthy):
             eventually = min(eventually, _NEARLY_ALL)

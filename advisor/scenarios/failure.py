@@ -15,6 +15,7 @@ SPOT: Final = "spot"
 EC2_API: Final = "aws:ec2"
 ELB_API: Final = "aws:elb"
 NLB: Final = "aws:nlb"
+ALB: Final = "aws:alb"
 STS: Final = "aws:sts"
 ROUTE_53: Final = "aws:dns"
 VPC_DNS: Final = "vpc-dns"
@@ -28,6 +29,7 @@ SERVICE_TITLES: Final = {
     ROUTE_53: "AWS DNS (Route 53)",
     LAUNCHES: "EC2 instance launches",
     NLB: "Network Load Balancer health checks",
+    ALB: "ALBs that use AWS WAF or sticky sessions",
     VPC_DNS: "the VPC's DNS resolver",
     REGISTRIES: "all container registries",
     PUBLIC_REGISTRIES: "the container registries outside AWS",

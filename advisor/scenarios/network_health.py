@@ -8,6 +8,7 @@ from typing import Final
 from advisor.model.vocabulary import LoadBalancerKind, ServiceDns, TargetType
 from advisor.scenarios.cluster import SHARED_NAT, RunningCluster
 from advisor.scenarios.failure import (
+    ALB,
     NLB,
     REGION,
     REGION_NETWORK,
@@ -42,7 +43,7 @@ def check_ingress(
     if REGION_NETWORK in names:
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, "requests fail in every AZ"))
     failed_nodes = failure.list_qualifiers("balancer-node:")
-    depends_on_kind = failed_nodes or not names.isdisjoint((NLB, ROUTE_53))
+    depends_on_kind = failed_nodes or not names.isdisjoint((ALB, NLB, ROUTE_53))
     field = cluster.find_unknown("load_balancing.kind") if depends_on_kind else ""
     if field and REGION not in names:
         return ServiceHealth(INGRESS, report_unknown(field))
@@ -81,6 +82,8 @@ def _check_load_balancer_services(cluster: RunningCluster, failure: Failure) -> 
         return Impact(Outcome.DOWN, "clients cannot resolve the names in Route 53")
     if NLB in failure.names and balancing.kind == LoadBalancerKind.NLB:
         return Impact(Outcome.DEGRADED, "the NLB drops connections")
+    if ALB in failure.names and balancing.kind == LoadBalancerKind.ALB:
+        return Impact(Outcome.UNKNOWN, "the ALB fails if it uses AWS WAF or sticky sessions")
     if ROUTE_53 in failure.names:
         cause = "load_balancing.dns does not say whether Route 53 serves the names"
         return Impact(Outcome.UNKNOWN, cause, missing_field="load_balancing.dns")

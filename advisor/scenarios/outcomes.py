@@ -64,6 +64,13 @@ def find_worst(impacts: Iterable[Impact]) -> Impact:
     return max(impacts, key=lambda impact: impact.severity)
 
 
+def choose_leading_impact(workloads: Impact, api: Impact) -> Impact:
+    """Return the impact with the worse outcome, or that on the workloads if it says as much."""
+    if api.outcome is not workloads.outcome:
+        return api if api.outcome.rank > workloads.outcome.rank else workloads
+    return api if api.failover_seconds and not workloads.failover_seconds else workloads
+
+
 class ServiceHealth(NamedTuple):
     """The health of one cluster function or application during a failure."""
 

@@ -66,6 +66,8 @@ class Rescheduling:
     """The constraints that were ignored, or why nothing was simulated."""
     cluster: SettledCluster | None = None
     loss: NodeLoss | None = None
+    at_peak: bool = True
+    """False if the peak needs more nodes than are running, so normal load was simulated."""
 
     @property
     def templates(self) -> tuple[NodeTemplate, ...]:

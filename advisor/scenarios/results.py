@@ -14,9 +14,9 @@ from advisor.plan.node_pools import apply_launched_counts
 from advisor.scenarios.assessment import Assessment, assess_failure
 from advisor.scenarios.cluster import Component, RunningCluster
 from advisor.scenarios.definitions import Scenario, list_required_scenarios, load_scenarios
-from advisor.scenarios.outcomes import DATA, Impact, Outcome, find_worst
+from advisor.scenarios.outcomes import DATA, Impact, Outcome, choose_leading_impact, find_worst
 from advisor.scenarios.standard_failures import explain_absence, list_standard_failures
-from advisor.scenarios.unprotected import UnprotectedWorkload, explain_unprotected
+from advisor.scenarios.unprotected import UnprotectedWorkload, explain_stranded, explain_unprotected
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,10 +38,7 @@ class ScenarioResult:
     @property
     def impact(self) -> Impact:
         """The worse of the two impacts, or that on the workloads if they are equal."""
-        if self.api.outcome.rank > self.workloads.outcome.rank:
-            return self.api
-        only_api_fails_over = self.survived and self.workloads.failover_seconds is None
-        return self.api if only_api_fails_over and self.api.failover_seconds else self.workloads
+        return choose_leading_impact(self.workloads, self.api)
 
     @property
     def outcome(self) -> Outcome:
@@ -107,15 +104,14 @@ class ScenarioResults:
         applications = self.cluster.applications
         reasons = (explain_unprotected(application, self.cluster) for application in applications)
         known = {workload.name: workload for workload in reasons if workload}
-        names = self[ScenarioId.ZONE].unprotected if self._design.workload.shapes else ()
-        spread = (
-            "has a topology spread constraint that counts the failed AZ",
-            "set nodeTaintsPolicy: Honor and remove minDomains",
-        )
-        return (
-            *known.values(),
-            *(UnprotectedWorkload(n, *spread) for n in names if n not in known),
-        )
+        for zone in self.cluster.zones if self._design.workload.shapes else ():
+            assessment = self.assess([f"zone:{zone}"])
+            names = {state.name for state in assessment.states if state.unprotected}
+            for stranded in assessment.rescheduling.stranded if assessment.rescheduling else ():
+                workload = explain_stranded(stranded.pods)
+                if workload and workload.name in names:
+                    known.setdefault(workload.name, workload)
+        return tuple(known.values())
 
     def fail_zone(self, zone: str) -> ScenarioResult:
         """Return the result of an outage of one particular AZ."""

@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from advisor.plan.applications import ApplicationModel
 from advisor.scenarios.cluster import RunningCluster
+from advisor.scheduling import PendingCause, PendingPods
 from advisor.scheduling.cluster import ZONE_LABELS
 
 _USUAL_ZONES: Final = 3
@@ -40,6 +41,18 @@ def explain_unprotected(
     else:
         reason = f"needs {application.quorum} of its {replicas} replicas"
     return UnprotectedWorkload(name, reason, "replicate the data across three AZs, or use EFS")
+
+
+def explain_stranded(pods: PendingPods) -> UnprotectedWorkload | None:
+    """Return the flaw in the manifest that leaves ``pods`` Pending in an AZ outage, or None."""
+    if pods.cause == PendingCause.SPREAD:
+        reason = "has a topology spread constraint that counts the failed AZ"
+        fix = "set nodeTaintsPolicy: Honor and remove minDomains"
+        return UnprotectedWorkload(pods.name, reason, fix)
+    if pods.cause == PendingCause.VOLUME:
+        reason = "can have most of its volumes in one AZ"
+        return UnprotectedWorkload(pods.name, reason, "require a topology spread across AZs")
+    return None
 
 
 def _selects_one_zone(application: ApplicationModel) -> bool:

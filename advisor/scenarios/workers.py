@@ -16,7 +16,7 @@ from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.plan.applications import ApplicationModel
 from advisor.plan.autoscaling import SettledCluster, settle_cluster
 from advisor.plan.capacity import compute_cluster_capacity
-from advisor.plan.layout import count_per_zone, pool_zones
+from advisor.plan.layout import count_per_zone, deduplicate, pool_zones
 from advisor.plan.node_facts import lacks_karpenter_node_pools, list_unknown_pool_fields
 from advisor.plan.node_groups import NodeGroup, expand_pool, uses_node_pools
 from advisor.plan.provisioning import uses_auto_scaling_groups
@@ -82,6 +82,7 @@ class Workers:
         self._catalog = catalog
         self._capacity = compute_cluster_capacity(design, catalog)
         self._hosts: dict[str, tuple[int, ...]] = {}
+        self._zones: dict[str, tuple[str, ...]] = {}
 
     @cached_property
     def settled(self) -> SettledCluster | str | None:
@@ -143,7 +144,19 @@ class Workers:
             self._hosts[application.name] = self._find_hosts(application) or self.general
         return self._hosts[application.name]
 
-    def list_selected_zones(self, application: ApplicationModel) -> set[str] | None:
+    def list_occupied_zones(self, application: ApplicationModel) -> tuple[str, ...]:
+        """Return the AZs across which the pods of ``application`` are spread."""
+        if application.name not in self._zones:
+            hosts = [self.groups[index] for index in self.list_hosts(application)]
+            selected = self._list_selected_zones(application)
+            usable = [(g, z) for g in hosts for z in g.nodes if not selected or z in selected]
+            # A NodePool launches nodes in each AZ that a spread constraint asks for.
+            spreads = application.zone_spread
+            zones = [z for g, z in usable if g.nodes[z] or (g.is_node_pool and spreads)]
+            self._zones[application.name] = deduplicate(zones or [zone for _, zone in usable])
+        return self._zones[application.name]
+
+    def _list_selected_zones(self, application: ApplicationModel) -> set[str] | None:
         """Return the AZs that the pods' node selection allows, or None if it is not known."""
         bounds, shape = self._capacity and self._capacity.bounds, application.shape
         if not bounds or shape is None or not (shape.node_selector or shape.node_affinity):

@@ -1,4 +1,4 @@
-"""Models a cluster as a dependency graph to determine what keeps working after a failure.
+"""Models a cluster as a dependency graph to find its single and double points of failure.
 
 An edge points from a component to what it needs at run time. The plan's ``depends_on`` describes
 creation order instead, which is often the reverse.

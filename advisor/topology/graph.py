@@ -77,6 +77,11 @@ class FailureGraph:
         """Return the direct dependencies of a component."""
         return tuple(self._graph.successors(name))
 
+    def list_dependencies(self, names: Iterable[str]) -> list[str]:
+        """Return the components that can fail and that any of ``names`` is or depends on."""
+        reached = {each for name in names for each in (name, *nx.descendants(self._graph, name))}
+        return [name for name, part in self.parts.items() if part.can_be_lost and name in reached]
+
     def carried(self, name: str, works: Mapping[str, int]) -> float:
         """Return a gate's healthy weight as a fraction of its required weight; 1 is just enough.
 

@@ -31,7 +31,7 @@ def weak_points(
     ``down`` is the fraction of a year that each kind of component is down. A pair is listed only
     for outages that neither of its components causes alone.
     """
-    parts = [name for name, part in graph.parts.items() if part.can_be_lost]
+    parts = graph.list_dependencies(answers)
     if not parts:
         return ()
     pairs = list(combinations(range(len(parts)), 2))

@@ -1,16 +1,16 @@
-"""Simulates a failure: what keeps working, what recovers automatically and what would help.
+"""Explains a failure: the verdict, what recovers automatically and what would help.
 
-Dependencies come from the failure graph, and durations and rates from the availability model.
+Verdicts come from ``advisor.scenarios``, and dependencies from the failure graph.
 """
 
-from advisor.whatif.impact import STATE_LABELS, ServiceHealth
+from advisor.scenarios.outcomes import ServiceHealth
+from advisor.whatif.fixes import Evaluator, OutageMitigation, find_cheapest_fix
 from advisor.whatif.incidents import Incident, load_incidents
-from advisor.whatif.mitigations import Evaluator, OutageMitigation, find_mitigations
+from advisor.whatif.mitigations import find_mitigations
 from advisor.whatif.recovery import RecoveryMechanism, describe_region_failover
-from advisor.whatif.simulation import FailureSimulation, simulate_failure
+from advisor.whatif.simulation import FailureSimulation, simulate_failure, simulate_scenario
 
 __all__ = [
-    "STATE_LABELS",
     "Evaluator",
     "FailureSimulation",
     "Incident",
@@ -18,7 +18,9 @@ __all__ = [
     "RecoveryMechanism",
     "ServiceHealth",
     "describe_region_failover",
+    "find_cheapest_fix",
     "find_mitigations",
     "load_incidents",
     "simulate_failure",
+    "simulate_scenario",
 ]

@@ -9,6 +9,7 @@ from functools import cache
 from advisor import resources
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
+from advisor.model.vocabulary import ScenarioId
 from advisor.plan.layout import deduplicate
 
 
@@ -39,7 +40,9 @@ def get_incident(name: str) -> Incident:
     found = load_incidents().get(name)
     if found is None:
         raise AdvisorError(
-            f'Unknown incident "{name}".', hint=f"Valid incidents: {', '.join(load_incidents())}."
+            f'Unknown incident "{name}".',
+            hint=f"Valid incidents: {', '.join(load_incidents())}. For a failure scenario, use "
+            f"--scenario with one of: {', '.join(ScenarioId)}.",
         )
     return found
 

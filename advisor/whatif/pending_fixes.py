@@ -7,12 +7,9 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.allocatable import compute_allocatable_storage_mib
-from advisor.plan.node_groups import uses_node_pools
 from advisor.plan.simulation import MAX_SIMULATED_NODES, SchedulingModel, choose_group_to_grow
 from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, find_worst_outcome
 from advisor.scheduling import (
@@ -22,6 +19,7 @@ from advisor.scheduling import (
     count_pods_per_node,
     list_eligible_zones,
 )
+from advisor.whatif.remedies import build_minimum_size_remedy
 
 ADD_NODE_GROUP: Final = "add a node group that matches the pods, or change their constraints"
 """The title of the fix for pods that fit on no existing node."""
@@ -48,10 +46,14 @@ def iter_node_fixes(found: Rescheduling, design: Design, catalog: Catalog) -> It
 
     They also have space for the pods that a corrected spread constraint releases.
     """
-    if found.cluster is None or found.loss is None:
+    if found.cluster is None or found.loss is None or not found.at_peak:
         return
     causes = (PendingCause.CAPACITY, PendingCause.NODE_ANTI_AFFINITY, PendingCause.SPREAD)
-    stranded = [each.pods for each in found.stranded if each.pods.cause in causes]
+    stranded = [
+        each.pods
+        for each in found.stranded
+        if each.pods.cause in causes and not each.until_new_nodes
+    ]
     if not stranded:
         return
     model, sizes = found.cluster.model, found.cluster.sizes
@@ -192,24 +194,7 @@ def _describe_growth(
             parts.append(f"a {roots[pool.name]} GiB root volume in {pool.name}")
             changes[f"{where}.root.size_gib"] = roots[pool.name]
         if (size := after[pool.name]) > before[pool.name]:
-            parts.append(_describe_minimum(pool, size, design))
-            changes |= {
-                f"{where}.min": size,
-                f"{where}.desired": max(size, pool.desired),
-                f"{where}.max": max(size, pool.max),
-            }
-            if uses_node_pools(pool, design):
-                changes[f"{where}.placeholder_pods"] = True
+            remedy = build_minimum_size_remedy(pool, size, design)
+            parts.append(remedy.title)
+            changes |= remedy.changes
     return PendingFix(" and ".join(parts), names, changes)
-
-
-def _describe_minimum(pool: NodePool, size: int, design: Design) -> str:
-    """Name the change that keeps ``size`` nodes running, with the limit that is in its way."""
-    exceeds_max = size > pool.max
-    if not uses_node_pools(pool, design):
-        return f"a minimum {'and maximum ' * exceeds_max}of {size} nodes in {pool.name}"
-    # A NodePool has no minimum size, and its maximum is assumed if it sets no limits.
-    text = f"placeholder pods that keep {size} nodes in NodePool {pool.name}"
-    if exceeds_max and not is_assumed(design.origin.assumed, f"nodes.pools[{pool.name}].max"):
-        text += ", with higher limits"
-    return text

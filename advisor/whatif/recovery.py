@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 
-from advisor.availability.scenario import Scenario
 from advisor.model.design import Design
-from advisor.model.vocabulary import NodeAutoscaler
+from advisor.model.vocabulary import TargetType
 from advisor.plan.layout import pool_zones
 from advisor.plan.provisioning import uses_auto_scaling_groups
 from advisor.plan.replication import list_additional_cluster_regions
-from advisor.topology import (
-    FailureGraph,
-)
-
-_SMALL_CLUSTER = 50
-"""The largest cluster in which Kubernetes stops evictions from a mostly unhealthy AZ."""
-_UNHEALTHY_ZONE_THRESHOLD = 0.55
+from advisor.scenarios.assessment import Assessment
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.failure import ELB_API, LAUNCHES, PUBLIC_REGISTRIES, REGISTRIES, STS
+from advisor.topology import FailureGraph
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,23 +26,18 @@ class RecoveryMechanism:
 
 
 def iter_recovery_mechanisms(
-    design: Design, graph: FailureGraph, works: Mapping[str, int], scenario: Scenario
+    cluster: RunningCluster, assessment: Assessment, graph: FailureGraph, works: Mapping[str, int]
 ) -> Iterator[RecoveryMechanism]:
     """Yield the design's recovery mechanisms, each with its duration and what blocks it."""
-    start = scenario.pod_start_seconds / 60
-    launch_seconds = (
-        scenario.provision_cluster_autoscaler_seconds
-        if design.autoscaling.engine == NodeAutoscaler.CLUSTER_AUTOSCALER
-        else scenario.provision_karpenter_seconds
-    )
+    design, scenario, launch_seconds = cluster.design, cluster.timings, cluster.launch_seconds
     minutes = {
         "heal:pods": scenario.reschedule_minutes,
         "heal:volumes": scenario.reschedule_minutes + scenario.node_detach_seconds / 60,
         "heal:groups": scenario.provision_node_group_seconds / 60,
         "heal:nodes": scenario.reschedule_minutes + launch_seconds / 60,
-        "heal:targets": start,
+        "heal:targets": scenario.pod_start_seconds / 60,
     }
-    silent = describe_eviction_blocker(graph, works)
+    silent = assessment.eviction_blocker
     relaunched = [
         pool
         for pool in _find_multi_az_pools(design, works)
@@ -108,41 +99,19 @@ def _are_all_failures_in_failed_zones(graph: FailureGraph, works: Mapping[str, i
     return bool(lost) and not any(works[f"zone:{part.zone}"] for part in lost)
 
 
-def iter_incident_advice(design: Design, works: Mapping[str, int]) -> Iterator[str]:
+def iter_incident_advice(design: Design, lost: Collection[str]) -> Iterator[str]:
     """Yield what to do or avoid while AWS services are down."""
-    if not works["launches"]:
+    if LAUNCHES in lost:
         yield (
             "Do not replace nodes, upgrade or scale to zero. Terminated instances cannot be "
             "replaced."
         )
-    if not works["aws:elb"] and "heal:targets" in works:
+    if ELB_API in lost and design.load_balancing.target_type == TargetType.IP:
         yield "Freeze deployments. The load balancer cannot register new pod IPs."
-    if not works["aws:sts"] and design.control_plane.managed:
+    if REGISTRIES in lost or PUBLIC_REGISTRIES in lost:
+        yield "Do not restart pods or drain nodes. Only cached container images can start."
+    if STS in lost and design.control_plane.managed:
         yield "Keep existing kubectl sessions open. New sessions cannot authenticate with IAM."
-
-
-def describe_eviction_blocker(graph: FailureGraph, works: Mapping[str, int]) -> str:
-    """Return what Kubernetes needs before it evicts pods from failed nodes; "" if nothing.
-
-    Pods are evicted from an AZ that has failed completely. They are not evicted from a mostly
-    unhealthy AZ in clusters of up to 50 nodes, or if every AZ has failed.
-    """
-    by_zone: dict[str, list[int]] = {}
-    for name, part in graph.parts.items():
-        if part.kind == "node":
-            by_zone.setdefault(part.zone, []).append(works[name])
-    if by_zone and not any(any(nodes) for nodes in by_zone.values()):
-        return "at least one healthy node"
-    if sum(map(len, by_zone.values())) > _SMALL_CLUSTER:
-        return ""
-    for zone, nodes in by_zone.items():
-        silent = nodes.count(0)
-        if any(nodes) and silent > 2 and silent / len(nodes) >= _UNHEALTHY_ZONE_THRESHOLD:
-            return (
-                f"more healthy nodes in {zone} (Kubernetes pauses evictions when most nodes in an "
-                f"AZ are down)"
-            )
-    return ""
 
 
 def describe_region_failover(design: Design) -> str:

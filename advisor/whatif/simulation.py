@@ -1,26 +1,28 @@
-"""Applies a failure to the failure graph of a design and collects the results."""
+"""Adds recovery times and dependency analysis to the verdict on a failure."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
 
-from advisor.availability import Parameters
-from advisor.availability.scenario import Scenario
+from advisor.availability import MINUTES_PER_YEAR, Parameters
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
+from advisor.scenarios import Impact, Outcome, ScenarioId, ScenarioResult, evaluate_scenarios
+from advisor.scenarios.assessment import Assessment, assess_failure
+from advisor.scenarios.cluster import RunningCluster
+from advisor.scenarios.outcomes import ServiceHealth, choose_leading_impact
 from advisor.scenarios.rescheduling import Rescheduling
 from advisor.topology import (
     ClusterComponent,
     FailureGraph,
     WeakPoint,
-    failure_graph,
     resolve_component_names,
     weak_points,
 )
-from advisor.topology.build import OUTCOME_GATES
-from advisor.whatif.impact import FailureImpact, ServiceHealth
+from advisor.topology.build import OUTCOME_GATES, build_graph
 from advisor.whatif.incidents import Incident, get_incident, list_incident_failures, load_incidents
 from advisor.whatif.recovery import (
     RecoveryMechanism,
@@ -29,27 +31,95 @@ from advisor.whatif.recovery import (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class FailureSimulation:
     """The result of simulating a failure."""
 
+    cluster: RunningCluster
     lost: tuple[ClusterComponent, ...]
-    incident: Incident | None
-    hours: float | None
-    """The duration of the longest failure, or None if it is unknown."""
-    states: tuple[ServiceHealth, ...]
-    spare_nodes: int | None
-    """How many more nodes can fail at peak; None if peak demand is already unmet or zero."""
-    healers: tuple[RecoveryMechanism, ...]
-    next_losses: tuple[ClusterComponent, ...]
-    """The components whose additional failure would cause another outage."""
-    advice: tuple[str, ...]
-    """What to do or avoid during the failure."""
-    weak_points: tuple[WeakPoint, ...]
-    """The components and pairs whose failure causes an outage in the healthy cluster."""
-    graph: FailureGraph
-    rescheduling: Rescheduling | None = None
-    """None if the design has no pod shapes."""
+    assessment: Assessment
+    incident: Incident | None = None
+    scenario: ScenarioResult | None = None
+    """The scenario of which this is the worst case."""
+
+    @property
+    def graph(self) -> FailureGraph:
+        """The dependency graph of the healthy cluster."""
+        return build_graph(self.cluster)
+
+    @property
+    def states(self) -> tuple[ServiceHealth, ...]:
+        """The health of each cluster function and application."""
+        if self.scenario is None or self.lost:
+            return self.assessment.states
+        absent = ServiceHealth(self.scenario.scenario.short_title, self.scenario.impact)
+        return (absent, *self.assessment.states)
+
+    @property
+    def workloads(self) -> Impact:
+        """The impact on the workloads."""
+        return (self.scenario or self.assessment).workloads
+
+    @property
+    def api(self) -> Impact:
+        """The impact on the Kubernetes API."""
+        return (self.scenario or self.assessment).api
+
+    @property
+    def impact(self) -> Impact:
+        """The worse of the two impacts."""
+        return choose_leading_impact(self.workloads, self.api)
+
+    @property
+    def survived(self) -> bool:
+        """Whether the workloads and the API are both unaffected."""
+        return self.impact.outcome is Outcome.UNAFFECTED
+
+    @property
+    def rescheduling(self) -> Rescheduling | None:
+        """None if the design has no pod shapes."""
+        return self.assessment.rescheduling
+
+    @property
+    def hours(self) -> float | None:
+        """The duration of the longest failure, or None if it is unknown."""
+        if self.incident:
+            return self.incident.hours
+        if self.scenario and (seen := self.scenario.scenario.observation):
+            return round(seen.median_minutes / 60, 2)
+        timings = self.cluster.timings
+        durations = {"zone": timings.zone_mttr_hours, "region": timings.region_mttr_hours}
+        return max((durations[p.kind] for p in self.lost if p.kind in durations), default=None)
+
+    @cached_property
+    def healers(self) -> tuple[RecoveryMechanism, ...]:
+        """The automatic recovery mechanisms, and what blocks each."""
+        works = self.graph.works([[part.name for part in self.lost]])
+        return tuple(iter_recovery_mechanisms(self.cluster, self.assessment, self.graph, works))
+
+    @property
+    def advice(self) -> tuple[str, ...]:
+        """What to do or avoid during the failure."""
+        return tuple(iter_incident_advice(self.cluster.design, self.assessment.failure.names))
+
+    @cached_property
+    def next_losses(self) -> tuple[ClusterComponent, ...]:
+        """The healthy components whose failure would now cause an additional outage."""
+        graph, lost = self.graph, [part.name for part in self.lost]
+        now = graph.works([lost])
+        left = [name for name in graph.list_dependencies(OUTCOME_GATES) if now[name]]
+        works = graph.works([(*lost, name) for name in left])
+        before = graph.works([(name,) for name in left])
+        return tuple(
+            graph.parts[name]
+            for i, name in enumerate(left)
+            if any(now[a] and before[a] >> i & 1 and not works[a] >> i & 1 for a in OUTCOME_GATES)
+        )
+
+    @property
+    def weak_points(self) -> tuple[WeakPoint, ...]:
+        """The components and pairs whose failure causes an outage in the healthy cluster."""
+        return _find_weak_points(self.cluster)
 
 
 def simulate_failure(
@@ -65,8 +135,7 @@ def simulate_failure(
         AdvisorError: A component or incident is unknown, or no failure is specified.
     """
     design = evaluation.design
-    scenario = parameters.with_overrides(design.assumptions.availability).base
-    graph = failure_graph(design, catalog)
+    cluster = evaluate_scenarios(design, catalog, parameters).cluster
     known = get_incident(incident) if incident else None
     words = [*fail, *(list_incident_failures(known, design) if known else ())]
     if not words:
@@ -75,52 +144,28 @@ def simulate_failure(
             "Cannot run the simulation: specify a component to fail or a past incident.",
             hint=f"Try `--fail {example}`, or choose an incident: {', '.join(load_incidents())}.",
         )
-    lost = resolve_component_names(words, graph, design.placement.zone_ids)
-    parts = tuple(graph.parts[name] for name in lost)
-    works = graph.works([lost])
-    lasting = [hours for part in parts if (hours := _get_outage_hours(part, scenario))]
-    impact = FailureImpact(design, catalog, graph, works, scenario)
-    rescheduling = impact.reschedule_pods()
-    return FailureSimulation(
-        lost=parts,
-        incident=known,
-        hours=known.hours if known else max(lasting, default=None),
-        states=tuple(impact.iter_states(rescheduling)),
-        spare_nodes=None if rescheduling and rescheduling.cluster else impact.count_spare_nodes(),
-        healers=tuple(iter_recovery_mechanisms(design, graph, works, scenario)),
-        next_losses=_find_next_critical_components(graph, lost),
-        advice=tuple(iter_incident_advice(design, works)),
-        weak_points=weak_points(graph, OUTCOME_GATES, _get_unavailability_by_kind(scenario)),
-        graph=graph,
-        rescheduling=rescheduling,
-    )
+    graph = build_graph(cluster)
+    names = resolve_component_names(words, graph, design.placement.zone_ids)
+    lost = tuple(graph.parts[name] for name in names)
+    return FailureSimulation(cluster, lost, assess_failure(cluster, names), known)
 
 
-def _get_outage_hours(part: ClusterComponent, scenario: Scenario) -> float | None:
-    return {"zone": scenario.zone_mttr_hours, "region": scenario.region_mttr_hours}.get(part.kind)
+def simulate_scenario(evaluation: Evaluation, scenario: ScenarioId) -> FailureSimulation:
+    """Simulate the worst case of a scenario. Nothing is lost if there is no such component."""
+    cluster, result = evaluation.scenarios.cluster, evaluation.scenarios[scenario]
+    names = [result.component] if result.component else []
+    lost = tuple(build_graph(cluster).parts[name] for name in names)
+    return FailureSimulation(cluster, lost, assess_failure(cluster, names), scenario=result)
 
 
-def _get_unavailability_by_kind(scenario: Scenario) -> dict[str, float]:
-    """Return the fraction of a year that each kind of component is down, where known."""
-    return {
-        "region": scenario.region_down,
-        "zone": scenario.zone_down,
-        "machine": scenario.instance_down,
-        "node": scenario.instance_down,
-        "volume": scenario.volume_afr_gp3 * scenario.volume_restore_minutes / 525_600,
+@lru_cache(maxsize=4)
+def _find_weak_points(cluster: RunningCluster) -> tuple[WeakPoint, ...]:
+    timings = cluster.timings
+    unavailability = {
+        "region": timings.region_down,
+        "zone": timings.zone_down,
+        "machine": timings.instance_down,
+        "node": timings.instance_down,
+        "volume": timings.volume_afr_gp3 * timings.volume_restore_minutes / MINUTES_PER_YEAR,
     }
-
-
-def _find_next_critical_components(
-    graph: FailureGraph, lost: tuple[str, ...]
-) -> tuple[ClusterComponent, ...]:
-    """Return the healthy components whose failure would now cause an additional outage."""
-    now = graph.works([lost])
-    left = [name for name, part in graph.parts.items() if part.can_be_lost and now[name]]
-    works = graph.works([(*lost, name) for name in left])
-    before = graph.works([(name,) for name in left])
-    return tuple(
-        graph.parts[name]
-        for i, name in enumerate(left)
-        if any(now[a] and before[a] >> i & 1 and not works[a] >> i & 1 for a in OUTCOME_GATES)
-    )
+    return weak_points(build_graph(cluster), OUTCOME_GATES, unavailability)

@@ -17,6 +17,7 @@ from advisor.cli.options import ENVIRONMENTS
 from advisor.cli.quantities import MEMORY_GIB, VCPUS
 from advisor.model.vocabulary import Environment
 from advisor.rules import State
+from advisor.scenarios import load_scenarios
 from tests.cli.conftest import Run
 
 EKSCTL = """\
@@ -187,8 +188,13 @@ def test_the_environment_is_not_saved(run: Run) -> None:
 
 def test_whatif_alone_gives_the_same_results_as_each_scenario(run: Run) -> None:
     results = run("whatif", "dev", "--format", "json").out.splitlines()
-    assert run("whatif", "dev", "--fail", "region", "--format", "json").out.strip() == results[-1]
-    assert f" of {len(results)} standard failure scenarios" in run("whatif", "dev").out
+    assert (
+        run("whatif", "dev", "--scenario", "region", "--format", "json").out.strip() == results[-1]
+    )
+    table = run("whatif", "dev").out.splitlines()
+    for scenario in load_scenarios().values():
+        assert any(line.startswith(scenario.short_title) for line in table)
+    assert len(results) == len(load_scenarios())
 
 
 def test_compare_writes_markdown_to_a_file(run: Run) -> None:

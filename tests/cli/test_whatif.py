@@ -33,9 +33,7 @@ def test_a_lost_zone_leaves_just_enough(run: Run, preset: str) -> None:
         == "4 of 6 nodes healthy, with capacity for 101% of peak demand (no spare nodes)"
     )
     assert "one more failure breaks quorum" in found["said"]["API"]
-    (more,) = found["would_have_helped"]
-    assert "more nodes" in more["what"]
-    assert float(more["monthly_usd"]) > 0
+    assert found["would_have_helped"] == []
 
 
 def test_published_incidents(run: Run) -> None:
@@ -47,8 +45,11 @@ def test_published_incidents(run: Run) -> None:
     )
     assert all(healer["lacks"] for healer in two["heals"])
     for preset in ("ha-kops", "eks-standard"):
-        for incident in ("no-launches", "region-api"):
-            assert lost(run, preset, "--incident", incident)["down"] == set()
+        assert lost(run, preset, "--incident", "no-launches")["down"] == set()
+    assert lost(run, "ha-kops", "--incident", "region-api")["down"] == {"API", "Way in", "web"}
+    unknown = lost(run, "ha-kops", "--incident", "dns")
+    assert (unknown["down"], unknown["outcome"]) == ({"Way in"}, "unknown")
+    assert unknown["workloads"]["missing_field"] == "load_balancing.dns"
     api = lost(run, "eks-standard", "--incident", "region-api")
     assert any("Freeze deployments" in advice for advice in api["advice"])
     assert lost(run, "eks-standard", "--incident", "dns")["down"] == {"Way in"}

@@ -124,8 +124,8 @@ def mark_failure(architecture: Architecture, simulation: FailureSimulation) -> A
 
 
 def describe_health(state: ServiceHealth) -> str:
-    """Return ``OK``, ``down``, or ``low`` for capacity that does not cover the peak."""
-    return "OK" if state.works else "low" if state.label == "Capacity" else "down"
+    """Return ``OK``, ``degraded``, ``down`` or ``unknown``."""
+    return "OK" if state.works else state.impact.outcome.value
 
 
 def _mark_lost_part(
@@ -160,7 +160,7 @@ def _count_lost(graph: FailureGraph, part: Part, member: Member, down: Collectio
     if part.key == model.ETCD:  # a member is a gate over its instance and its volume
         members = [name for name in graph.needs("etcd") if name in down]
         return sum(graph.parts[graph.needs(name)[-1]].zone == member.zone for name in members)
-    # The graph holds the nodes at peak load, which can outnumber those in the diagram.
+    # The graph holds the running nodes, which can outnumber those in the diagram.
     lost = sum(name in down for name in _list_components(graph, part, member.zone))
     return min(lost, member.count)
 

@@ -15,7 +15,6 @@ from advisor.report.availability import (
     DOWNTIME_LABELS,
     format_estimate,
     format_frequency_and_duration,
-    format_mitigation,
     get_downtime_estimates,
 )
 from advisor.report.record.context import RecordContext
@@ -24,6 +23,7 @@ from advisor.report.record.document import (
     Paragraph,
     TableBlock,
 )
+from advisor.report.whatif import format_mitigation
 from advisor.whatif import FailureSimulation, find_mitigations, simulate_failure
 
 _SHOWN_FROM_MINUTES: Final = 0.001

@@ -1,101 +1,189 @@
-"""Summarize one simulated failure, or the standard scenarios."""
+"""Summarize the failure scenarios of a design, or one simulated failure."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import Final
 
-from advisor.actions.whatif import FailureResult, ScenarioResult
+from advisor.actions.load import Cluster
+from advisor.actions.whatif import FailureResult, ScenarioFix
 from advisor.inputs import STDIN
 from advisor.model.text import printable
-from advisor.report.availability import format_mitigation
-from advisor.report.rescheduling import list_rescheduling_notes
-from advisor.report.summary.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.text import capitalize_first, format_count
-from advisor.whatif import FailureSimulation, ServiceHealth, describe_region_failover
+from advisor.report.rescheduling import list_rescheduling_notes, name_workloads
+from advisor.report.scenarios import (
+    OUTCOME_LABELS,
+    describe_evidence,
+    describe_impact,
+    describe_result,
+    describe_unprotected,
+    format_duration,
+)
+from advisor.report.summary.screen import Cell, Row, Screen, Style, format_dollars, join_blocks
+from advisor.report.text import format_count
+from advisor.report.whatif import format_mitigation
+from advisor.scenarios import Outcome, Scenario, ScenarioResult, ScenarioResults
+from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
 
-_CAPACITY: Final = "Room"
-"""The stable name of the state that is low, not down, when it does not work."""
 _MAX_STATES: Final = 10
-_MAX_NAMED: Final = 4
+_MAX_MITIGATIONS: Final = 4
+_STYLES: Final = {
+    Outcome.UNAFFECTED: Style.GOOD,
+    Outcome.UNKNOWN: Style.INFO,
+    Outcome.DEGRADED: Style.WARNING,
+    Outcome.DOWN: Style.BAD,
+}
 
 
 def summarize_failure(result: FailureResult, screen: Screen) -> str:
     """Render the outcome, the health of each function, and what would help."""
     impact, cluster = result.impact, result.cluster
-    lost = printable(", ".join(part.title for part in impact.lost), 300)
-    name = printable(cluster.name)
-    if _survives(impact):
-        headline = f"{name} survives the failure of {lost}."
-    else:
-        headline = (
-            f"{name} does not survive the failure of {lost}. {_describe_outcome(impact).text}."
-        )
-    states = sorted(impact.states, key=lambda state: state.works)[:_MAX_STATES]
+    states = sorted(impact.states, key=lambda state: -state.impact.outcome.rank)[:_MAX_STATES]
     rows = [
-        (printable(each.label), _format_status(each), printable(each.said, 1_000))
-        for each in states
+        (
+            printable(state.label),
+            Cell(OUTCOME_LABELS[state.impact.outcome], _STYLES[state.impact.outcome]),
+            printable(state.said, 1_000),
+        )
+        for state in states
     ]
     notes = [*impact.advice, *list_rescheduling_notes(impact.rescheduling)]
-    if not _survives(impact) and (failover := describe_region_failover(cluster.design)):
+    if any(state.unprotected for state in impact.states):
+        notes.append(describe_unprotected(cluster.design_evaluation.scenarios))
+    if not impact.survived and (failover := describe_region_failover(cluster.design)):
         notes.append(f"Alternative: {failover}.")
-    notes += [f"Would help: {format_mitigation(each)}" for each in result.find_mitigations()]
+    mitigations = result.find_mitigations()[:_MAX_MITIGATIONS]
+    notes += [f"Would help: {format_mitigation(each)}" for each in mitigations]
     hidden = len(impact.states) - len(states)
     more = f"{format_count(hidden, 'more status', 'more statuses')}, " if hidden else ""
+    verdicts = (("Workloads", impact.workloads), ("API", impact.api))
     return join_blocks(
-        screen.wrap(headline, Style.BOLD)
-        + screen.wrap(impact.incident.title if impact.incident else "", Style.DIM),
+        screen.wrap(_describe_headline(impact, printable(cluster.name)), Style.BOLD)
+        + screen.wrap_each(
+            f"{subject} {_lower_first(describe_impact(each))}."
+            for subject, each in verdicts
+            if each.outcome is not Outcome.UNAFFECTED or each.failover_seconds
+        )
+        + screen.wrap(
+            describe_evidence(impact.scenario.scenario) if impact.scenario else "", Style.DIM
+        ),
         screen.format_table((), rows),
         screen.wrap_each(notes)
         + screen.wrap(f"Add -v for {more}recovery times and single points of failure.", Style.DIM),
     )
 
 
-def summarize_scenarios(scenarios: Sequence[ScenarioResult], screen: Screen) -> str:
-    """Render one row per standard scenario, and the command for the first that is not survived."""
-    cluster = scenarios[0].result.cluster
-    failed = [each for each in scenarios if not _survives(each.result.impact)]
-    headline = (
-        f"{printable(cluster.name)} survives {len(scenarios) - len(failed)} of "
-        f"{format_count(len(scenarios), 'standard failure scenario')} at peak load."
-    )
+def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: Screen) -> str:
+    """Render the required scenarios, and a row for each scenario with its cheapest fix."""
+    results = cluster.design_evaluation.scenarios
+    header = ["Scenario", "Seen every", "Result", "Cheapest fix"]
     rows: list[Row] = [
-        (printable(" ".join(each.options), 200), _describe_outcome(each.result.impact))
-        for each in scenarios
-    ]
-    example = (failed or scenarios)[0].options
-    return join_blocks(
-        screen.wrap(headline, Style.BOLD),
-        screen.format_table(("Scenario", "Result"), rows),
-        screen.format_command(
-            "Details", "whatif", *cluster.arguments, *cluster.load_arguments, *example
+        (
+            result.scenario.short_title,
+            _format_observation(result.scenario),
+            Cell(_describe_briefly(result), _STYLES[result.outcome]),
+            _format_fix(result, fix, results),
         )
-        if cluster.reference != STDIN
-        else [],
+        for result, fix in fixes
+    ]
+    if all(result.survived for result in results):
+        header, rows = header[:-1], [row[:-1] for row in rows]
+    seen = next(result.scenario.observation for result in results if result.scenario.observation)
+    legend = (
+        f'"Seen every" is the time between incidents in one AZ or Region, and their median '
+        f"duration. Source: AWS status history, {seen.period}. Prices are per month."
+    )
+    example = max(results.missed or results, key=lambda result: result.outcome.rank).scenario.id
+    arguments = (*cluster.arguments, *cluster.load_arguments, "--scenario", example)
+    return join_blocks(
+        screen.wrap(_describe_requirements(printable(cluster.name), results), Style.BOLD),
+        screen.format_table(header, rows),
+        screen.wrap(describe_unprotected(results))
+        + screen.wrap(legend, Style.DIM)
+        + (
+            screen.format_command("Details", "whatif", *arguments)
+            if cluster.reference != STDIN
+            else []
+        ),
     )
 
 
-def _survives(impact: FailureSimulation) -> bool:
-    return all(state.works for state in impact.states)
+def _describe_requirements(name: str, results: ScenarioResults) -> str:
+    text = f"Failure scenarios of {name} at peak load."
+    if not results.required:
+        return f"{text} The design requires none of them."
+    groups = {
+        "Required and met": [result for result in results.required if result.met],
+        "Required but not met": list(results.missed),
+    }
+    for label, group in groups.items():
+        if group:
+            text += f" {label}: {', '.join(result.scenario.short_title for result in group)}."
+    return text
 
 
-def _describe_outcome(impact: FailureSimulation) -> Cell:
-    if _survives(impact):
-        return Cell("OK, with manual precautions" if impact.advice else "OK", Style.GOOD)
-    if not any(state.works for state in impact.states):
-        return Cell("The whole cluster is down", Style.BAD)
-    failing = [state for state in impact.states if not state.works]
-    down = [printable(state.label) for state in failing if state.status == "DOWN"]
-    if len(down) > _MAX_NAMED:
-        down[_MAX_NAMED:] = [f"{len(down) - _MAX_NAMED} more"]
-    parts = [f"down: {', '.join(down)}"] if down else []
-    parts += ["low capacity" for state in failing if state.name == _CAPACITY]
-    if pending := sum(state.degraded for state in failing):
-        parts.append(f"Pending pods in {format_count(pending, 'workload')}")
-    return Cell(capitalize_first("; ".join(parts)), Style.BAD if down else Style.WARNING)
+def _describe_headline(impact: FailureSimulation, name: str) -> str:
+    outcome = impact.impact.outcome
+    if impact.incident:  # few reports describe a design, so a replay shows only what is at risk
+        verb = {Outcome.UNAFFECTED: "shows no exposure to", Outcome.UNKNOWN: "may be exposed to"}
+        return (
+            f"{name} {verb.get(outcome, 'is exposed to')} this incident: {impact.incident.title}."
+        )
+    lost = printable(", ".join(part.title for part in impact.lost), 300)
+    failure = f'"{impact.scenario.scenario.title}"' if impact.scenario else f"the failure of {lost}"
+    if outcome is Outcome.UNKNOWN:
+        return f"It is unknown whether {name} survives {failure}."
+    return f"{name} {'survives' if impact.survived else 'does not survive'} {failure}."
 
 
-def _format_status(state: ServiceHealth) -> Cell:
-    if state.works:
-        return Cell("OK", Style.GOOD)
-    return Cell(state.status, Style.WARNING if state.status == "LOW" else Style.BAD)
+def _describe_briefly(result: ScenarioResult) -> str:
+    """Give a cause only where something fails, so that these rows stand out."""
+    if result.survived:
+        seconds = result.impact.failover_seconds
+        return "Unaffected" + (f" ({format_duration(seconds)} failover)" if seconds else "")
+    text = describe_result(result)
+    if result.api.outcome.rank > result.workloads.outcome.rank:
+        other, outcome = "workloads", result.workloads.outcome
+    else:
+        other, outcome = "API", result.api.outcome
+    return text if outcome is Outcome.UNAFFECTED else f"{text}; {other} {outcome}"
+
+
+def _format_observation(scenario: Scenario) -> Cell:
+    seen = scenario.observation
+    if seen is None:
+        return Cell("no data", Style.DIM)
+    return Cell(f"{1 / seen.per_year:.0f} yr, {format_duration(seen.median_minutes * 60)}")
+
+
+def _format_fix(
+    result: ScenarioResult, fix: OutageMitigation | None, results: ScenarioResults
+) -> Cell:
+    if result.survived:
+        return Cell("")
+    if fix is None:
+        if field := result.impact.missing_field:
+            return Cell(_suggest_input(field), Style.DIM)
+        manifest_fixes = (
+            each.fix for each in results.unprotected if each.name in result.unprotected
+        )
+        return (
+            Cell(manifest_fix)
+            if (manifest_fix := next(manifest_fixes, ""))
+            else Cell("none", Style.DIM)
+        )
+    price = f"{'+' * (fix.usd >= 0)}{format_dollars(fix.usd)}" if fix.usd else "free"
+    text = f"{printable(fix.title, 300)}, {price if fix.usd_known else 'not priced'}"
+    if fix.outcome is Outcome.UNAFFECTED:
+        return Cell(text)
+    if fix.meets and result.unprotected:
+        return Cell(f"{text} (not for {name_workloads(result.unprotected)})")
+    return Cell(f"{text} (still {fix.outcome})")
+
+
+def _suggest_input(field: str) -> str:
+    is_workload_size = field.startswith("workload.") and "[]" not in field
+    return "add --load MANIFESTS" if is_workload_size else "set the field in a design"
+
+
+def _lower_first(text: str) -> str:
+    return text[:1].lower() + text[1:]

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, Final
 from advisor.availability import Parameters, describe_minutes
 from advisor.errors import AdvisorError
 from advisor.report.architecture import build_architecture
-from advisor.report.availability import format_mitigation
 from advisor.report.text import capitalize_first
 from advisor.tui.widgets.topology import FailureImpactDisplay
 
@@ -67,6 +66,7 @@ class FailureSimulation:
     def _compute_impact(
         self, evaluation: Evaluation, lost: tuple[str, ...]
     ) -> FailureImpactDisplay:
+        from advisor.report.whatif import format_mitigation
         from advisor.whatif import find_mitigations, simulate_failure
 
         catalog = self._opening.catalog

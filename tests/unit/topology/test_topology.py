@@ -139,8 +139,8 @@ def test_one_nat_gateway_takes_what_calls_out() -> None:
 def test_a_volume_without_a_copy_goes_with_its_zone() -> None:
     lone = {"name": "db", "replicas": 1, "volume": "ebs", "critical": True}
     design = designed("eks-standard", {"workload.applications": [lone]})
-    assert taken(design, "zone:a") == {"serving", "data"}
-    assert taken(design, "zone:b") == set()
+    for letter in "abc":  # the design does not say which AZ has the volume
+        assert taken(design, f"zone:{letter}") == {"serving", "data"}
 
 
 def test_parts_go_by_the_letter_or_the_id_of_their_zone() -> None:

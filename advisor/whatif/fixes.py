@@ -1,0 +1,219 @@
+"""Searches for the cheapest design change that improves the result of a failure.
+
+Each remedy is tried alone. If none is enough, all are applied together, and those that make no
+difference are taken out again. Every result comes from ``advisor.scenarios``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from math import ceil
+from typing import Any, Final, NamedTuple
+
+from advisor.catalog import Catalog
+from advisor.evaluate import Evaluation
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.scenarios import Outcome, ScenarioResult, ScenarioResults, evaluate_scenarios
+from advisor.scenarios.assessment import Assessment
+from advisor.whatif.remedies import Remedy, build_minimum_size_remedy, iter_remedies
+
+Evaluator = Callable[[Design], Evaluation]
+Trial = Callable[[ScenarioResults], ScenarioResult | Assessment]
+"""Applies the failure in question to a changed design."""
+
+_MAX_GROUPS: Final = 6
+_MAX_REMEDIES: Final = 20
+_SIZE_TOLERANCE: Final = 50
+"""The search for a node count stops within one part in this many."""
+
+
+@dataclass(frozen=True, slots=True)
+class OutageMitigation:
+    """A design change that improves the result of a failure, and its monthly cost."""
+
+    title: str
+    changes: Mapping[str, Any]
+    keeps: tuple[str, ...]
+    """What improves: ``api``, ``serving`` or ``data``."""
+    usd: Decimal
+    usd_known: bool = True
+    """False if the change also has costs that are not priced."""
+    workloads: tuple[str, ...] = ()
+    """The workloads whose Pending pods the change lets run."""
+    outcome: Outcome | None = None
+    """The outcome after the change; None if the change is in the manifests."""
+    meets: bool = False
+    """Whether the failure is then survived, apart from the workloads that no nodes protect."""
+
+
+class _Ranks(NamedTuple):
+    """How bad a result is. Lower is better."""
+
+    workloads: int
+    protectable: int
+    api: int
+
+    def improves_on(self, other: _Ranks) -> bool:
+        return self != other and self.is_as_good_as(other)
+
+    def is_as_good_as(self, other: _Ranks) -> bool:
+        return all(mine <= theirs for mine, theirs in zip(self, other, strict=True))
+
+
+class _Plan(NamedTuple):
+    """Remedies, and the minimum sizes of node groups by name."""
+
+    remedies: tuple[Remedy, ...] = ()
+    sizes: tuple[tuple[str, int], ...] = ()
+
+
+def find_cheapest_fix(
+    evaluation: Evaluation, result: ScenarioResult, catalog: Catalog, evaluator: Evaluator
+) -> OutageMitigation | None:
+    """Return the cheapest change with the best result for a scenario; None if nothing helps."""
+    fixes = find_fixes(evaluation, lambda results: results[result.scenario.id], catalog, evaluator)
+    return fixes[0] if fixes else None
+
+
+def find_fixes(
+    evaluation: Evaluation,
+    trial: Trial,
+    catalog: Catalog,
+    evaluator: Evaluator,
+    *,
+    add_nodes: bool = True,
+) -> list[OutageMitigation]:
+    """Return the changes that improve a result, most effective and then cheapest first."""
+    search = _Search(evaluation, trial, catalog)
+    if max(search.before) <= Outcome.UNKNOWN.rank:  # a value is missing, not a change
+        return []
+    priced = [
+        (sum(ranks), search.price(plan, ranks, evaluator))
+        for plan, ranks in search.run(add_nodes=add_nodes)
+    ]
+    priced.sort(key=lambda pair: (pair[0], not pair[1].usd_known, pair[1].usd))
+    return [fix for _, fix in priced]
+
+
+class _Search:
+    def __init__(self, evaluation: Evaluation, trial: Trial, catalog: Catalog) -> None:
+        self._evaluation = evaluation
+        self._design = evaluation.design
+        self._trial = trial
+        self._catalog = catalog
+        self.before = _rank(trial(evaluation.scenarios))
+
+    def run(self, *, add_nodes: bool) -> Iterator[tuple[_Plan, _Ranks]]:
+        """Yield each single change that helps, and a combination if that achieves more."""
+        remedies = tuple(iter_remedies(self._design, self._catalog))[:_MAX_REMEDIES]
+        sizes = self._list_ample_sizes() if add_nodes else ()
+        everything = _Plan(remedies, sizes)
+        best = self._try(everything)
+        if best == self.before:
+            return
+        reached = []
+        # A group of a fixed size serves a special purpose, so it grows only if it must.
+        scaling = {pool.name for pool in self._design.nodes.pools if pool.max > pool.min}
+        growing = [size for size in sizes if size[0] in scaling] or sizes
+        alone = [*(_Plan((each,)) for each in remedies), *(_Plan((), (each,)) for each in growing)]
+        for plan in alone:
+            ranks = self._try(plan)
+            if ranks is not None and ranks.improves_on(self.before):
+                reached.append(ranks)
+                yield self._shrink(plan, ranks), ranks
+        if (
+            best
+            and best.improves_on(self.before)
+            and not any(r.is_as_good_as(best) for r in reached)
+        ):
+            yield self._shrink(self._prune(everything, best), best), best
+
+    def price(self, plan: _Plan, ranks: _Ranks, evaluator: Evaluator) -> OutageMitigation:
+        """Return ``plan`` as a mitigation with its change in monthly cost."""
+        remedies = self._list_remedies(plan)
+        changes = _merge_changes(remedies)
+        before, after = self._evaluation.bill, evaluator(paths.replace(self._design, changes)).bill
+        kept = {
+            "api": ranks.api < self.before.api,
+            "serving": ranks[:2] != self.before[:2],
+            "data": any(path.endswith(".replicated") for path in changes),
+        }
+        titles = [remedy.title for remedy in remedies]
+        return OutageMitigation(
+            " and ".join(filter(None, [", ".join(titles[:-1]), titles[-1]])),
+            changes,
+            tuple(name for name, improved in kept.items() if improved),
+            after.total - before.total,
+            after.unpriced == before.unpriced and all(remedy.priced for remedy in remedies),
+            outcome=next(each for each in Outcome if each.rank == max(ranks)),
+            meets=not ranks.protectable and not ranks.api,
+        )
+
+    def _try(self, plan: _Plan) -> _Ranks | None:
+        """Return the result with ``plan``, or None if the changed design is not valid."""
+        try:
+            design = paths.replace(self._design, _merge_changes(self._list_remedies(plan)))
+        except ValueError:
+            return None
+        return _rank(self._trial(evaluate_scenarios(design, self._catalog)))
+
+    def _achieves(self, plan: _Plan, goal: _Ranks) -> bool:
+        ranks = self._try(plan)
+        return ranks is not None and ranks.is_as_good_as(goal)
+
+    def _list_remedies(self, plan: _Plan) -> list[Remedy]:
+        pools = {pool.name: pool for pool in self._design.nodes.pools}
+        grown = (build_minimum_size_remedy(pools[n], size, self._design) for n, size in plan.sizes)
+        return [*plan.remedies, *grown]
+
+    def _list_ample_sizes(self) -> tuple[tuple[str, int], ...]:
+        """Return sizes with which each group alone holds the peak, even without half its nodes."""
+        workers = self._evaluation.scenarios.cluster.workers
+        if workers.unknown_capacity:
+            return ()
+        sizes = []
+        for index, group in enumerate(workers.groups):
+            demands = workers.list_demands(zone_lost=False)
+            needed = (d.amount / d.per_node[index] for d in demands if d.per_node[index])
+            nodes = max(ceil(max(needed, default=0)), sum(group.nodes.values()))
+            if nodes and not group.is_fargate:
+                sizes.append((group.pool.max > group.pool.min, group.pool.name, 3 * nodes + 3))
+        # Groups of a fixed size come last, so they are the first to be taken out again.
+        sizes.sort(key=lambda row: not row[0])
+        return tuple((name, size) for _, name, size in sizes[:_MAX_GROUPS])
+
+    def _prune(self, plan: _Plan, goal: _Ranks) -> _Plan:
+        for remedy in reversed(plan.remedies):
+            fewer = plan._replace(remedies=tuple(r for r in plan.remedies if r is not remedy))
+            plan = fewer if self._achieves(fewer, goal) else plan
+        for size in reversed(plan.sizes):
+            fewer = plan._replace(sizes=tuple(each for each in plan.sizes if each != size))
+            plan = fewer if self._achieves(fewer, goal) else plan
+        return plan
+
+    def _shrink(self, plan: _Plan, goal: _Ranks) -> _Plan:
+        """Bisect each node count down to the smallest that still achieves ``goal``."""
+        minimums = {pool.name: pool.min for pool in self._design.nodes.pools}
+        sizes = dict(plan.sizes)
+        for name, enough in plan.sizes:
+            too_few = minimums[name] - 1
+            while enough - too_few > max(1, enough // _SIZE_TOLERANCE):
+                sizes[name] = (too_few + enough) // 2
+                if self._achieves(plan._replace(sizes=tuple(sizes.items())), goal):
+                    enough = sizes[name]
+                else:
+                    too_few = sizes[name]
+            sizes[name] = enough
+        return plan._replace(sizes=tuple(sizes.items()))
+
+
+def _rank(result: ScenarioResult | Assessment) -> _Ranks:
+    impacts = (result.workloads, result.protectable, result.api)
+    return _Ranks(*(impact.outcome.rank for impact in impacts))
+
+
+def _merge_changes(remedies: Sequence[Remedy]) -> dict[str, Any]:
+    return {path: value for remedy in remedies for path, value in remedy.changes.items()}

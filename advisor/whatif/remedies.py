@@ -1,0 +1,138 @@
+"""The design changes that can help against a failure. Trying them shows which ones do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, Final, NamedTuple
+
+from advisor.catalog import Catalog
+from advisor.catalog.instance_substitutes import list_current_equivalents
+from advisor.decisions.geographies import suggest_second_region
+from advisor.decisions.region_changes import default_zones
+from advisor.model.assumed_fields import is_assumed
+from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
+from advisor.model.vocabulary import ApplicationVolume, LoadBalancerKind
+from advisor.plan.layout import control_plane_zones, deduplicate
+from advisor.plan.node_groups import uses_node_pools
+from advisor.plan.provisioning import uses_single_nat_gateway
+from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.traffic import worker_zones
+
+_ZONES: Final = 3
+_MEMBERS: Final = 3
+_SPOT_TYPES: Final = 4
+
+
+class Remedy(NamedTuple):
+    """A design change, by field path."""
+
+    title: str
+    changes: Mapping[str, Any]
+    priced: bool = True
+    """False if the cost estimate does not reflect what the change costs."""
+
+
+def iter_remedies(design: Design, catalog: Catalog) -> Iterator[Remedy]:
+    """Yield every change that applies to ``design``, apart from more nodes."""
+    yield from _iter_layout_remedies(design, catalog)
+    yield from _iter_network_remedies(design)
+    for pool in design.nodes.pools:
+        yield from _iter_spot_remedies(pool, design, catalog)
+    yield from _iter_application_remedies(design)
+
+
+def build_minimum_size_remedy(pool: NodePool, size: int, design: Design) -> Remedy:
+    """Return the change that keeps ``size`` nodes of ``pool`` running."""
+    where = f"nodes.pools[{pool.name}]"
+    changes: dict[str, Any] = {
+        f"{where}.min": size,
+        f"{where}.desired": max(size, pool.desired),
+        f"{where}.max": max(size, pool.max),
+    }
+    exceeds_max = size > pool.max
+    if not uses_node_pools(pool, design):
+        title = f"a minimum {'and maximum ' * exceeds_max}of {size} nodes in {pool.name}"
+        return Remedy(title, changes)
+    # A NodePool has no minimum size, and its maximum is assumed if it sets no limits.
+    title = f"placeholder pods that keep {size} nodes in NodePool {pool.name}"
+    if exceeds_max and not is_assumed(design.origin.assumed, f"{where}.max"):
+        title += ", with higher limits"
+    return Remedy(title, changes | {f"{where}.placeholder_pods": True})
+
+
+def _iter_layout_remedies(design: Design, catalog: Catalog) -> Iterator[Remedy]:
+    region, plane = design.placement.region, design.control_plane
+    offered = len(catalog.book(region).zone_ids) or _ZONES
+    zones = deduplicate(design.placement.zones)
+    if not design.network.subnets:  # listed subnets would have to be created first
+        zones = deduplicate([*zones, *default_zones(region, min(_ZONES, offered))])
+        zones = zones[: max(_ZONES, len(set(design.placement.zones)))]
+    spread = {"placement.zones": list(zones)} if set(zones) != set(design.placement.zones) else {}
+    if len(worker_zones(design)) < min(_ZONES, len(zones)):
+        pinned = {
+            f"nodes.pools[{pool.name}].zones": [] for pool in design.nodes.pools if pool.zones
+        }
+        yield Remedy("three AZs" if len(zones) >= _ZONES else "two AZs", spread | pinned)
+    if not plane.managed and len(set(control_plane_zones(design))) < _MEMBERS <= len(zones):
+        members = {"control_plane.count": _MEMBERS, "etcd.members": _MEMBERS}
+        placed = {"control_plane.zones": list(zones[:_MEMBERS]), "etcd.zones": []}
+        yield Remedy("three control plane nodes in three AZs", spread | members | placed)
+    if not plane.managed and plane.count < _MEMBERS:
+        members = {"control_plane.count": _MEMBERS, "etcd.members": _MEMBERS}
+        yield Remedy("three control plane nodes", members)
+    elif not plane.managed and design.etcd.members < _MEMBERS:
+        yield Remedy("three etcd members", {"etcd.members": _MEMBERS})
+    if not plane.managed and plane.spot:
+        yield Remedy("On-Demand control plane nodes", {"control_plane.spot": False})
+    if not list_additional_cluster_regions(design):
+        second = (*(design.regions.backup_regions or ()), suggest_second_region(region))[0]
+        standby = {"regions.mode": "warm-standby", "regions.additional": [second]}
+        yield Remedy(f"a warm standby in {second}", standby)
+
+
+def _iter_network_remedies(design: Design) -> Iterator[Remedy]:
+    if uses_single_nat_gateway(design):
+        unshare = {"network.nat.gateway_id": None} if design.network.nat.gateway_id else {}
+        yield Remedy("a NAT gateway in each AZ", {"network.nat.mode": "per-zone", **unshare})
+    if design.control_plane.managed and not design.control_plane.zonal_shift:
+        yield Remedy("zonal shift", {"control_plane.zonal_shift": True})
+    balancing = design.load_balancing
+    if balancing.kind == LoadBalancerKind.NLB and not balancing.cross_zone:
+        yield Remedy("cross-zone load balancing", {"load_balancing.cross_zone": True})
+    if not design.security.image_mirror:
+        yield Remedy("a mirror of the add-on images", {"security.image_mirror": True}, priced=False)
+
+
+def _iter_spot_remedies(pool: NodePool, design: Design, catalog: Catalog) -> Iterator[Remedy]:
+    if not pool.spot_percent:
+        return
+    where, first = f"nodes.pools[{pool.name}]", pool.instance_types[0]
+    facts = catalog.instance_type(first)
+    if facts is not None and len(set(pool.instance_types)) == 1:
+        others = list_current_equivalents(facts, design.placement.region, catalog)
+        if types := others[: _SPOT_TYPES - 1]:
+            changes = {f"{where}.instance_types": [first, *types]}
+            yield Remedy(f"{len(types) + 1} instance types in {pool.name}", changes)
+    yield Remedy(f"On-Demand nodes in {pool.name}", {f"{where}.spot_percent": 0})
+
+
+def _iter_application_remedies(design: Design) -> Iterator[Remedy]:
+    if design.network.dns.replicas < 2:
+        yield Remedy("a second CoreDNS replica", {"network.dns.replicas": 2})
+    if design.workload.shapes:  # only the manifests can change loaded workloads
+        return
+    for application in design.workload.applications:
+        name, replicas = application.name, application.replicas
+        changes: dict[str, Any] = {}
+        if application.volume == ApplicationVolume.EBS:
+            if replicas < _MEMBERS or not application.replicated:
+                changes = {"replicas": max(_MEMBERS, replicas), "replicated": True}
+        elif replicas < 2 and not application.daemonset:
+            changes = {"replicas": 2}
+        if changes:
+            title = f"{changes['replicas']} replicas of {name}"
+            title += " that replicate its data" if "replicated" in changes else ""
+            changes["zone_spread"] = True
+            paths = {f"workload.applications[{name}].{key}": v for key, v in changes.items()}
+            yield Remedy(title, paths, priced=False)  # a design has no requests per application
