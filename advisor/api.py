@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from advisor.actions.export import ExportResult, export
     from advisor.actions.load import Cluster, MultipleClustersError, load, load_all
     from advisor.actions.propose import ProposalResult, propose
+    from advisor.actions.recommend import RecommendationResult, recommend
     from advisor.actions.upgrade import UpgradeResult, plan_upgrade
 
 __all__ = [
@@ -43,6 +44,7 @@ __all__ = [
     "Location",
     "MultipleClustersError",
     "ProposalResult",
+    "RecommendationResult",
     "UpgradeResult",
     "advise",
     "check",
@@ -53,6 +55,7 @@ __all__ = [
     "load_all",
     "plan_upgrade",
     "propose",
+    "recommend",
 ]
 
 _NAMES_BY_MODULE = {
@@ -64,6 +67,7 @@ _NAMES_BY_MODULE = {
     "export": ("ExportResult", "export"),
     "load": ("Cluster", "MultipleClustersError", "load", "load_all"),
     "propose": ("ProposalResult", "propose"),
+    "recommend": ("RecommendationResult", "recommend"),
     "upgrade": ("UpgradeResult", "plan_upgrade"),
 }
 

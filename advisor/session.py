@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Final, NamedTuple
 
@@ -21,7 +21,10 @@ from advisor.model.design import Design
 from advisor.plan.right_sizing import resize_node_groups
 from advisor.recommend import Advice, AnswerContext, Departure, OptionRow, Recommender
 from advisor.recommend.answers import Answer, record_answer
-from advisor.rules import Severity
+from advisor.recommend.cost_change import CostChange, compute_cost_change
+from advisor.recommend.option_rows import list_new_findings
+from advisor.rules import Finding, Severity
+from advisor.scenarios import ScenarioChange, list_differences
 
 __all__ = [
     "ChangeEffect",
@@ -69,6 +72,30 @@ class ChangeEffect:
     refused: str = ""
     usd_known: bool = True
     """False if the change affects lines that have no price."""
+    evaluations: tuple[Evaluation, Evaluation] | None = field(
+        default=None, compare=False, repr=False
+    )
+    """The design before and after the change, from which the properties are computed on request."""
+
+    @property
+    def cost_change(self) -> CostChange:
+        """``usd``, with the usage charges that begin and end."""
+        if self.evaluations is None:
+            return CostChange(self.usd, (), ())
+        return compute_cost_change(*self.evaluations)
+
+    @property
+    def scenario_changes(self) -> tuple[ScenarioChange, ...]:
+        """The failure scenarios whose outcome changes."""
+        if self.evaluations is None:
+            return ()
+        before, after = self.evaluations
+        return tuple(list_differences(before.scenarios, after.scenarios))
+
+    @property
+    def new_findings(self) -> tuple[Finding, ...]:
+        """The findings of the rules in ``appears``, worst first."""
+        return list_new_findings(*self.evaluations) if self.evaluations else ()
 
 
 class UndoEntry(NamedTuple):
@@ -200,6 +227,15 @@ class Session:
         self._set_context(context)
         return changed
 
+    def is_fixed(self, decision: Decision, pool: str | None = None) -> bool:
+        """Return whether the question was answered with ``fix``."""
+        return (decision.id, pool) in self._context.fixed
+
+    def keep_node_counts(self) -> None:
+        """Treat all node counts as set by the user, so that no answer changes them."""
+        groups = frozenset(pool.name for pool in self._design.nodes.pools)
+        self._set_context(replace(self._context, sized_groups=groups))
+
     def list_departures(self) -> tuple[Departure, ...]:
         """Return the architecture questions whose answer is not the recommended one."""
         return self.recommender.list_departures(self._design)
@@ -302,4 +338,5 @@ def compute_effect(before: Evaluation, after: Evaluation) -> ChangeEffect:
         errors=after.findings.count(Severity.ERROR) - before.findings.count(Severity.ERROR),
         unpriced=len(after.bill.unpriced) - len(before.bill.unpriced),
         usd_known=after.bill.unpriced == before.bill.unpriced,
+        evaluations=(before, after),
     )

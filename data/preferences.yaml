@@ -90,7 +90,7 @@ preferences:
     questions: [kubernetes-version]
     when: "!has(design.origin.tool)"
     prefer: design.kubernetes.version == recommended_version
-    reason: "{recommended_version} is the version that the presets and exports are tested with"
+    reason: "{recommended_version} is the version that the presets use"
     source: {ref: "data/limits.json, kubernetes.recommended", url: "", seen: 2026-12}
 
   - id: private-nodes

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shlex
+import sys
 
 import click
 
@@ -24,22 +25,49 @@ from advisor.errors import AdvisorError, ExitCode
 @click.argument("design", required=False, type=DESIGN)
 @click.option("--all", "every", is_flag=True, help="Include the advanced questions.")
 @click.option("--name", help="Save the design under this name.")
+@click.option(
+    "--answer",
+    "answers",
+    multiple=True,
+    metavar="ID[:GROUP]=VALUE",
+    help="Set an answer and hold it fixed. Repeatable. Values are as in the design file.",
+)
+@click.option(
+    "--recommended",
+    is_flag=True,
+    help="Accept the recommendation for every other architecture question, ask nothing and save.",
+)
 @common_options(*INPUT_OPTIONS, rules_option, profile_option, at_option)
-def ask(design: str | None, every: bool, name: str | None, common: CommonOptions) -> int:
+def ask(
+    design: str | None,
+    every: bool,
+    name: str | None,
+    answers: tuple[str, ...],
+    recommended: bool,
+    common: CommonOptions,
+) -> int:
     """Answer the wizard's questions line by line, and save the design.
 
     DESIGN is a preset (default: ha-kops), a saved design or a file. A saved design or file is
     updated in place, and its earlier versions are kept. A preset is saved as a new design.
 
     You can pipe in answers, one per line. If the input ends early or you press Ctrl+C, the answers
-    so far are saved.
+    so far are saved. Scripts should prefer --answer, which does not depend on the order of the
+    questions. docs/decisions.md lists the IDs. An unknown ID or value exits with 2.
     """
     from advisor.actions.designs import choose_save_target, copy_design
-    from advisor.cli.dialogue import Dialogue, DialogueOutcome, summarize_design_status
+    from advisor.actions.recommend import fix_answers, start_session
+    from advisor.cli.dialogue import (
+        Dialogue,
+        DialogueOutcome,
+        accept_recommendations,
+        summarize_design_status,
+    )
     from advisor.inputs import STDIN, InputKind
-    from advisor.session import Session
+    from advisor.report.recommendations import describe_resize_offer
     from advisor.store.designs import DesignStore
 
+    pairs = [_split_answer(answer) for answer in answers]
     if design == STDIN:
         raise AdvisorError(
             "Cannot read the design from stdin, because ask reads its answers from stdin.",
@@ -52,12 +80,21 @@ def ask(design: str | None, every: bool, name: str | None, common: CommonOptions
         initial = copy_design(
             initial, target.reference, keep_description=cluster.input.kind is not InputKind.PRESET
         )
-    session = Session(initial, cluster.context.evaluate)
-    dialogue = Dialogue(session, cluster.context.catalog, every=every)
-    ending = dialogue.run(f"Editing design {initial.name}, based on {start}.")
+    session, catalog = start_session(cluster, initial), cluster.context.catalog
+    if not (pairs or recommended or sys.stdin.isatty()):
+        # In a file of answers, an empty line stands for the node count that its author saw.
+        session.keep_node_counts()
+    fix_answers(session, pairs, catalog)
+    if recommended:
+        accept_recommendations(session)
+        ending = DialogueOutcome.DONE
+    else:
+        dialogue = Dialogue(session, catalog, every=every)
+        ending = dialogue.run(f"Editing design {initial.name}, based on {start}.")
+    is_complete = ending is DialogueOutcome.DONE or bool(pairs)
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
-    elif session.is_saved and (target.saved is not None or ending is not DialogueOutcome.DONE):
+    elif session.is_saved and (target.saved is not None or not is_complete):
         print_status("No changes to save.")
     else:
         digest = target.saved.digest if target.saved else None
@@ -67,8 +104,22 @@ def ask(design: str | None, every: bool, name: str | None, common: CommonOptions
             f"{shlex.quote(target.reference)}"
         )
         print_status(summarize_design_status(session))
+        if offer := session.resize_offer:
+            print_status(describe_resize_offer(offer))
     exit_codes = {
         DialogueOutcome.INTERRUPTED: ExitCode.INTERRUPTED,
         DialogueOutcome.LOST: ExitCode.USAGE,
     }
     return exit_codes.get(ending, ExitCode.OK)
+
+
+def _split_answer(answer: str) -> tuple[str, str]:
+    key, equals, value = answer.partition("=")
+    if not equals:
+        from advisor.model.text import printable
+
+        raise AdvisorError(
+            f'Invalid --answer "{printable(answer)}": expected ID=VALUE or ID:GROUP=VALUE.',
+            hint="For example: --answer nat=per-zone --answer pool-min:workers=6",
+        )
+    return key, value

@@ -14,17 +14,20 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answer
+from advisor.decisions.typed_values import parse_number
 from advisor.errors import AdvisorError, did_you_mean
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.model.validation_errors import InvalidDesign
-from advisor.report.downtime import format_headline
+from advisor.recommend import OptionRow, Recommendation
 from advisor.report.effects import describe_effect
 from advisor.report.findings import summarize_finding_counts
+from advisor.report.recommendations import describe_departure, describe_dependent_changes
+from advisor.report.scenarios import describe_requirement
 from advisor.report.text import wrap_text
 from advisor.report.totals import format_monthly_total
-from advisor.session import Session
+from advisor.session import ChangeEffect, Session, compute_effect
 
 _HELP: Final = (
     "Type an option number or a value. Press Enter to keep the value in brackets. Commands: ? "
@@ -36,6 +39,8 @@ _SHARE_SEPARATOR: Final = re.compile(r",(?!\s*\d+ years?\b)")
 """A comma between shares, but not the one in a label such as "Reserved Instances, 1 year"."""
 _BUCKETS: Final = frozenset({"state-store", "discovery-store"})
 """Always asked, because only the wizard has an Export tab that prompts for them later."""
+_WIZARD_ONLY: Final = frozenset({"peer-ranges"})
+"""Asked only with --all, because one more question would shift the answers of a script."""
 _FORMATS: Final = {
     Input.LABELS: "Type key=value labels, separated by commas.",
     Input.TAINTS: "Type key=value:Effect taints, separated by commas.",
@@ -126,6 +131,7 @@ class Dialogue:
         _print_wrapped(f"Question {count}{about}: {decision.title}")
         options = decisions.list_offered_options(decision, design, self._catalog, pool)
         self._show_options(decision, options, pool)
+        self._show_recommendation(decision, options, pool)
         if decision.input in _FORMATS:
             _print_wrapped(f"{_FORMATS[decision.input]} Type - for none.", "  ")
         while self._wrong < _MAX_INVALID_ANSWERS:
@@ -135,7 +141,9 @@ class Dialogue:
                 click.echo()
                 return line
             if line == "?":
-                _print_question_help(decision, options)
+                _print_question_help(
+                    decision, options, decisions.explain(decision.why, design, self._catalog)
+                )
             elif self._try_apply_answer(decision, options, pool, line):
                 self._wrong = 0
                 return ""
@@ -150,13 +158,21 @@ class Dialogue:
             click.echo(f"  Type one of {len(options)} possible values, such as {options[0].value}.")
             return
         for number, option in enumerate(options, 1):
-            effect = ""
+            text = option.label
             if decision.input is not Input.MANY:
-                change = decisions.build_offered_answer_patch(
-                    decision, option.value, self._session.design, pool
-                )
-                effect = f": {describe_effect(self._session.what_if(change))}"
-            _print_wrapped(f"{number}. {option.label}{effect}", "  ", "   ")
+                text = _describe_row(self._session.preview(decision, option.value, pool))
+            _print_wrapped(f"{number}. {text}", "  ", "   ")
+
+    def _show_recommendation(
+        self, decision: Decision, options: Sequence[Option], pool: str | None
+    ) -> None:
+        advice = self._session.advise(decision, pool)
+        if recommendation := advice.recommendation:
+            answer = _spell_answer(recommendation, options)
+            text = f"Recommended: {answer}. {recommendation.reason} {recommendation.runner_up}"
+            _print_wrapped(f"{text.strip()} {advice.note}".strip(), "  ")
+        elif advice.rows and decision.step is not Step.WHAT_FOR:
+            _print_wrapped(advice.note, "  ")
 
     def _try_apply_answer(
         self, decision: Decision, options: Sequence[Option], pool: str | None, line: str
@@ -168,14 +184,16 @@ class Dialogue:
                 value = parse_structured_answer(decision.input, text, before)
             else:
                 value = parse_answer(decision, options, line)
-            change = decisions.build_offered_answer_patch(decision, value, before, pool)
-            self._session.apply(change, decision.title)
+            row = self._session.preview(decision, value, pool)
+            self._session.answer(decision, value, pool)
         except AdvisorError as problem:
             for text in _list_error_messages(problem):
                 _print_wrapped(text, "  ")
             return False
         for note in decisions.describe_region_change(before, self._session.design.placement.region):
             _print_wrapped(note, "  ")
+        if decision.id != "pool-name" and (changes := describe_dependent_changes(row)):
+            _print_wrapped(changes, "  ")
         _print_wrapped(f"Current design: {summarize_design_status(self._session)}", "  ")
         click.echo()
         return True
@@ -186,16 +204,48 @@ def list_applicable_questions(
 ) -> Iterator[tuple[Decision, str | None]]:
     """Yield each applicable question, once per node group for node group questions."""
     for decision in decisions.list_offered_decisions(session.design):
-        if not (
-            every or decisions.is_main_question(decision, session.design) or decision.id in _BUCKETS
-        ):
+        is_main = decisions.is_main_question(decision, session.design)
+        if not (every or (is_main and decision.id not in _WIZARD_ONLY) or decision.id in _BUCKETS):
             continue
-        if not decision.pool:
-            yield decision, None
-            continue
-        for pool in session.design.nodes.pools:
-            if decisions.applies_to(decision, session.design, pool.name):
-                yield decision, pool.name
+        groups = [pool.name for pool in session.design.nodes.pools] if decision.pool else [None]
+        for group in groups:
+            applies = group is None or decisions.applies_to(decision, session.design, group)
+            if applies and not session.is_fixed(decision, group):
+                yield decision, group
+
+
+def accept_recommendations(session: Session) -> None:
+    """Accept every recommendation without asking, and print what changed and why."""
+    if (offer := session.resize_offer) and session.accept_resize():
+        _print_wrapped(f"Resized the nodes for the workload. {describe_dependent_changes(offer)}")
+    applied = session.accept_recommendations()
+    for departure in applied:
+        _print_wrapped(describe_departure(departure), hanging="  ")
+    remaining = session.list_departures()
+    for departure in remaining:
+        _print_wrapped(f"Not applied: {describe_departure(departure)}", hanging="  ")
+    if not (applied or remaining):
+        _print_wrapped("Every architecture question has its fixed or recommended answer.")
+
+
+def _describe_row(row: OptionRow) -> str:
+    if row.evaluation is None:
+        effect = ChangeEffect(refused=row.refused)
+    elif row.is_current:
+        effect = ChangeEffect(unchanged=True)
+    else:
+        effect = compute_effect(row.baseline, row.evaluation)
+    return f"{row.option.label}: {describe_effect(effect, name_problems=True)}"
+
+
+def _spell_answer(recommendation: Recommendation, options: Sequence[Option]) -> str:
+    """Return the recommended answer with what to type for it."""
+    if isinstance(recommendation.value, list):
+        return ", ".join(recommendation.value)
+    values = [option.value for option in options]
+    if recommendation.value in values:
+        return f"{recommendation.label} (option {values.index(recommendation.value) + 1})"
+    return recommendation.label
 
 
 def parse_answer(decision: Decision, options: Sequence[Option], line: str) -> Any:
@@ -212,17 +262,18 @@ def parse_answer(decision: Decision, options: Sequence[Option], line: str) -> An
         return [_parse_option(options, word) for word in words]
     if decision.input in (Input.RANGES, Input.MANY):
         return words
-    return line
+    # The dependent changes of a node group compare its numbers before the design validates them.
+    return (
+        parse_number(decision, line) if decision.input is Input.NUMBER and decision.pool else line
+    )
 
 
 def summarize_design_status(session: Session) -> str:
-    """Summarize the current design's cost, downtime and findings in one line."""
+    """Summarize the current design's cost, requirements and findings in one line."""
     evaluation = session.evaluation
-    minutes = f"workload downtime {format_headline(evaluation.availability)}"
-    return (
-        f"{format_monthly_total(evaluation.bill)}; {minutes}; "
-        f"{summarize_finding_counts(evaluation.findings)}."
-    )
+    parts = [format_monthly_total(evaluation.bill)]
+    parts += map(describe_requirement, evaluation.scenarios.required)
+    return f"{'; '.join(parts)}; {summarize_finding_counts(evaluation.findings)}."
 
 
 def _parse_option(options: Sequence[Option], word: str) -> Any:
@@ -270,8 +321,8 @@ def _list_error_messages(problem: AdvisorError) -> list[str]:
     return [text for text in (problem.message, problem.hint) if text]
 
 
-def _print_question_help(decision: Decision, options: Sequence[Option]) -> None:
-    _print_wrapped(decision.why, "  ")
+def _print_question_help(decision: Decision, options: Sequence[Option], why: str) -> None:
+    _print_wrapped(why, "  ")
     for option in options[:_MAX_LISTED_OPTIONS]:
         if option.tradeoff:
             _print_wrapped(f"- {option.label}: {option.tradeoff}", "  ", "  ")
@@ -280,6 +331,7 @@ def _print_question_help(decision: Decision, options: Sequence[Option]) -> None:
     if decision.optional:
         _print_wrapped("This setting is optional. Type - to leave it unset.", "  ")
     _print_wrapped(f"Source: {decision.source}", "  ")
+    _print_wrapped(f"ID for --answer: {decision.id}", "  ")
 
 
 def _print_wrapped(text: str, indent: str = "", hanging: str = "") -> None:

@@ -27,7 +27,11 @@ EXAMPLES: Final = {
         "import cluster.yaml --name prod",
         "import --live eks:prod --region us-east-1 --aws-profile readonly",
     ),
-    "ask": ("ask eks-standard --name prod", "ask prod --all"),
+    "ask": (
+        "ask eks-standard --name prod",
+        "ask prod --all",
+        "ask eks-standard --answer cpu-requests=8 --recommended --name small",
+    ),
     "designs": ("designs list", "designs duplicate eks-standard prod"),
     "designs list": ("designs list --format json",),
     "designs presets": ("designs presets",),

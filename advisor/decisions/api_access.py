@@ -54,7 +54,8 @@ DECISIONS: Final = (
             Option(
                 "public",
                 "Public hosted zone",
-                "Provides a custom name for $0.50/month. The hosted zone must already exist.",
+                "Provides a custom name for {hosted_zone_month}/month. The hosted zone must "
+                "already exist.",
                 also=_build_hosted_zone_patch,
             ),
             Option(
@@ -93,7 +94,7 @@ DECISIONS: Final = (
         step=_STEP,
         title="API load balancer",
         why=(
-            "Clients need one address for all API servers. An NLB costs about $18/month and has "
+            "Clients need one address for all API servers. An NLB costs {nlb_month}/month and has "
             "static IP addresses. The IP addresses of a Classic Load Balancer can change, which "
             "caused two published outages."
         ),
@@ -102,7 +103,9 @@ DECISIONS: Final = (
         source="k8s.af Turnitin, SaleMove; kops v1.36.2 validation aws.go",
         options=(
             Option(
-                "nlb", "Network Load Balancer", "Costs about $18/month and has static IP addresses."
+                "nlb",
+                "Network Load Balancer",
+                "Costs {nlb_month}/month and has static IP addresses.",
             ),
             Option(
                 "none",

@@ -50,9 +50,10 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
         essential=True,
         title="Control plane type",
         why=(
-            "Who runs the control plane. With EKS, AWS operates it for $73/month, less than one "
-            "of the three instances needed to run it yourself. A self-managed control plane "
-            "allows any API server flag and any CNI, and has no extended support fee."
+            "Who runs the control plane. With EKS, AWS operates it for {eks_month}/month. Running "
+            "it yourself takes three instances, their volumes and a load balancer. A self-managed "
+            "control plane allows any API server flag and any CNI, and has no extended support "
+            "fee."
         ),
         input=Input.SWITCH,
         one_way=(
@@ -157,7 +158,8 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
         why=(
             "Kubernetes releases three minor versions per year and supports each for 14 months, "
             "with no LTS release. Falling two years behind means six consecutive upgrades. On "
-            "EKS, the fee rises from $0.10 to $0.60/hour when standard support ends."
+            "EKS, the fee rises from {eks_month} to {eks_extended_month}/month when standard "
+            "support ends."
         ),
         input=Input.CHOICE,
         options_from="kubernetes-versions",
@@ -193,9 +195,9 @@ _NODE_DECISIONS: Final = (
         essential=True,
         title="Control plane node count",
         why=(
-            "With one node, the API is down for about 77 min/yr, mostly during rolling updates. "
-            "Three nodes in three AZs keep the API available during updates and node failures. "
-            "Five nodes add almost no availability over three."
+            "With one node, the API is down during every rolling update and whenever that node "
+            "fails. Three nodes in three AZs keep the API available during updates and node "
+            "failures. Five nodes also tolerate two failures at once."
         ),
         input=Input.CHOICE,
         applies=is_self_managed,
@@ -205,18 +207,17 @@ _NODE_DECISIONS: Final = (
             Option(
                 1,
                 "1 node",
-                "Costs a third as much as three nodes, but the API is down during every upgrade.",
+                "The cheapest option, but the API is down during every upgrade.",
             ),
             Option(
                 3,
                 "3 nodes",
-                "Tolerates the loss of a node or an AZ. Recommended for almost all clusters.",
+                "Tolerates the loss of a node or an AZ.",
             ),
             Option(
                 5,
                 "5 nodes",
-                "Tolerates a node failure while another node is in maintenance. Compared with "
-                "three nodes, saves less than 0.01 min/yr of downtime.",
+                "Tolerates a node failure while another node is in maintenance.",
             ),
         ),
     ),
@@ -315,9 +316,9 @@ _EKS: Final = (
         title="EKS upgrade policy",
         why=(
             "What happens when standard support for the Kubernetes version ends. The default is "
-            "extended support, which raises the cluster fee from $73 to $438/month for up to a "
-            "year. If you opt out, AWS upgrades the control plane automatically when standard "
-            "support ends, but not nodes or add-ons."
+            "extended support, which raises the cluster fee from {eks_month} to "
+            "{eks_extended_month}/month for up to a year. If you opt out, AWS upgrades the "
+            "control plane automatically when standard support ends, but not nodes or add-ons."
         ),
         input=Input.CHOICE,
         applies=is_eks,
@@ -332,7 +333,7 @@ _EKS: Final = (
             Option(
                 "extended",
                 "Extended support",
-                "Adds 12 months of support for an extra $365/month per cluster.",
+                "Adds 12 months of support for an extra {eks_surcharge_month}/month per cluster.",
             ),
         ),
     ),
@@ -344,7 +345,7 @@ _EKS: Final = (
         why=(
             "The standard tier scales automatically and supports about 1,000 nodes or 50,000 "
             "pods. Provisioned tiers reserve capacity in advance, starting at an extra "
-            "$1.65/hour."
+            "{tier_xl_month}/month."
         ),
         input=Input.CHOICE,
         applies=is_eks,
@@ -356,10 +357,10 @@ _EKS: Final = (
                 "No extra charge. The control plane scales automatically, but lags behind load "
                 "spikes.",
             ),
-            Option("xl", "XL", "Adds $1.65/hour ($1,205/month)."),
-            Option("2xl", "2XL", "Adds $3.40/hour ($2,482/month)."),
-            Option("4xl", "4XL", "Adds $6.90/hour ($5,037/month)."),
-            Option("8xl", "8XL", "Adds $13.90/hour ($10,147/month)."),
+            Option("xl", "XL", "Adds {tier_xl_month}/month."),
+            Option("2xl", "2XL", "Adds {tier_2xl_month}/month."),
+            Option("4xl", "4XL", "Adds {tier_4xl_month}/month."),
+            Option("8xl", "8XL", "Adds {tier_8xl_month}/month."),
         ),
     ),
     Decision(

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any, NamedTuple
 
+from advisor.decisions.keywords import list_keywords
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 
@@ -106,7 +107,6 @@ class Decision:
         essential: Whether the question is shown by default rather than as an advanced one.
         compared: Whether a comparison of designs lists the answer. Deployment details, such as
             bucket names, subnet IDs and node labels, are left out.
-        keywords: Words that people search for but that the explanation does not use.
 
     ``why`` and ``Option.tradeoff`` can contain price placeholders, which ``explain`` fills.
     """
@@ -131,4 +131,8 @@ class Decision:
     pool: bool = False
     essential: bool = False
     compared: bool = True
-    keywords: tuple[str, ...] = ()
+
+    @property
+    def keywords(self) -> tuple[str, ...]:
+        """The words that people search for but that the explanation does not use."""
+        return list_keywords(self.path)

@@ -109,8 +109,7 @@ _TOPOLOGY_DECISIONS: Final = (
             Option(
                 5,
                 "5 members",
-                "Tolerates a failure while another member is in maintenance. Saves less than "
-                "0.01 min/yr of downtime compared with three.",
+                "Tolerates a failure while another member is in maintenance.",
             ),
             Option(
                 7,
@@ -249,8 +248,8 @@ _DISK: Final = (
         title="etcd volume IOPS",
         why=(
             "The etcd hardware guide recommends 3,600 IOPS for up to 50 nodes, 6,000 for up to "
-            "250 and 8,000 for up to 1,000. On gp3, IOPS above the included 3,000 cost about "
-            "$5/month per 1,000."
+            "250 and 8,000 for up to 1,000. On gp3, IOPS above the included 3,000 cost "
+            "{gp3_1000_iops_month}/month per 1,000."
         ),
         input=Input.NUMBER,
         minimum=0,

@@ -111,8 +111,7 @@ _IDENTITY_DECISIONS: Final = (
             Option(
                 "API",
                 "Access entries",
-                "Recommended. If you are locked out of the cluster, you can restore access "
-                "through the AWS API.",
+                "If you are locked out of the cluster, you can restore access through the AWS API.",
             ),
             Option(
                 "API_AND_CONFIG_MAP",
@@ -333,7 +332,8 @@ _SECURITY: Final = (
             Option(
                 True,
                 "Enabled",
-                "On EKS, the KMS key costs $1/month. If you lose the key, you lose the Secrets.",
+                "On EKS, the KMS key costs {kms_key_month}/month. If you lose the key, you lose "
+                "the Secrets.",
             ),
             Option(
                 False,
@@ -408,8 +408,8 @@ _SECURITY: Final = (
             Option(
                 True,
                 "Enabled",
-                "GuardDuty Runtime Monitoring costs $1.50 per vCPU per month. Falco is a "
-                "self-managed alternative.",
+                "GuardDuty Runtime Monitoring costs {runtime_monitoring_vcpu_month} per vCPU per "
+                "month, which the estimate excludes. Falco is a self-managed alternative.",
             ),
             Option(
                 False, "Disabled", "An intrusion goes unnoticed until costs rise or data leaks."

@@ -113,8 +113,8 @@ _LOAD_BALANCER_DECISIONS: Final = (
         title="Ingress load balancer type",
         why=(
             "An NLB forwards connections, while an ALB handles HTTP routing, redirects and a web "
-            "application firewall. Each costs $16 to $20/month before traffic, so a separate "
-            "load balancer for each Service gets expensive."
+            "application firewall. An NLB costs {nlb_month}/month and an ALB {alb_month}/month "
+            "before traffic, so a separate load balancer for each Service gets expensive."
         ),
         input=Input.CHOICE,
         source="2018 talk; EKS best practices networking/loadbalancing; AWS price list",
@@ -156,8 +156,9 @@ _LOAD_BALANCER_DECISIONS: Final = (
         step=_STEP,
         title="Ingress load balancer count",
         why=(
-            "Each load balancer costs $16 to $20/month, plus $3.65/month per AZ for a public IP "
-            "address. One Gateway or ingress group can serve many applications."
+            "Each load balancer costs about {nlb_month}/month, plus {public_ipv4_month}/month per "
+            "AZ for a public IP address. One Gateway or ingress group can serve many "
+            "applications."
         ),
         input=Input.NUMBER,
         minimum=0,
@@ -182,7 +183,8 @@ _LOAD_BALANCER_DECISIONS: Final = (
             Option(
                 "public",
                 "Internet-facing",
-                "Reachable from anywhere. Public IP addresses cost $3.65/month per AZ.",
+                "Reachable from anywhere. Public IP addresses cost {public_ipv4_month}/month per "
+                "AZ.",
             ),
             Option(
                 "internal",
@@ -349,7 +351,7 @@ _TARGETS: Final = (
         why=(
             "Disabled by default on an NLB, so each Availability Zone gets an equal share of "
             "traffic regardless of its pod count. Traffic sent to an AZ with no pods is dropped. "
-            "Cross-AZ traffic costs $0.01/GB in each direction."
+            "Cross-AZ traffic costs {cross_az_gb}/GB in each direction."
         ),
         input=Input.SWITCH,
         applies=lambda d: _has_load_balancer(d) and d.load_balancing.kind != LoadBalancerKind.ALB,

@@ -83,8 +83,8 @@ _EGRESS_DECISIONS: Final = (
         title="Node subnets",
         why=(
             "Nodes in public subnets have public IP addresses, which expose them to the internet "
-            "and cost $3.65/month each. Nodes in private subnets need a NAT gateway or VPC "
-            "endpoints for egress."
+            "and cost {public_ipv4_month}/month each. Nodes in private subnets need a NAT gateway "
+            "or VPC endpoints for egress."
         ),
         input=Input.CHOICE,
         one_way=(
@@ -96,8 +96,8 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "private",
                 "Private subnets",
-                "Nodes are not reachable from the internet. Each NAT gateway costs $33 to "
-                "$38/month.",
+                "Nodes are not reachable from the internet. Each NAT gateway costs "
+                "{nat_month}/month.",
                 also=_build_private_subnets_patch,
             ),
             Option(
@@ -117,8 +117,8 @@ _EGRESS_DECISIONS: Final = (
         why=(
             "How private nodes reach the internet. If the Availability Zone of a single NAT "
             "gateway fails, image pulls and AWS API calls fail in every AZ. Each extra gateway "
-            "costs $33 to $38/month. Cross-AZ traffic to a shared gateway costs $0.01/GB in each "
-            "direction."
+            "costs {nat_month}/month. Cross-AZ traffic to a shared gateway costs {cross_az_gb}/GB "
+            "in each direction."
         ),
         input=Input.CHOICE,
         applies=has_private_nodes,
@@ -127,8 +127,8 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "per-zone",
                 "One NAT gateway per AZ",
-                "An AZ outage does not affect egress in other AZs. Each gateway costs about "
-                "$38/month plus $0.052/GB (Frankfurt).",
+                "An AZ outage does not affect egress in other AZs. Each gateway costs "
+                "{nat_month}/month plus {nat_gb}/GB.",
             ),
             Option(
                 "single",
@@ -151,8 +151,8 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "none",
                 "No internet egress",
-                "Each AWS service needs a VPC endpoint (about $8/month per AZ), and container "
-                "images must come from ECR.",
+                "Each AWS service needs a VPC endpoint ({endpoint_month}/month per AZ), and "
+                "container images must come from ECR.",
                 also=_build_no_nat_patch,
             ),
         ),
@@ -185,7 +185,7 @@ _EGRESS_DECISIONS: Final = (
         input=Input.SWITCH,
         source="EKS best practices security/network; CIS AWS Foundations 3.9",
         options=(
-            Option(True, "Enabled", "Charged by log volume, about $2/month per node."),
+            Option(True, "Enabled", "Charged by log volume, which grows with the node count."),
             Option(False, "Disabled", "No cost, but no record of connections."),
         ),
     ),
@@ -196,8 +196,9 @@ _EGRESS_DECISIONS: Final = (
         title="VPC endpoints",
         why=(
             "The S3 gateway endpoint is free and keeps container image layers off the NAT "
-            "gateway. An interface endpoint costs about $8/month per AZ. It is cheaper than NAT "
-            "above about 200 GB/month, and is required if there is no NAT gateway."
+            "gateway. An interface endpoint costs {endpoint_month}/month per AZ. It carries "
+            "traffic for {endpoint_gb}/GB instead of the NAT gateway's {nat_gb}/GB, and is "
+            "required if there is no NAT gateway."
         ),
         input=Input.MANY,
         applies=has_private_nodes,
@@ -406,7 +407,7 @@ _ADDRESSES: Final = (
         title="Topology-aware routing",
         why=(
             "Routes Service traffic to pods in the caller's Availability Zone. Otherwise, two "
-            "thirds of pod-to-pod traffic crosses AZs at $0.01/GB in each direction. Run "
+            "thirds of pod-to-pod traffic crosses AZs at {cross_az_gb}/GB in each direction. Run "
             "replicas in every AZ to keep the load even."
         ),
         input=Input.SWITCH,

@@ -184,8 +184,8 @@ DECISIONS: Final = (
         step=_STEP,
         title="Root volume size",
         why=(
-            "The root volume stores container images, logs and emptyDir volumes. kops defaults "
-            "to 128 GiB per node (about $12/month), but few nodes need more than 60 GiB."
+            "The root volume stores container images, logs and emptyDir volumes. kops defaults to "
+            "128 GiB per node ({gp3_128_gib_month}/month), but few nodes need more than 60 GiB."
         ),
         input=Input.NUMBER,
         minimum=10,

@@ -173,8 +173,8 @@ DECISIONS: Final = (
         step=_STEP,
         title="CPU architecture",
         why=(
-            "Graviton costs about 15% less than x86 for the same size (m7g compared with m6i, in "
-            "Frankfurt). All container images must be available for arm64."
+            "Graviton usually costs less than x86 for the same size. All container images must be "
+            "available for arm64."
         ),
         input=Input.CHOICE,
         applies_to_pool=is_ec2_node_group,
@@ -185,7 +185,7 @@ DECISIONS: Final = (
             Option(
                 "arm64",
                 "Graviton (arm64)",
-                "About 15% cheaper than x86. Requires arm64 container images.",
+                "Usually cheaper than x86. Requires arm64 container images.",
             ),
         ),
     ),

@@ -62,7 +62,7 @@ DECISIONS: Final = (
         title="Logging backend",
         why=(
             "Logs stored on a node are lost with the node. Ingestion costs more than storage: "
-            "CloudWatch Logs charges $0.50 to $0.63/GB ingested."
+            "CloudWatch Logs charges {logs_gb}/GB ingested."
         ),
         input=Input.CHOICE,
         source="AWS price list",

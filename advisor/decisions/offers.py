@@ -12,9 +12,8 @@ from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Decision, Input, Option, Value
-from advisor.decisions.figures import explain
 from advisor.decisions.labels import label
-from advisor.decisions.options import options
+from advisor.decisions.options import fill_option_prices, options
 from advisor.decisions.registry import (
     applies_to,
     are_values_equal,
@@ -94,16 +93,14 @@ def list_offered_options(
     if decision is ZONE_COUNT:
         return _list_zone_count_options(design, catalog)
     offered = list(options(decision, design, catalog, pool))
+    values = [option.value for option in offered]
     for option in decision.options:
-        if option not in offered and (needed := _find_needed_provisioner(decision, option, design)):
-            switch = _describe_switch(decision, needed, design)
-            offered.append(replace(option, label=f"{option.label} (switches to {switch})"))
-    return tuple(
-        replace(option, tradeoff=explain(option.tradeoff, design, catalog))
-        if "{" in option.tradeoff
-        else option
-        for option in offered
-    )
+        if any(are_values_equal(option.value, value) for value in values):
+            continue
+        if needed := _find_needed_provisioner(decision, option, design):
+            text = f"{option.label} (switches to {_describe_switch(decision, needed, design)})"
+            offered.append(replace(fill_option_prices(option, design, catalog), label=text))
+    return tuple(offered)
 
 
 def build_offered_answer_patch(

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from decimal import Decimal
 from functools import lru_cache
 from typing import Final
 
 from advisor.catalog import Catalog, minor_version
 from advisor.decisions.decision import Decision, Input, Option, Value
+from advisor.decisions.figures import explain
 from advisor.decisions.labels import label
 from advisor.decisions.registry import are_values_equal, find_node_group
 from advisor.model import paths
@@ -42,7 +44,14 @@ def options(
             for value in held
             if value is not None and not any(are_values_equal(value, each) for each in known)
         ]
-    return tuple(offered)
+    return tuple(fill_option_prices(option, design, catalog) for option in offered)
+
+
+def fill_option_prices(option: Option, design: Design, catalog: Catalog) -> Option:
+    """Return the option with the prices of the design's Region in its trade-off."""
+    if "{" not in option.tradeoff:
+        return option
+    return replace(option, tradeoff=explain(option.tradeoff, design, catalog))
 
 
 def _get_current_values(decision: Decision, design: Design, pool: str | None) -> list[Value]:
@@ -138,7 +147,6 @@ def _list_instance_type_options(
 def _list_kubernetes_version_options(design: Design, catalog: Catalog) -> list[Option]:
     """List the versions supported as of the catalog date, newest first."""
     component = "eks" if design.control_plane.managed else "kubernetes"
-    recommended = catalog.limit("kubernetes.recommended").text
     found = []
     for version in reversed(catalog.calendar.versions(component)):
         release = catalog.calendar.release(component, version)
@@ -154,9 +162,8 @@ def _list_kubernetes_version_options(design: Design, catalog: Catalog) -> list[O
             if release.extended_until
             else ""
         )
-        label = f"{version} (recommended)" if version == recommended else version
         tradeoff = f"Standard support until {release.standard_until}{paid}."
-        found.append(Option(version, label, tradeoff))
+        found.append(Option(version, version, tradeoff))
     return found
 
 

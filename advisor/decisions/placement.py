@@ -28,8 +28,8 @@ DECISIONS: Final = (
         essential=True,
         title="AWS Region",
         why=(
-            "Prices differ by up to a third between regions, and not every instance type is "
-            "offered in each. A cluster cannot move to another region."
+            "Prices differ between regions, and not every instance type is offered in each. A "
+            "cluster cannot move to another region."
         ),
         input=Input.CHOICE,
         options_from="regions",
@@ -49,7 +49,7 @@ DECISIONS: Final = (
         why=(
             "etcd needs three AZs to keep quorum through an AZ outage. More AZs also reduce the "
             "spare capacity needed to survive one: 100% with two AZs, 50% with three. Traffic "
-            "between AZs costs $0.01/GB in each direction."
+            "between AZs costs {cross_az_gb}/GB in each direction."
         ),
         input=Input.MANY,
         options_from="zones",
@@ -84,21 +84,21 @@ DECISIONS: Final = (
             Option(
                 "backup-copy",
                 "Cross-region backups",
-                "Costs a few dollars per month. A rebuild takes hours, but your data survives.",
+                "A rebuild takes hours, but your data survives.",
                 also=make_region_mode_patcher(RegionMode.BACKUP_COPY),
             ),
             Option(
                 "warm-standby",
                 "Warm standby",
-                "Recovers in minutes instead of hours. You pay for a second control plane and a "
-                "few nodes.",
+                "Recovers in minutes instead of hours. The estimate prices the standby as a full "
+                "second cluster.",
                 also=make_region_mode_patcher(RegionMode.WARM_STANDBY),
             ),
             Option(
                 "independent",
                 "Active-active clusters",
-                "The only realistic way to reach 99.99%. Each cluster needs capacity for the "
-                "other's load, and data must be in both regions.",
+                "Keeps serving when a region fails. Each cluster needs capacity for the other's "
+                "load, and data must be in both regions.",
                 also=make_region_mode_patcher(RegionMode.INDEPENDENT),
             ),
             Option(
@@ -132,8 +132,8 @@ DECISIONS: Final = (
         title="Backup regions",
         why=(
             "A regional outage also makes backups in that region unavailable. Copying etcd "
-            "backups, volumes and images to another region costs $0.02/GB for the transfer, plus "
-            "storage."
+            "backups, volumes and images to another region costs {cross_region_gb}/GB for the "
+            "transfer, plus storage."
         ),
         input=Input.MANY,
         options_from="regions",

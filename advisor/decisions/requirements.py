@@ -317,9 +317,9 @@ _WORKLOAD_DECISIONS: Final = (
         "egress-traffic",
         "egress_gb_month",
         "Outbound traffic to users",
-        "Data transfer to the internet costs about $0.09/GB after the first 100 GB, and is often "
-        "the second largest cost. The cost estimate excludes data transfer through an internal "
-        "load balancer, which uses private connections.",
+        "Data transfer to the internet costs {internet_gb}/GB after the first 100 GB, and is "
+        "often the second largest cost. The cost estimate excludes data transfer through an "
+        "internal load balancer, which uses private connections.",
         "GB/month",
         essential=True,
         source="AWS price list",
@@ -328,9 +328,9 @@ _WORKLOAD_DECISIONS: Final = (
         "outbound-traffic",
         "outbound_gb_month",
         "Pod-initiated internet traffic",
-        "Traffic from private nodes goes through a NAT gateway, which charges $0.045 to "
-        "$0.052/GB in addition to data transfer. Package mirrors and third-party APIs are the "
-        "usual destinations.",
+        "Traffic from private nodes goes through a NAT gateway, which charges {nat_gb}/GB in "
+        "addition to data transfer. Package mirrors and third-party APIs are the usual "
+        "destinations.",
         "GB/month",
         source="AWS price list",
     ),
@@ -349,7 +349,8 @@ _WORKLOAD_DECISIONS: Final = (
         "east_west_gb_month",
         "Pod-to-pod traffic",
         "With three Availability Zones and no topology-aware routing, two thirds of this traffic "
-        "crosses AZs at $0.01/GB in each direction. 10 TB of cross-AZ traffic costs $200/month.",
+        "crosses AZs at {cross_az_gb}/GB in each direction. 10 TB of cross-AZ traffic costs "
+        "{cross_az_10_tb}/month.",
         "GB/month",
         source="EKS best practices cost/cost_opt_networking",
     ),
@@ -357,8 +358,8 @@ _WORKLOAD_DECISIONS: Final = (
         "log-volume",
         "log_gb_month",
         "Application log volume",
-        "CloudWatch Logs charges about $0.50 to $0.63/GB for ingestion, far more than for "
-        "storage. Debug logging that is left on is a common cause of unexpected cost.",
+        "CloudWatch Logs charges {logs_gb}/GB for ingestion, far more than for storage. Debug "
+        "logging that is left on is a common cause of unexpected cost.",
         "GB/month",
         source="AWS price list",
     ),

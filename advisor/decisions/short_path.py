@@ -8,10 +8,15 @@ from typing import Final
 from advisor.decisions.conditions import has_private_nodes
 from advisor.decisions.decision import Condition, Decision, always_applies
 from advisor.model.design import Design
+from advisor.model.vocabulary import PrivatePath
 
 
 def _uses_existing_vpc(design: Design) -> bool:
     return design.network.vpc_id is not None
+
+
+def _is_reached_from_another_network(design: Design) -> bool:
+    return design.control_plane.private_path in (PrivatePath.VPN, PrivatePath.DIRECT_CONNECT)
 
 
 def _has_several_node_groups(design: Design) -> bool:
@@ -40,6 +45,7 @@ _SHORT_PATH: Final[Mapping[str, Condition]] = {
     # Follow-up questions, which an earlier answer raises.
     "etcd-members": always_applies,
     "node-subnets": lambda design: not has_private_nodes(design),
+    "peer-ranges": _is_reached_from_another_network,
     "vpc-range": _uses_existing_vpc,
     "subnets": _uses_existing_vpc,
     "pool-name": _has_several_node_groups,
@@ -52,7 +58,7 @@ _SHORT_PATH: Final[Mapping[str, Condition]] = {
 
 _GIVEN_BY_USER: Final = frozenset(
     {"survive-zone-loss", "budget", "cpu-requests", "memory-requests", "region", "vpc", "vpc-range",
-     "subnets", "pool-name", "pool-labels", "pool-taints"}
+     "subnets", "peer-ranges", "pool-name", "pool-labels", "pool-taints"}
 )  # fmt: skip
 """The questions of the short path that ask for facts, which cannot be recommended."""
 

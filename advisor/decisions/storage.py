@@ -104,7 +104,7 @@ DECISIONS: Final = (
         applies=_has_ebs_csi_driver,
         source="checkov; EKS best practices security/data",
         options=(
-            Option(True, "Enabled", "Free. A customer managed key costs $1/month."),
+            Option(True, "Enabled", "Free. A customer managed key costs {kms_key_month}/month."),
             Option(False, "Disabled", "Saves nothing and leaves data unencrypted."),
         ),
     ),
@@ -116,8 +116,8 @@ DECISIONS: Final = (
         title="EBS volume snapshots",
         why=(
             "A snapshot is the only copy of an unreplicated volume that survives the loss of its "
-            "Availability Zone. Snapshots are incremental and cost about $0.05/GB-month for "
-            "changed data."
+            "Availability Zone. Snapshots are incremental and cost {snapshot_gb_month}/GB-month "
+            "for changed data."
         ),
         input=Input.SWITCH,
         applies=_has_ebs_csi_driver,
@@ -164,8 +164,8 @@ DECISIONS: Final = (
         step=_STEP,
         title="EFS data size",
         why=(
-            "EFS charges about $0.30 to $0.36/GB-month for stored data. Rarely accessed files "
-            "can move to a storage class that costs a tenth as much."
+            "EFS charges {efs_gb_month}/GB-month for stored data. Rarely accessed files can move "
+            "to a storage class that costs a tenth as much."
         ),
         input=Input.NUMBER,
         minimum=0,

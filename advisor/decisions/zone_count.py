@@ -29,7 +29,6 @@ ZONE_COUNT: Final = Decision(
     ),
     source="EKS best practices reliability/dataplane; kops docs operations/high_availability",
     compared=False,
-    keywords=("multi-AZ", "high availability", "HA", "redundancy"),
     options=(
         Option(1, "1 AZ", "No cross-AZ traffic, but an outage of this AZ stops the cluster."),
         Option(2, "2 AZs", "The fewest that EKS accepts. An outage removes half of the nodes."),

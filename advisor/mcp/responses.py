@@ -356,6 +356,41 @@ class ProposeResponse(Response):
     )
 
 
+class ComparedOption(Response):
+    """One option of a question, against the design's current answer."""
+
+    value: Any
+    usd_month: str | None = None
+    change: str = Field(default="", description="Monthly cost change, or that it is not priced.")
+    scenarios: list[str] = Field(default=[], description="Failure scenarios that change.")
+    problems: list[str] = Field(default=[], description="New findings.")
+    refused: str = ""
+
+
+class RecommendedAnswer(Response):
+    """The recommendation for one question."""
+
+    question: str = Field(description="ID, or ID:GROUP for a node group.")
+    current: Any
+    recommended: Any = None
+    reason: str = ""
+    runner_up: str = ""
+    note: str = ""
+    source: str = ""
+    needs_new_cluster: bool = False
+    options: list[ComparedOption] = Field(default=[], description="Only if question is passed.")
+
+
+class RecommendResponse(InputSummary):
+    """The recommended answers to the architecture questions."""
+
+    design: str
+    as_of: str
+    changes: list[RecommendedAnswer] = Field(description="Answers that should change.")
+    confirmed: list[str] = Field(default=[], description="IDs already answered as recommended.")
+    asked: RecommendedAnswer | None = None
+
+
 RESPONSES: dict[str, type[Response]] = {
     "check": CheckResponse,
     "cost": CostResponse,
@@ -367,6 +402,7 @@ RESPONSES: dict[str, type[Response]] = {
     "upgrade": UpgradeResponse,
     "explore": ExploreResponse,
     "propose": ProposeResponse,
+    "recommend": RecommendResponse,
 }
 """The response type of each tool, by tool name."""
 

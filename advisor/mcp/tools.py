@@ -21,6 +21,7 @@ from advisor.availability import DowntimeBreakdown
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.inputs import InputOptions
 from advisor.mcp import responses
+from advisor.mcp.recommendations import name_question, summarize_advice
 from advisor.model.text import printable
 from advisor.model.vocabulary import Environment, Purchase, Tool
 from advisor.report.availability import get_downtime_estimates
@@ -298,6 +299,35 @@ class AdvisorTools:
                 for each in result.differences
                 if all(each.answers)
             ],
+        )
+
+    def recommend(
+        self,
+        design: str,
+        question: str | None = None,
+        answers: Annotated[
+            dict[str, Any] | None, Field(description="Answers to hold fixed, by question ID.")
+        ] = None,
+        at: str | None = None,
+        cluster: ClusterName = None,
+        var_files: VarFiles = (),
+        workspace: Workspace = None,
+    ) -> responses.RecommendResponse:
+        """Recommend architecture decisions, with reasons. Pass a ``question`` for its options."""
+        loaded = self._load(design, at, cluster, var_files, workspace)
+        result = api.recommend(loaded, answers=answers)
+        changed = {(departure.decision, departure.pool) for departure in result.departures}
+        changes = [a for a in result.advice if (a.decision, a.pool) in changed]
+        confirmed = [a for a in result.advice if a.recommendation and a.recommendation.is_current]
+        return responses.RecommendResponse(
+            **self._describe_input(loaded),
+            design=loaded.name,
+            as_of=loaded.context.today.isoformat(),
+            changes=[summarize_advice(advice) for advice in changes],
+            confirmed=[name_question(advice) for advice in confirmed],
+            asked=summarize_advice(result.advise_on(question), with_options=True)
+            if question
+            else None,
         )
 
     def whatif(

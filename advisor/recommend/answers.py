@@ -6,7 +6,6 @@ answers, and withdrawing what an earlier answer to the same question changed.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple
@@ -17,6 +16,7 @@ from advisor.decisions import Decision, Step
 from advisor.decisions.decision import Value
 from advisor.decisions.recommended_settings import build_recommended_settings
 from advisor.decisions.registry import are_values_equal
+from advisor.decisions.typed_values import format_answer
 from advisor.errors import AdvisorError, DesignError, NotFoundError, did_you_mean
 from advisor.evaluate import Evaluation
 from advisor.model.changes import apply_changes
@@ -155,6 +155,10 @@ class AnswerApplier:
         changed = [fixed for fixed in self._list_fixed_answers() if not _is_met(fixed, design)]
         if not changed:
             return design
+        if answer.decision.id != "pool-name":  # the design may spell the value out further
+            answer = answer._replace(
+                value=decisions.get_answer(answer.decision, design, answer.pool)
+            )
         for fixed in changed:
             if _is_asked(fixed, design):
                 design = self._apply_forward(design, fixed)
@@ -216,13 +220,6 @@ def get_question(question_id: str) -> Decision:
             f"{', '.join(known)}.".lstrip(),
         )
     return decision
-
-
-def format_answer(value: Value) -> str:
-    """Format a value as the design file and ``ask --answer`` write it."""
-    if isinstance(value, list):
-        return ",".join(map(format_answer, value))
-    return value if isinstance(value, str) else json.dumps(value)
 
 
 def _is_asked(answer: Answer, design: Design) -> bool:

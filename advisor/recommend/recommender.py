@@ -189,7 +189,7 @@ class Recommender:
     ) -> str:
         """Return how an option departs from what the user asked for; empty if it does not."""
         if row.removes:
-            return f"It keeps your {' and '.join(row.removes)}; {{name}} would not, and would {{cost}}."
+            return f"{{name}} would {{cost}}, at the price of losing {' and '.join(row.removes)}."
         if row.needs:
             return f"{{name}} would {{cost}}, and needs {row.needs}."
         old, new = design.provisioner.tool, evaluation.design.provisioner.tool

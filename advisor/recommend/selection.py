@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from advisor.decisions import Decision
+from advisor.decisions.typed_values import format_answer
 from advisor.recommend.advice import Recommendation
-from advisor.recommend.answers import format_answer
 from advisor.recommend.cost_change import compute_cost_change, is_materially_cheaper
 from advisor.recommend.criteria import (
     Candidate,

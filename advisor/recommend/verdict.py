@@ -43,9 +43,10 @@ class Verdict(NamedTuple):
     """False if the designs serve different workloads or requirements."""
 
 
-def choose_design(evaluations: Sequence[Evaluation]) -> Verdict:
-    """Return the verdict on one or more designs. The reason names them by ``design.name``."""
-    candidates = [Candidate(evaluation.design.name, evaluation) for evaluation in evaluations]
+def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) -> Verdict:
+    """Return the verdict on one or more designs. ``names`` default to the designs' own."""
+    names = names or [evaluation.design.name for evaluation in evaluations]
+    candidates = [Candidate(*pair) for pair in zip(names, evaluations, strict=True)]
     if len(candidates) == 1:
         return Verdict(0, f"{candidates[0].name} is the only design.", Criterion.EQUIVALENT)
     if difference := _find_different_need([evaluation.design for evaluation in evaluations]):
@@ -67,6 +68,10 @@ def choose_design(evaluations: Sequence[Evaluation]) -> Verdict:
                 f"{winner.name} gives up {' and '.join(removed)} that {other.name} has, so they "
                 f"meet different requirements."
             )
+    by_cost = failed[rival].criterion in (Criterion.COST, Criterion.OPERATIONS)
+    if by_cost and winner.evaluation.bill.is_lower_bound:
+        reason = f"Part of the cost of {winner.name} has no price, so the totals do not compare."
+        return Verdict(None, reason, Criterion.COST)
     reason = explain_choice(winner, rival, failed[rival], winner.name)
     return Verdict(candidates.index(winner), reason, failed[rival].criterion)
 

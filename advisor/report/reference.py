@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from advisor.availability.estimate import FactKind
 from advisor.availability.parameters import Parameters
+from advisor.catalog import bundled
 from advisor.decisions import (
     NOT_ASKED,
     STEPS,
@@ -20,6 +21,7 @@ from advisor.decisions import (
     find_decision_by_path,
     registry,
 )
+from advisor.decisions.figures import fill_prices
 from advisor.model.base import PATTERN_DESCRIPTIONS, Section
 from advisor.model.design import Design
 from advisor.model.document import design_schema
@@ -35,6 +37,7 @@ from advisor.report.text import capitalize_first, format_count
 from advisor.rules import Example, Rule, Severity
 from advisor.rules.schema import AVAILABILITY_FACTS, BILL_FACTS, PLAN_FACTS, FieldType
 
+_PRICE_REGION: Final = "us-east-1"
 _INPUTS: Final[Mapping[Input, str]] = {
     Input.CHOICE: "one of the options",
     Input.MANY: "any number of the options",
@@ -61,7 +64,8 @@ def render_decision_reference(rules: Sequence[Rule]) -> str:
     introduction = (
         f"The wizard and `k8s-advisor ask` present {len(decisions)} questions in {len(STEPS)} "
         f"steps. Each question sets one field in the design file. {one_way} decisions are "
-        f"irreversible: they cannot be changed on a running cluster."
+        f"irreversible: they cannot be changed on a running cluster. Pass a question's ID to "
+        f"[`ask --answer`](ask.md). Prices are those of {_PRICE_REGION}."
     )
     parts = [
         "<!-- Generated from advisor/decisions by `make docs`. -->",
@@ -83,8 +87,8 @@ def _find_rules_for_decision(decision: Decision, rules: Iterable[Rule]) -> list[
 
 def _render_decision(decision: Decision, rules: Sequence[str]) -> Iterator[str]:
     yield f'<a id="{decision.id}"></a>\n### {escape_markdown(decision.title)}'
-    yield f"`{decision.path}`: {_describe_accepted_input(decision)}."
-    yield escape_markdown(decision.why)
+    yield f"ID `{decision.id}`, field `{decision.path}`: {_describe_accepted_input(decision)}."
+    yield _render_explanation(decision.why)
     if decision.one_way:
         yield f"**Irreversible.** {escape_markdown(decision.one_way)}"
     if decision.options:
@@ -93,6 +97,10 @@ def _render_decision(decision: Decision, rules: Sequence[str]) -> Iterator[str]:
         links = ", ".join(f"[{rule}](rules/{rule}.md)" for rule in rules)
         yield f"{'Rule' if len(rules) == 1 else 'Rules'}: {links}."
     yield f"Source: {escape_markdown(decision.source)}."
+
+
+def _render_explanation(text: str) -> str:
+    return escape_markdown(fill_prices(text, _PRICE_REGION, bundled()))
 
 
 def _describe_accepted_input(decision: Decision) -> str:
@@ -130,7 +138,7 @@ def _format_unit(decision: Decision) -> str:
 def _render_options_table(options: Iterable[Option]) -> str:
     rows = [
         f"| {escape_markdown(option.label)}{' (legacy)' if option.history else ''} "
-        f"| `{format_inline_yaml(option.value)}` | {escape_markdown(option.tradeoff)} |"
+        f"| `{format_inline_yaml(option.value)}` | {_render_explanation(option.tradeoff)} |"
         for option in options
     ]
     return "\n".join(("| Option | YAML value | Description |", "|---|---|---|", *rows))

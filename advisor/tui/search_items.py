@@ -80,7 +80,8 @@ def _index_question(
     labels = [option.label for option in decision.options]
     if not decisions.is_offered(decision, design):
         draw = partial(_draw_row, decision.title, f"does not apply   {step}")
-        detail = f"This question does not apply to the current design. {decision.why}"
+        why = decisions.explain(decision.why, design, catalog)
+        detail = f"This question does not apply to the current design. {why}"
         item = SearchItem("Questions that do not apply", draw, path=decision.path, detail=detail)
     else:
         pools = (each.name for each in design.nodes.pools if decision.applies_to_pool(each))
@@ -93,7 +94,7 @@ def _index_question(
     return SearchEntry(
         item=item,
         title=decision.title,
-        keywords=" ".join((decision.path, *labels)),
+        keywords=" ".join((decision.path, *decision.keywords, *labels)),
         body=" ".join((step, decision.why, *(option.tradeoff for option in decision.options))),
         weight=_QUESTION_WEIGHT if item.question else 1.0,
     )

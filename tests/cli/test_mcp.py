@@ -76,6 +76,16 @@ def test_an_origin_outside_the_root_is_not_read(tools: AdvisorTools, root: Path)
         tools.upgrade("imported.yaml")
 
 
+def test_recommend_holds_answers_and_compares_the_options_asked_for(tools: AdvisorTools) -> None:
+    result = tools.recommend("ha-kops", "control-plane-count", {"control-plane-count": 1}, AT)
+    assert (result.asked.current, result.asked.reason) == (1, "You fixed this answer.")
+
+    result = tools.recommend("2018-kops", "ingress", at=AT)
+    assert "ingress" in [change.question for change in result.changes]
+    assert result.asked.recommended != result.asked.current
+    assert result.asked.recommended in [option.value for option in result.asked.options]
+
+
 def test_search_rules_returns_the_best_matches_first(tools: AdvisorTools) -> None:
     found = tools.search_rules("IMDSv2")
     assert "NODE-013" in [each.id for each in found.rules[:3]]
@@ -104,6 +114,7 @@ ANSWERED = {
     "whatif": {"design": "prod.yaml", "lost": ["zone:a"]},
     "explain": {"rule": "ETCD-005", "design": "prod.yaml"},
     "search_rules": {"query": "PDB"},
+    "recommend": {"design": "dev", "question": "nat"},
     "upgrade": {"design": "prod.yaml", "step": 1},
 }
 GREEN = {"design": "infra", "var_files": ["prod.tfvars"], "cluster": 'module.eks["green"]'}

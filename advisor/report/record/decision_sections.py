@@ -43,7 +43,9 @@ def build_decisions(design: Design, catalog: Catalog) -> Iterator[Block]:
 def _describe_selected_option(decision: Decision, design: Design, catalog: Catalog) -> str:
     selected = paths.get(design, decision.path)
     options = decisions.options(decision, design, catalog)
-    return next((each.tradeoff for each in options if each.value == selected), "") or decision.why
+    return next(
+        (each.tradeoff for each in options if each.value == selected), ""
+    ) or decisions.explain(decision.why, design, catalog)
 
 
 def build_alternatives(session: Session, catalog: Catalog) -> Iterator[Block]:

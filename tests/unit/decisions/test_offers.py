@@ -65,4 +65,6 @@ def test_the_short_path_has_about_a_dozen_questions(preset):
     offered = decisions.list_wizard_decisions(design)
     short = {each.id for each in offered if decisions.is_on_short_path(each, design)}
     assert {"zone-count", "control-plane", "etcd-topology", "cni", "load-balancer"} <= short
-    assert 11 <= len(short) <= 13
+    requirements = {"survive-zone-loss", "budget", "cpu-requests", "memory-requests"}
+    assert requirements <= short
+    assert 11 <= len(short - requirements) <= 13

@@ -1,0 +1,156 @@
+"""Recommend an answer to each architecture question, around the answers that the user fixed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from advisor import decisions
+from advisor.actions.load import Cluster
+from advisor.catalog import Catalog
+from advisor.decisions import Decision
+from advisor.decisions.typed_values import format_answer, parse_file_value
+from advisor.errors import AdvisorError, NotFoundError
+from advisor.inputs import InputKind
+from advisor.model.design import Design
+from advisor.model.text import printable
+from advisor.model.validation_errors import InvalidDesign
+from advisor.recommend import Accepted, Advice, Departure
+from advisor.recommend.answers import get_question
+from advisor.session import Session
+
+
+@dataclass(frozen=True)
+class RecommendationResult:
+    """The recommendations for one cluster. Each attribute is calculated on first use."""
+
+    cluster: Cluster
+    _session: Session = field(repr=False)
+
+    @cached_property
+    def advice(self) -> tuple[Advice, ...]:
+        """For each architecture question, its options and the recommended one, with the reason."""
+        return tuple(self._session.recommender.iter_advice(self._session.design))
+
+    @cached_property
+    def departures(self) -> tuple[Departure, ...]:
+        """The questions whose answer is not the recommended one."""
+        return self._session.list_departures()
+
+    @cached_property
+    def accepted(self) -> Accepted:
+        """The outcome of accepting every recommendation, with the changes applied and skipped."""
+        return self._session.recommender.accept_all(self._session.design)
+
+    @property
+    def design(self) -> Design:
+        """The design with the fixed answers and every recommendation that needs no new cluster."""
+        return self.accepted.design
+
+    def advise_on(self, question: str) -> Advice:
+        """Return the advice on any one question, given as ``ID`` or ``ID:GROUP``."""
+        decision, pool = _resolve_question(_parse_key(question, ""), self._session.design)
+        return self._session.advise(decision, pool)
+
+
+def recommend(
+    cluster: Cluster, *, answers: Mapping[str, Any] | None = None
+) -> RecommendationResult:
+    """Recommend an answer to each architecture question of the cluster.
+
+    Args:
+        cluster: The result of ``load``.
+        answers: Answers to set first and hold fixed, by question ID or ``ID:GROUP``, with values as
+            in the design file. docs/decisions.md lists the IDs.
+    """
+    session = start_session(cluster, cluster.design)
+    pairs = ((key, _format_value(value)) for key, value in (answers or {}).items())
+    fix_answers(session, pairs, cluster.context.catalog)
+    return RecommendationResult(cluster, session)
+
+
+def start_session(cluster: Cluster, design: Design) -> Session:
+    """Start editing ``design``, which is the cluster's or a copy of it."""
+    context, is_stored = cluster.context, cluster.input.kind is not InputKind.PRESET
+    return Session(design, context.evaluate, catalog=context.catalog, stored=is_stored)
+
+
+class _FixedAnswer(NamedTuple):
+    key: str
+    decision: Decision
+    group: str | None
+    text: str
+
+
+def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: Catalog) -> None:
+    """Set each ``(ID[:GROUP], VALUE)`` and hold it fixed. The order given does not matter.
+
+    Raises ``AdvisorError`` for an unknown ID, group or value, and for answers that conflict.
+    """
+    order = [decisions.ZONE_COUNT, *decisions.registry()]
+    pending = sorted((_parse_key(*pair) for pair in answers), key=lambda a: order.index(a.decision))
+    while pending:
+        # A later answer can raise an earlier question, as external etcd does the node count.
+        failed = []
+        for answer in pending:
+            try:
+                _fix_answer(session, answer, catalog)
+            except AdvisorError as error:
+                failed.append((answer, error))
+        if len(failed) == len(pending):
+            answer, error = failed[0]
+            raise AdvisorError(
+                f"Cannot set {printable(answer.key)}={printable(answer.text)}. {_explain(error)}",
+                hint=error.hint,
+            )
+        pending = [answer for answer, _ in failed]
+
+
+def _fix_answer(session: Session, answer: _FixedAnswer, catalog: Catalog) -> None:
+    decision, pool = _resolve_question(answer, session.design)
+    value = parse_file_value(decision, answer.text, session.design, catalog, pool)
+    session.answer(decision, value, pool, fix=True)
+
+
+def _parse_key(key: str, text: str) -> _FixedAnswer:
+    question, _, group = key.partition(":")
+    return _FixedAnswer(key, get_question(question.strip()), group.strip() or None, text)
+
+
+def _resolve_question(answer: _FixedAnswer, design: Design) -> tuple[Decision, str | None]:
+    decision, group = answer.decision, answer.group
+    names = [pool.name for pool in design.nodes.pools]
+    if group is not None and not decision.pool:
+        raise AdvisorError(f"Question {decision.id} is not about a node group.")
+    if decision.pool and group is None and len(names) == 1:
+        group = names[0]
+    if decision.pool and group not in names:
+        raise NotFoundError(
+            f'There is no node group "{printable(group)}".'
+            if group
+            else f"Name the node group, as in {decision.id}:GROUP.",
+            hint=f"Node groups in this design: {', '.join(names) or 'none'}.",
+        )
+    has_one_option = not decision.pool and decision.applies(design)
+    if not (has_one_option or decisions.is_offered(decision, design, group)):
+        offered = ", ".join(question.id for question in decisions.list_offered_decisions(design))
+        raise AdvisorError(
+            f'The question "{decision.title}" does not apply to this design.',
+            hint=f"Valid IDs for this design: {offered}.",
+        )
+    return decision, group
+
+
+def _format_value(value: Any) -> str:
+    is_plain_list = isinstance(value, list | tuple) and all(isinstance(v, str) for v in value)
+    if is_plain_list or not isinstance(value, list | tuple):
+        return format_answer(list(value) if is_plain_list else value)
+    return f"[{format_answer(list(value))}]"
+
+
+def _explain(error: AdvisorError) -> str:
+    if isinstance(error, InvalidDesign):
+        return " ".join(problem.text() for problem in error.problems)
+    return error.message
