@@ -116,13 +116,36 @@ def test_what_if_of_the_current_answer(session: Session) -> None:
         (ChangeEffect(unchanged=True), "current answer"),
         (ChangeEffect(), "no change"),
         (
-            ChangeEffect(usd=Decimal("66.4"), serving_minutes=-4.0),
-            "+$66/month · 4.0 min/yr less downtime",
+            ChangeEffect(usd=Decimal("66.4"), api_minutes=-4.0),
+            "+$66/month · 4.0 min/yr less API downtime",
         ),
         (ChangeEffect(usd=Decimal(-1200), clears=("AZ-001",)), "-$1,200/month · 1 fewer finding"),
-        (ChangeEffect(appears=("A-001", "B-001"), errors=1), "2 more findings · 1 more error"),
         (ChangeEffect(refused="no such zone\nmore"), "not possible: no such zone"),
     ],
 )
 def test_effects_in_words(effect: ChangeEffect, text: str) -> None:
     assert describe_effect(effect) == text
+
+
+def test_new_findings_are_not_netted_against_resolved_ones(session: Session) -> None:
+    public = {"network.node_subnets": "public", "nodes.pools[0].public_ip": True}
+    effect = session.what_if(public | {"network.nat.mode": "none"})
+    assert "1 new warning · 1 fewer finding" in describe_effect(effect)
+    assert "new warning: Nodes have public IP" in describe_effect(effect, name_problems=True)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"observability.metrics": "cloudwatch"},
+        {"observability.metrics": "vendor"},
+        {"observability.logging": "opensearch"},
+        {"observability.logging": "vendor"},
+        {"security.runtime_monitoring": True},
+        {"network.nat.mode": "external"},
+    ],
+)
+def test_a_service_without_a_price_is_neither_a_saving_nor_free(session: Session, change) -> None:
+    text = describe_effect(session.what_if(change))
+    assert "usage" in text
+    assert "-$" not in text
