@@ -128,6 +128,8 @@ async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
         app.exit()
     # The SVG refers to a web font. A local monospaced font renders the same grid.
     svg = re.sub(r"@font-face \{.*?\}", "", svg, flags=re.DOTALL).replace("Fira Code", FONT)
+    # rsvg-convert ignores textLength, so a character must be exactly as wide as a cell.
+    svg = svg.replace("font-size: 20px", "font-size: 20.264px; text-rendering: geometricPrecision")
     return _TEXT.sub(_without_leading_blanks, svg)
 
 

@@ -25,14 +25,14 @@ def name_failure(scenario: Scenario) -> str:
 
 
 def describe_outcome(result: ScenarioResult) -> str:
-    """Name the outcome and what it applies to: ``survives``, ``API down``, ``apps degraded``."""
+    """Name the outcome and what it applies to: ``survives``, ``degraded``, ``API down``."""
     if result.outcome is Outcome.UNAFFECTED:
         return "survives"
     if result.outcome is Outcome.UNKNOWN:
         return "unknown"
-    if result.api.outcome is result.workloads.outcome:
-        return f"all {result.outcome.value}"
-    return f"{'API' if result.api.outcome is result.outcome else 'apps'} {result.outcome.value}"
+    if result.workloads.outcome is not result.outcome:
+        return f"API {result.outcome.value}"
+    return "workloads down" if result.outcome is Outcome.DOWN else result.outcome.value
 
 
 def render_outcome(result: ScenarioResult) -> Content:

@@ -19,6 +19,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.rules import Severity
 
+_SWITCH: Final = " (switches to "
 LONG_LIST: Final = 16
 """Questions with more options than this can be searched."""
 
@@ -49,6 +50,16 @@ class QuestionChoice(NamedTuple):
     chosen: bool = False
     facts: tuple[tuple[str, str], ...] = ()
     """Further columns of the table, each as its heading and this option's value."""
+
+    @property
+    def short_label(self) -> str:
+        """The label without the tool that the option switches to."""
+        return self.label.partition(_SWITCH)[0]
+
+    @property
+    def switch(self) -> str:
+        """The tool or platform that the option switches to. Empty if it keeps the design's."""
+        return self.label.partition(_SWITCH)[2].removesuffix(")")
 
 
 @dataclass(frozen=True, slots=True)

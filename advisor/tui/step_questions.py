@@ -69,6 +69,7 @@ def list_main_answers(design: Design, pool: str | None) -> dict[Step, list[str]]
     answers: dict[Step, list[str]] = {}
     for decision in decisions.list_wizard_decisions(design):
         is_main = decisions.is_architecture_question(decision, design) or decision.id == "region"
+        is_main = is_main and decisions.is_on_short_path(decision, design) and not decision.unit
         if is_main and (group or not decision.pool):
             name = group.name if group and decision.pool else None
             value = decisions.get_answer(decision, design, name)

@@ -141,9 +141,11 @@ def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator
     yield align_right(Content.styled("What happens if", "bold"), hidden, width)
     if len(results) > room:
         results = sorted(results, key=lambda result: -result.outcome.rank)[:room]
-    for result in results:
+    outcomes = [render_outcome(result) for result in results]
+    widest = max(outcome.cell_length for outcome in outcomes)
+    for result, outcome in zip(results, outcomes, strict=True):
         name = Content.styled(name_failure(result.scenario), MUTED if result.survived else "")
-        yield align_right(name, render_outcome(result).truncate(15, pad=True), width)
+        yield align_right(name, outcome.truncate(widest, pad=True), width)
 
 
 def _render_findings(evaluation: Evaluation, width: int) -> Iterator[Content]:

@@ -2,43 +2,65 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING, Final
+from collections.abc import Collection, Iterable
+from itertools import compress
+from typing import TYPE_CHECKING
 
 from textual.content import Content
 
-from advisor.rules import Severity
-from advisor.scenarios import ScenarioChange, ScenarioId
+from advisor.rules import Finding, Severity
+from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
 from advisor.tui.outcomes import OUTCOME_SYMBOLS, describe_outcome, name_failure
-from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WARNING
+from advisor.tui.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.recommend import OptionRow
 
-_GAP: Final = Content("  ")
 
-
-def list_consequences(row: OptionRow, skipped: Collection[ScenarioId] = ()) -> list[Content]:
-    """List the consequences of an option, worst first, except for the ``skipped`` scenarios."""
+def list_consequences(
+    row: OptionRow, scenarios: Collection[ScenarioId] = tuple(ScenarioId)
+) -> list[Content]:
+    """List the consequences of an option, worst first, with the changes in ``scenarios``."""
     if row.refused:
         return [Content.styled(f"✖ {row.refused}", ERROR)]
-    problems = [
-        (finding.severity, Content.styled(f"{symbol} {finding.title}", style))
-        for finding in row.new_problems
-        for symbol, style in [SEVERITY_SYMBOLS[finding.severity]]
+    required = {result.scenario.id for result in row.baseline.scenarios.required}
+    changes = [
+        change
+        for change in sort_scenario_changes(row.scenario_changes, row.baseline)
+        if change.scenario.id in scenarios
     ]
+    worse = [change for change in changes if change.worse]
+    is_grave = [c.scenario.id in required and c.after.outcome is not Outcome.UNKNOWN for c in worse]
+    advice = [finding for finding in row.new_problems if finding.severity is Severity.ADVICE]
     phrases = [
         *(Content.styled(f"▲ Removes {capability}", WARNING) for capability in row.removes),
-        *_describe_scenario_changes(row, skipped, worse=True),
-        *(text for severity, text in problems if severity is not Severity.ADVICE),
         *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),
-        *(Content.styled(f"+ Not priced: {charge}", WARNING) for charge in row.unpriced),
-        *(text for severity, text in problems if severity is Severity.ADVICE),
-        *_describe_scenario_changes(row, skipped, worse=False),
+        *map(_render_scenario_change, compress(worse, is_grave)),
+        *(_render_finding(finding) for finding in row.new_problems if finding not in advice),
+        *(Content.styled(f"▲ Not priced: {charge}", WARNING) for charge in row.unpriced),
+        *map(_render_scenario_change, worse),
+        *map(_render_finding, advice),
+        *(_render_scenario_change(change) for change in changes if not change.worse),
         *(Content.styled(f"✓ Fixes: {finding.title}", SUCCESS) for finding in row.solved_problems),
     ]
     return list({phrase.plain: phrase for phrase in phrases}.values())
+
+
+def has_grave_consequence(row: OptionRow) -> bool:
+    """Return whether an option removes or needs something, or adds an error or a warning."""
+    has_problem = any(finding.severity is not Severity.ADVICE for finding in row.new_problems)
+    return bool(row.refused or row.removes or row.needs or has_problem)
+
+
+def list_failure_causes(row: OptionRow) -> list[Content]:
+    """List each scenario that an option makes worse, with the cause."""
+    return [
+        Content.styled(f"{symbol} {name_failure(change.scenario)}: {change.after.cause}", style)
+        for change in sort_scenario_changes(row.scenario_changes, row.baseline)
+        for symbol, style in [OUTCOME_SYMBOLS[change.after.outcome]]
+        if change.worse
+    ]
 
 
 def summarize_option(row: OptionRow) -> str:
@@ -50,14 +72,15 @@ def summarize_option(row: OptionRow) -> str:
     return " · ".join([*cost, *(phrase.plain for phrase in list_consequences(row)[:1])])
 
 
-def _describe_scenario_changes(
-    row: OptionRow, skipped: Collection[ScenarioId], *, worse: bool
-) -> Iterator[Content]:
-    for change in sort_scenario_changes(row.scenario_changes, row.baseline):
-        if change.worse is worse and change.scenario.id not in skipped:
-            symbol, style = OUTCOME_SYMBOLS[change.after.outcome]
-            text = f"{symbol} {name_failure(change.scenario)}: {describe_outcome(change.after)}"
-            yield Content.styled(text, style)
+def _render_finding(finding: Finding) -> Content:
+    symbol, style = SEVERITY_SYMBOLS[finding.severity]
+    return Content.styled(f"{symbol} {finding.title}", style)
+
+
+def _render_scenario_change(change: ScenarioChange) -> Content:
+    symbol, style = OUTCOME_SYMBOLS[change.after.outcome]
+    text = f"{symbol} {name_failure(change.scenario)}: {describe_outcome(change.after)}"
+    return Content.styled(text, style)
 
 
 def sort_scenario_changes(
@@ -73,36 +96,3 @@ def sort_scenario_changes(
             change.scenario.id is not ScenarioId.ZONE,
         ),
     )
-
-
-def fit_phrases(phrases: Sequence[Content], width: int, height: int) -> list[Content]:
-    """Pack ``phrases`` into at most ``height`` lines. The last line counts those left out."""
-    lines: list[Content] = []
-    for position, phrase in enumerate(phrases):
-        left = len(phrases) - position - 1
-        reserved = len(f" +{left}") if left and len(lines) == height else 0
-        if lines and lines[-1].cell_length + len(_GAP) + phrase.cell_length + reserved <= width:
-            lines[-1] += _GAP + phrase
-        elif len(lines) < height:
-            lines += wrap_text(phrase, width, height - len(lines), indent=_get_indent(phrase))
-        else:
-            count = Content.styled(f" +{left + 1}", MUTED)
-            lines[-1] = lines[-1].truncate(width - len(count), ellipsis=True) + count
-            break
-    return lines
-
-
-def _get_indent(phrase: Content) -> int:
-    """Return the indent that aligns wrapped lines with the text after a symbol."""
-    return 0 if phrase.plain[:1].isalnum() else 2
-
-
-def wrap_text(text: Content, width: int, height: int, *, indent: int = 0) -> list[Content]:
-    """Wrap ``text`` at spaces into at most ``height`` lines, ending with an ellipsis if cut."""
-    lines: list[Content] = []
-    while text.cell_length > width and len(lines) < height - 1:
-        space = text.plain.rfind(" ", indent + 1, width + 1)
-        end, start = (space, space + 1) if space > 0 else (width, width)
-        lines.append(text[:end])
-        text = text[start:].pad_left(indent)
-    return [*lines, text.truncate(width, ellipsis=True)] if height > 0 else []

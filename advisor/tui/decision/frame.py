@@ -7,9 +7,8 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, WARNING
+from advisor.tui.theme import MUTED, ONE_WAY, WARNING
 
 _KEYS: Final = {
     QuestionKind.ONE: (("↑↓", "preview"),),
@@ -33,18 +32,16 @@ def render_question_title(step: str, questions: Sequence[WizardQuestion], positi
     return Content.assemble(
         question.title,
         f" of {question.pool}" if question.pool else "",
-        (f" · {place}", f"not bold {MUTED}"),
+        ("" if question.title.startswith(place) else f" · {place}", f"not bold {MUTED}"),
         (f" · {ONE_WAY} irreversible" if question.one_way else "", f"not bold {WARNING}"),
     )
 
 
-def render_key_hints(question: WizardQuestion | None, previews: Previews) -> Content:
+def render_key_hints(question: WizardQuestion | None) -> Content:
     """Render the keys that this kind of question adds to those in the footer."""
     if question is None:
         return Content()
     keys = list(_NUMBER_KEYS if question.number else _KEYS[question.kind])
-    if previews.recommended is not None:
-        keys.append(("y", f"take {RECOMMENDED}"))
     if question.decision is not None:
         keys.append(("?", "background"))
     hints = (Content.assemble((key, "bold $text-primary"), f" {text}") for key, text in keys)

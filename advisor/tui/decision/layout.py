@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from textual.content import Content
 
-from advisor.tui.decision.consequences import fit_phrases, list_consequences, wrap_text
+from advisor.tui.decision.details import render_option_details, render_typed_details
+from advisor.tui.decision.lead import render_lead, render_runner_up
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.decision.table import OptionTable, TableLine
+from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.theme import ERROR, FRAME, MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
-
-if TYPE_CHECKING:
-    from advisor.recommend import OptionRow
+from advisor.tui.theme import ERROR
+from advisor.tui.wrapping import wrap_text
 
 _BLANK: Final = TableLine(Content())
-_LONG_LIST_HEIGHT: Final = 7
-"""The lines that a scrolling list gets before anything optional is shown."""
-_MAX_DETAIL_HEIGHT: Final = 5
+_MIN_TABLE_HEIGHT: Final = 4
+_LOW_PANE_HEIGHT: Final = 14
+"""Up to this height, the recommendation and its reason share their lines."""
+_MAX_SCROLLING_HEIGHT: Final = 20
+_DETAIL_HEIGHTS: Final = (2, 4)
+"""The lines for the details of an option: at least in a low pane, and at most."""
 
 
 class DecisionLayout:
@@ -28,30 +29,46 @@ class DecisionLayout:
     def __init__(
         self, question: WizardQuestion, state: DecisionState, width: int, height: int
     ) -> None:
-        """Share ``height`` lines: the recommendation and one line per option come first."""
+        """Share ``height`` lines among the parts, most important first."""
         self._question, self._previews, self._width = question, state.previews, width
-        self._table = OptionTable(question, state.previews, width) if question.choices else None
-        self._lead = self._render_lead(max(1, height - min(len(question.choices) + 1, 4)))
-        self._spare = height - len(self._lead) - len(self._render_problem(state))
-        table, count = self._table, len(question.choices)
-        self._table_height = (
-            self._take(min(count + 1, max(_LONG_LIST_HEIGHT, self._spare))) if table else 0
-        )
-        is_scrolling = self._table_height <= count
-        if table and not is_scrolling:
-            self._table_height += self._take(min(2, table.count_lines() - self._table_height))
-        runner_up = self._render_runner_up()
+        problem = Content.styled(f"✖ {state.problem}", ERROR)
+        self._lead = wrap_text(problem, width, 3, indent=2) if state.problem else []
+        room = height - len(self._lead) - (_MIN_TABLE_HEIGHT if question.choices else 0)
+        is_low = height <= _LOW_PANE_HEIGHT
+        self._lead += render_lead(question, state.previews, width, max(1, room), compact=is_low)
+        self._spare = height - len(self._lead)
+        self._table_height = self._detail_height = self._gap = self._detail_gap = 0
+        self._table = None
+        if question.choices:
+            self._table = OptionTable(question, state.previews, width, wrap_headings=not is_low)
+            self._share_lines(self._table)
+        elif question.number:
+            self._detail_height = self._take(_DETAIL_HEIGHTS[0])
+
+    def _share_lines(self, table: OptionTable) -> None:
+        fewest, most = _DETAIL_HEIGHTS
+        is_entry = self._question.kind is QuestionKind.ENTRY
+        has_details = self._question.decision is not None
+        if self._question.kind is QuestionKind.LIST and table.count_lines(1) > self._spare:
+            self._table_height = self._take(_MAX_SCROLLING_HEIGHT)
+            return
+        self._table_height = self._take(table.count_lines(1))
+        self._table_height += self._take(table.count_extra_lines_of_cheapest())
+        runner_up = render_runner_up(self._previews, self._width)
         if len(runner_up) <= self._spare:
             self._lead += runner_up[: self._take(len(runner_up))]
-        wanted = self._measure_details()
-        self._detail_height = self._take(min(3, wanted)) if self._spare > 1 else 0
-        self._gap = self._take(1) if self._lead and table else 0
-        if table and not is_scrolling:
-            self._table_height += self._take(table.count_lines(2) - self._table_height)
-        if self._detail_height:
-            self._detail_height += self._take(wanted - self._detail_height)
-        if table and not is_scrolling:
-            self._table_height += self._take(table.count_lines() - self._table_height)
+        if has_details and (is_entry or self._has_details()):
+            self._detail_height = self._take(fewest)
+        self._gap = self._take(1) if self._lead and table.heading_height == 1 else 0
+        if self._detail_height and not is_entry:
+            self._detail_height += self._take(most - fewest)
+        self._table_height += self._take(table.count_lines(MAX_ROW_HEIGHT) - self._table_height)
+        self._detail_gap = self._take(1) if self._detail_height else 0
+
+    def _has_details(self) -> bool:
+        has_text = any(choice.tradeoff and not choice.facts for choice in self._question.choices)
+        rows = self._previews.rows.values()
+        return has_text or any(row.dependent_changes or row.new_problems for row in rows)
 
     def _take(self, lines: int) -> int:
         taken = max(0, min(lines, self._spare))
@@ -61,104 +78,25 @@ class DecisionLayout:
     def draw(self, state: DecisionState) -> list[TableLine]:
         """Draw the pane for the cursor and the typed value in ``state``."""
         is_entry = self._question.kind is QuestionKind.ENTRY
-        lines = [TableLine(line) for line in (*self._render_problem(state), *self._lead)]
+        rows = []
         if self._table is not None:
-            lines += [_BLANK] * self._gap
-            lines += self._table.draw(None if is_entry else state.cursor, self._table_height)
-        if self._detail_height:
-            details = self._render_typed(state) if is_entry else self._render_details(state.cursor)
-            lines += [TableLine(line) for line in details]
-            lines += [_BLANK] * (self._detail_height - len(details))
-        return lines
-
-    def _render_problem(self, state: DecisionState) -> list[Content]:
-        if not state.problem:
-            return []
-        return wrap_text(Content.styled(f"✖ {state.problem}", ERROR), self._width, 3, indent=2)
-
-    def _render_lead(self, height: int) -> list[Content]:
-        """Render the recommendation, or an explanation for a question that has none."""
-        question, advice = self._question, self._previews.advice
-        if advice is not None and (recommendation := advice.recommendation):
-            text = Content.assemble(
-                (f" {RECOMMENDED} Recommended ", f"bold reverse {SUCCESS}"),
-                (f" {recommendation.label}", f"bold {SUCCESS}"),
-                (" (your answer)" if recommendation.is_current else "", MUTED),
-                (
-                    f" {ONE_WAY} needs a new cluster" if recommendation.needs_new_cluster else "",
-                    WARNING,
-                ),
+            rows = self._table.draw(None if is_entry else state.cursor, self._table_height)
+        if not self._detail_height:
+            details = []
+        elif is_entry:
+            details = render_typed_details(state.typed, self._width, self._detail_height)
+        else:
+            details = render_option_details(
+                self._question.choices[state.cursor],
+                self._previews.rows.get(state.cursor),
+                " ".join(line.text.plain.strip() for line in rows if line.option == state.cursor),
+                (self._width, self._detail_height),
             )
-            reason = wrap_text(Content(recommendation.reason), self._width, max(1, height - 1))
-            return [text.truncate(self._width, ellipsis=True), *reason][:height]
-        if question.kind is QuestionKind.SUBNETS:
-            subnets = [Content(subnet) for subnet in question.text.split(", ") if subnet]
-            lead = wrap_text(Content.styled(question.why, MUTED), self._width, 3)
-            return [*lead, *fit_phrases(subnets, self._width, max(1, height - len(lead)))]
-        if (
-            question.decision is not None
-            and question.choices
-            and question.kind is not QuestionKind.ENTRY
-        ):
-            if not self._previews.is_complete and question.kind is not QuestionKind.LIST:
-                return [Content.styled("Comparing the options…", MUTED), Content()][:height]
-            if advice is not None and advice.note:
-                return wrap_text(Content(advice.note), self._width, min(2, height))
-        return wrap_text(Content.styled(question.why, MUTED), self._width, min(4, height))
-
-    def _render_runner_up(self) -> list[Content]:
-        advice = self._previews.advice
-        if advice is None or advice.recommendation is None or not advice.recommendation.runner_up:
-            return []
-        return wrap_text(Content.styled(advice.recommendation.runner_up, MUTED), self._width, 3)
-
-    def _measure_details(self) -> int:
-        question = self._question
-        if question.kind is QuestionKind.ENTRY:
-            return 2 if question.number else 0
-        if question.decision is None or not question.choices:
-            return 0
-        positions = self._previews.rows or range(min(len(question.choices), 16))
-        return max(len(self._render_details(at, _MAX_DETAIL_HEIGHT)) for at in positions)
-
-    def _render_details(self, position: int, height: int = 0) -> list[Content]:
-        """Render what the table has no room for: the full trade-off and the dependent changes."""
-        choice, row = self._question.choices[position], self._previews.rows.get(position)
-        room = (height or self._detail_height) - 1
-        also = self._render_dependent_changes(row) if row and room > 1 else []
-        lines = (
-            wrap_text(Content(choice.tradeoff), self._width, room - len(also))
-            if choice.tradeoff
-            else []
-        )
-        if row is not None:
-            lines += (
-                fit_phrases(list_consequences(row), self._width, room - len(also) - len(lines))
-                if room > len(also) + len(lines)
-                else []
-            )
-        return [self._render_rule(choice.label), *lines, *also]
-
-    def _render_dependent_changes(self, row: OptionRow) -> list[Content]:
-        if not row.dependent_changes:
-            return []
-        changes = [
-            Content.assemble((f"{change.title}: ", MUTED), f"{change.before} → {change.after}")
-            for change in row.dependent_changes
+        return [
+            *map(TableLine, self._lead),
+            *[_BLANK] * self._gap,
+            *rows,
+            *[_BLANK] * self._detail_gap,
+            *map(TableLine, details),
+            *[_BLANK] * (self._detail_height - len(details)),
         ]
-        label = Content.styled("Also changes  ", f"bold {MUTED}")
-        return [label + line for line in fit_phrases(changes, self._width - len(label), 1)]
-
-    def _render_typed(self, state: DecisionState) -> list[Content]:
-        row = state.typed
-        if row is None:
-            return []
-        phrases: Sequence[Content] = [
-            *([] if row.refused else [Content(f"{row.cost_text}/month {row.change_text}".strip())]),
-            *list_consequences(row),
-        ]
-        return [self._render_rule(row.option.label), *fit_phrases(phrases, self._width, 1)]
-
-    def _render_rule(self, title: str) -> Content:
-        rule = Content.assemble(("── ", FRAME), (title, "bold"), (f" {'─' * self._width}", FRAME))
-        return rule.truncate(self._width)

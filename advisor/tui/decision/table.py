@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
-from decimal import Decimal
+from dataclasses import dataclass, replace
+from functools import cached_property
+from math import inf
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from textual.content import Content
 
 from advisor.scenarios import ScenarioId
-from advisor.tui.decision.consequences import fit_phrases, list_consequences, sort_scenario_changes
+from advisor.tui.decision.consequences import (
+    has_grave_consequence,
+    list_consequences,
+    sort_scenario_changes,
+)
 from advisor.tui.decision.state import Previews
 from advisor.tui.node_groups import PoolAction
 from advisor.tui.outcomes import name_failure, render_outcome
@@ -27,14 +34,18 @@ from advisor.tui.theme import (
     UNTICKED,
     WARNING,
 )
+from advisor.tui.wrapping import fit_phrases
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 _GAP: Final = 2
-_MAX_ROW_HEIGHT: Final = 3
+MAX_ROW_HEIGHT: Final = 2
+_CHEAPEST_ROW_HEIGHT: Final = 3
+_WRAPPING_NOTES_WIDTH: Final = 40
 _MIN_NOTES_WIDTH: Final = 32
-_SWITCH: Final = " (switches to "
+_INDENT: Final = 6
+"""Where notes start that have a line to themselves."""
 
 
 class TableLine(NamedTuple):
@@ -44,32 +55,52 @@ class TableLine(NamedTuple):
     option: int | None = None
 
 
-class _Column(NamedTuple):
+@dataclass(frozen=True)
+class _Column:
     heading: str
     cells: Mapping[int, Content]
     is_numeric: bool = False
+    upper_heading: str = ""
 
-    @property
+    @cached_property
     def width(self) -> int:
-        return max(len(self.heading), *(cell.cell_length for cell in self.cells.values()), 0)
+        widths = (cell.cell_length for cell in self.cells.values())
+        return max(len(self.heading), len(self.upper_heading), *widths)
 
     def align(self, cell: Content) -> Content:
         padding = self.width - cell.cell_length
         return cell.pad_left(padding) if self.is_numeric else cell.pad_right(padding)
 
+    def wrap_heading(self) -> _Column:
+        """Break a heading that is wider than the cells at the space nearest to its middle."""
+        spaces = [at for at, character in enumerate(self.heading) if character == " "]
+        if not spaces or len(self.heading) <= replace(self, heading="").width:
+            return self
+        middle = min(spaces, key=lambda at: abs(2 * at - len(self.heading)))
+        return replace(
+            self, upper_heading=self.heading[:middle], heading=self.heading[middle + 1 :]
+        )
+
 
 class OptionTable:
     """The options with their cost, the scenarios in which they differ and their consequences."""
 
-    def __init__(self, question: WizardQuestion, previews: Previews, width: int) -> None:
+    def __init__(
+        self,
+        question: WizardQuestion,
+        previews: Previews,
+        width: int,
+        *,
+        wrap_headings: bool = False,
+    ) -> None:
         """Choose the columns that fit ``width``. A column without differences is left out."""
         self._question, self._previews, self._width = question, previews, width
         self._rows = {at: row for at, row in previews.rows.items() if row.evaluation is not None}
         labels = {at: self._render_label(at, choice) for at, choice in enumerate(question.choices)}
         self._columns = [_Column("", labels), *self._list_fact_columns(), *self._list_costs()]
-        self.scenarios: list[ScenarioId] = []
-        """The scenarios that have a column."""
-        self._add_scenario_columns()
+        self._scenarios_in_notes = set(ScenarioId)
+        self._add_scenario_columns(wrap_headings=wrap_headings)
+        self.heading_height = 2 if any(column.upper_heading for column in self._columns) else 1
         self._notes: dict[int, list[Content]] = {}
 
     @property
@@ -78,7 +109,7 @@ class OptionTable:
 
     def _render_label(self, position: int, choice: QuestionChoice) -> Content:
         star = f" {RECOMMENDED}" if position == self._previews.recommended else ""
-        label = Content(choice.label.partition(_SWITCH)[0])
+        label = Content(choice.short_label)
         room = max(20, self._width * 3 // 10)
         if label.cell_length > room:
             label = label.split(" (")[0].truncate(room + 4, ellipsis=True)
@@ -102,14 +133,18 @@ class OptionTable:
     def _list_costs(self) -> list[_Column]:
         if not self._rows:
             return []
-        totals = {at: Content(row.cost_text.split(" + ")[0]) for at, row in self._rows.items()}
+        totals = {
+            at: Content(re.sub(r" \+ .*", "+", row.cost_text)) for at, row in self._rows.items()
+        }
+        if any(total.plain.endswith("+") for total in totals.values()):
+            totals = {at: t if t.plain.endswith("+") else t + " " for at, t in totals.items()}
         changes = {at: _render_change(row) for at, row in self._rows.items()}
         columns = [_Column("Monthly", totals, is_numeric=True)]
         if any(change.plain for change in changes.values()):
             columns.append(_Column("Change", changes, is_numeric=True))
         return columns
 
-    def _add_scenario_columns(self) -> None:
+    def _add_scenario_columns(self, *, wrap_headings: bool) -> None:
         changes = [change for row in self._rows.values() for change in row.scenario_changes]
         if not changes:
             return
@@ -122,82 +157,113 @@ class OptionTable:
             }
             heading = name_failure(next(iter(results.values())).scenario)
             column = _Column(heading, {at: render_outcome(r) for at, r in results.items()})
-            if self._notes_width - column.width - _GAP < max(_MIN_NOTES_WIDTH, self._width // 3):
+            column = column.wrap_heading() if wrap_headings else column
+            if self._notes_width - column.width - _GAP < max(
+                _MIN_NOTES_WIDTH, self._width * 2 // 5
+            ):
                 return
             self._columns.append(column)
-            self.scenarios.append(scenario)
+            self._scenarios_in_notes.remove(scenario)
 
     def _list_notes(self, position: int) -> list[Content]:
         """List what the last column says: the consequences, or else the general trade-off."""
         if position not in self._notes:
             choice, row = self._question.choices[position], self._previews.rows.get(position)
-            notes = list_consequences(row, self.scenarios) if row else []
-            if not notes and choice.tradeoff and not choice.facts:
-                notes = [Content.styled(choice.tradeoff, MUTED)]
-            if tool := choice.label.partition(_SWITCH)[2].removesuffix(")"):
-                notes.insert(0, Content(f"⇄ Switches to {tool}"))
+            notes = list_consequences(row, self._scenarios_in_notes) if row else []
+            # Another platform changes many small things, which its trade-off sums up better.
+            is_summed_up = choice.switch and not (row and has_grave_consequence(row))
+            if (not notes or is_summed_up) and choice.tradeoff and not choice.facts:
+                notes.insert(0, Content.styled(choice.tradeoff, MUTED))
+            if choice.switch:
+                notes.insert(0, Content(f"⇄ Switches to {choice.switch}"))
             if choice.chosen and self._question.assumed:
                 notes.insert(0, Content.styled("? Assumed, Enter to confirm", WARNING))
             self._notes[position] = notes
         return self._notes[position]
 
-    def count_lines(self, row_height: int = _MAX_ROW_HEIGHT) -> int:
+    def count_lines(self, row_height: int) -> int:
         """Return the height of the table if each row has up to ``row_height`` lines."""
         positions = range(len(self._question.choices))
-        if self._question.kind is QuestionKind.LIST and len(positions) > _MIN_NOTES_WIDTH:
-            return 1 + len(positions)
-        return 1 + sum(self._measure_row(position, row_height) for position in positions)
+        if row_height == 1:
+            return self.heading_height + len(positions)
+        return self.heading_height + sum(
+            self._measure_row(at, self._limit_row_height(at, row_height)) for at in positions
+        )
+
+    def count_extra_lines_of_cheapest(self) -> int:
+        """Return the further lines that the cheapest option needs to say what it gives up."""
+        return self._measure_row(self._by_cost[0], MAX_ROW_HEIGHT) - 1 if self._rows else 0
+
+    @cached_property
+    def _by_cost(self) -> list[int]:
+        """The positions, cheapest first. Of two that cost the same, one with a drawback leads."""
+
+        def rank(position: int) -> tuple[float, bool]:
+            row = self._rows.get(position)
+            if row is None or row.monthly_usd is None:
+                return inf, True
+            return round(row.monthly_usd), not has_grave_consequence(row)
+
+        return sorted(range(len(self._question.choices)), key=rank)
+
+    def _limit_row_height(self, position: int, usual: int) -> int:
+        return _CHEAPEST_ROW_HEIGHT if position == self._by_cost[0] else usual
 
     def _measure_row(self, position: int, limit: int) -> int:
-        return max(1, len(self._fit_notes(position, limit)))
+        return len(self._fit_notes(position, limit))
 
     def _fit_notes(self, position: int, height: int) -> list[Content]:
-        if self._notes_width < _MIN_NOTES_WIDTH // 3:
-            return []
-        return fit_phrases(self._list_notes(position), self._notes_width, height)
+        """Return the note beside the cells, followed by the indented lines below them."""
+        notes, width = self._list_notes(position), self._notes_width
+        if height == 1 or width >= _WRAPPING_NOTES_WIDTH or not notes:
+            fitted = fit_phrases(notes, width, height if width > _INDENT else 0) or [Content()]
+            return [fitted[0], *(line.pad_left(self._width - width) for line in fitted[1:])]
+        # A narrow column would break every few words, so further lines take the whole width.
+        beside, below = (
+            (notes[0], notes[1:]) if notes[0].cell_length <= width else (Content(), notes)
+        )
+        lines = fit_phrases(below, self._width - _INDENT, height - 1)
+        return [beside, *(line.pad_left(_INDENT) for line in lines)]
 
     def draw(self, cursor: int | None, height: int) -> list[TableLine]:
         """Draw the table in ``height`` lines. A longer list scrolls to keep ``cursor`` visible."""
-        count = len(self._question.choices)
-        if count < height:
-            heights = self._share_lines(height - 1 - count)
+        count, room = len(self._question.choices), height - self.heading_height
+        if count <= room:
+            heights = self._share_lines(room - count)
             shown, below = range(count), []
         else:
-            size = max(1, height - 2)
+            size = max(1, room - 1)
             first = min(max(0, (cursor or 0) - size // 2), count - size)
             shown, heights = range(first, first + size), {}
             below = [TableLine(_render_scroll_hint(first, count - first - size))]
-        lines = [TableLine(self._draw_heading())]
+        lines = list(map(TableLine, self._draw_headings()))
         for position in shown:
-            lines += self._draw_row(position, heights.get(position, 1), position == cursor)
+            lines += self._draw_row(
+                position, heights.get(position, 1), is_cursor=position == cursor
+            )
         return [*lines, *below]
 
     def _share_lines(self, spare: int) -> dict[int, int]:
-        """Give spare lines to the cheapest option first, because a reader asks what it costs."""
-        positions = sorted(range(len(self._question.choices)), key=self._get_cost)
-        heights = dict.fromkeys(positions, 1)
-        for position in (*positions[:1], *positions * (_MAX_ROW_HEIGHT - 1)):
-            if spare > 0 and heights[position] < self._measure_row(position, _MAX_ROW_HEIGHT):
-                heights[position] += 1
-                spare -= 1
+        """Give spare lines to the cheapest option first, because a reader asks what it gives up."""
+        heights = dict.fromkeys(self._by_cost, 1)
+        for position in self._by_cost:
+            heights[position] = min(1 + spare, self._limit_row_height(position, MAX_ROW_HEIGHT))
+            spare -= self._measure_row(position, heights[position]) - 1
         return heights
 
-    def _get_cost(self, position: int) -> Decimal:
-        row = self._rows.get(position)
-        return Decimal("Infinity") if row is None or row.monthly_usd is None else row.monthly_usd
+    def _draw_headings(self) -> list[Content]:
+        upper = [column.align(Content(column.upper_heading)) for column in self._columns]
+        lower = [column.align(Content(column.heading)) for column in self._columns]
+        if self._notes_width >= len("Trade-offs") and any(map(self._list_notes, self._rows)):
+            lower.append(Content("Trade-offs"))
+        lines = [_join(cells).pad_left(2).stylize(f"bold {MUTED}") for cells in (upper, lower)]
+        return [line.truncate(self._width) for line in lines[-self.heading_height :]]
 
-    def _draw_heading(self) -> Content:
-        headings = [column.align(Content(column.heading)) for column in self._columns]
-        has_notes = self._rows and self._notes_width >= len("Trade-offs")
-        line = _join([*headings, Content("Trade-offs" if has_notes else "")]).pad_left(2)
-        return line.stylize(f"bold {MUTED}")
-
-    def _draw_row(self, position: int, height: int, is_cursor: bool) -> list[TableLine]:
+    def _draw_row(self, position: int, height: int, *, is_cursor: bool) -> list[TableLine]:
         cells = [column.align(column.cells.get(position, Content())) for column in self._columns]
-        first, *others = self._fit_notes(position, height) or [Content()]
+        beside, *below = self._fit_notes(position, height)
         marker = Content.styled(f"{CURSOR} " if is_cursor else "  ", "bold $text-primary")
-        lines = [marker + _join([*cells, first])]
-        lines += [line.pad_left(self._width - self._notes_width) for line in others]
+        lines = [marker + _join([*cells, beside]), *below]
         lines = [line.truncate(self._width, ellipsis=True, pad=is_cursor) for line in lines]
         return [
             TableLine(line.stylize(CURSOR_LINE) if is_cursor else line, position) for line in lines
@@ -211,11 +277,14 @@ def _join(cells: Sequence[Content]) -> Content:
 def _render_change(row: OptionRow) -> Content:
     """Render the change in cost. It is green only for a saving that gives up nothing."""
     if row.unpriced:
-        return Content.styled(row.change_text, WARNING)
+        return Content.styled(row.change_text.replace("usage charges", "+ usage"), WARNING)
     is_saving = row.change_usd is not None and row.change_usd < 0
     has_drawback = row.new_problems or row.removes or row.needs
     is_worse = has_drawback or any(change.worse for change in row.scenario_changes)
-    return Content.styled(row.change_text, SUCCESS if is_saving and not is_worse else "")
+    return Content.styled(
+        row.change_text.replace("ends usage charges", "- usage"),
+        SUCCESS if is_saving and not is_worse else "",
+    )
 
 
 def _render_scroll_hint(above: int, below: int) -> Content:

@@ -16,7 +16,7 @@ from advisor.tui.picture.cells import CHANGED, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Picture, Row
 from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS, WARNING
 
-_COST_WIDTH: Final = 8
+_COST_WIDTH: Final = 7
 _CHANGE_WIDTH: Final = 7
 _WIDTH_WITH_CHANGES: Final = 58
 _MAX_ZONE_WIDTH: Final = 24
@@ -63,7 +63,9 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
             break
     rows = _select_rows(picture, chosen)
     if (excess := _count_lines(picture, chosen) - height) > 0:
-        dropped = sorted(rows, key=_rank_row)[-excess:]
+        dropped = sorted(rows, key=lambda row: (row.part.key != picture.subject, _rank_row(row)))[
+            -excess:
+        ]
         rows = [row for row in rows if row not in dropped]
     return _Layout(picture, width).draw(rows, chosen)[:height]
 

@@ -82,6 +82,8 @@ class Picture(NamedTuple):
     rows: tuple[Row, ...]
     software: tuple[tuple[str, Change], ...] = ()
     """The main components that run in the cluster, such as the CNI."""
+    subject: str = ""
+    """The key of the part that stays in the picture however low it is."""
 
 
 def build_picture(architecture: Architecture, baseline: Architecture | None = None) -> Picture:

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
 _FRAME_LINES: Final = 6
 """The title bar, the tabs, the steps or the summary, the footer and the question's border."""
-_PICTURE_LINES: Final = ((48, 24), (38, 14), (30, 11), (23, 7), (0, 0))
+_PICTURE_LINES: Final = ((48, 24), (38, 14), (32, 11), (28, 9), (23, 6), (0, 0))
 """The lines that the picture keeps, by the least terminal height."""
 
 
@@ -139,7 +139,7 @@ class DecideView(Vertical):
             pane.update_state(previews=Previews())
             if question is not None:
                 self._previewer.start(question, pane.cursor, self._find_next_question)
-        pane.border_subtitle = render_key_hints(question, pane.state.previews)
+        pane.border_subtitle = render_key_hints(question)
         self._draw_preview()
         self.screen.refresh_bindings()
 
@@ -156,7 +156,6 @@ class DecideView(Vertical):
         self.pane.update_state(previews=previews)
         self._draw_preview()
         if previews.is_complete:
-            self.pane.border_subtitle = render_key_hints(self.pane.current, previews)
             self.screen.refresh_bindings()
 
     def _draw_preview(self) -> None:
@@ -167,14 +166,14 @@ class DecideView(Vertical):
             row, label = state.typed, state.typed.option.label if state.typed else ""
         elif question is not None and question.choices:
             choice = question.choices[state.cursor]
-            label = choice.label
+            label = choice.short_label
             if question.kind is QuestionKind.MANY:
                 label = f"{'without' if choice.chosen else 'with'} {label}"
             if not choice.chosen or question.kind is QuestionKind.MANY:
                 row = state.previews.rows.get(state.cursor)
         current = self.work.evaluation
         shown = row.evaluation if row and row.evaluation and not row.is_current else current
-        self.picture.preview(current, shown, label)
+        self.picture.preview(current, shown, label, self.look.step)
         self._summary.show(shown)
         self._summary.border_subtitle = Content("" if shown is current else "preview")
         if self.look.view == DECIDE:

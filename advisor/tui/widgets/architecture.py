@@ -40,10 +40,10 @@ class ArchitecturePicture(Widget):
         )
 
     def show_architecture(
-        self, architecture: Architecture, baseline: Architecture | None = None
+        self, architecture: Architecture, baseline: Architecture | None = None, subject: str = ""
     ) -> None:
-        """Draw an architecture, which may be marked with a failure."""
-        picture = build_picture(architecture, baseline)
+        """Draw an architecture, which may be marked with a failure. ``subject`` is a part's key."""
+        picture = build_picture(architecture, baseline)._replace(subject=subject)
         if picture != self._picture:
             self._picture = picture
             self.refresh(layout=self._has_auto_height)

@@ -68,8 +68,8 @@ def _build_scenario_row(result: ScenarioResult, *, is_required: bool) -> DetailR
         room = min(45, width * 2 // 5)
         return Content.assemble(
             f"  {pad_or_truncate(title, room)} ",
-            render_outcome(result).truncate(16, pad=True),
-            (pad_or_truncate(result.cause, width - room - 20 - len(seen)), MUTED),
+            render_outcome(result).truncate(18, pad=True),
+            (pad_or_truncate(result.cause, width - room - 22 - len(seen)), MUTED),
             (f" {seen}", MUTED),
         )
 

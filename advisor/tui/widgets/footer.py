@@ -22,6 +22,7 @@ _DROPPED_FIRST: Final = (
     "design.variants",
     "view.export",
     "design.compare",
+    "design.undo",
 )
 """The IDs of the bindings to leave out, in this order, until the footer fits."""
 
@@ -63,7 +64,7 @@ class Footer(Widget):
                 shown[binding.action] = (binding, text)
         keys = list(shown.values())
         for binding_id in _DROPPED_FIRST:
-            if sum(text.cell_length + 1 for _, text in keys) - 1 > self.size.width:
+            if _measure_hints(keys, 2) > self.size.width:
                 keys = [each for each in keys if each[0].id != binding_id]
         if [text for _, text in keys] != [text for _, text in self._keys]:
             self._keys = keys
@@ -75,7 +76,12 @@ class Footer(Widget):
 
     def render(self) -> Content:
         """Render the key hints on one line."""
-        return Content(" ").join(text for _, text in self._keys)
+        return Content(" " * self._gap).join(text for _, text in self._keys)
+
+    @property
+    def _gap(self) -> int:
+        """Two spaces between the hints if they fit, or else one."""
+        return 2 if _measure_hints(self._keys, 2) <= self.size.width else 1
 
     def on_click(self, event: events.Click) -> None:
         """Simulate the clicked key."""
@@ -84,7 +90,11 @@ class Footer(Widget):
             if 0 <= column < text.cell_length:
                 self.app.simulate_key(binding.key)
                 return
-            column -= text.cell_length + 1
+            column -= text.cell_length + self._gap
+
+
+def _measure_hints(keys: list[tuple[Binding, Content]], gap: int) -> int:
+    return sum(text.cell_length + gap for _, text in keys) - gap
 
 
 _GAP: Final = "   "

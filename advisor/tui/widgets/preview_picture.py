@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.report.architecture import Architecture, describe_architecture
+from advisor.decisions import Step
+from advisor.report.architecture import Architecture, describe_architecture, model
 from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import ScenarioId
 from advisor.tui.theme import ERROR
@@ -15,6 +16,12 @@ from advisor.tui.widgets.architecture import MAX_NODE_GROUPS, ArchitecturePictur
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
 
+_SUBJECTS: Final = {
+    Step.CONTROL_PLANE: model.CONTROL_PLANE,
+    Step.ETCD: model.ETCD,
+    Step.NETWORK: model.NAT,
+    Step.INGRESS: model.INGRESS_BALANCER,
+}
 _HINTS: Final = {False: "z fail an AZ", True: "z next AZ · Esc restore"}
 
 
@@ -25,6 +32,7 @@ class PreviewPicture(ArchitecturePicture):
         super().__init__(id="picture", classes="pane")
         self._current = self._previewed = evaluation
         self._option = ""
+        self._step = Step.WHERE
         self._baseline: Architecture | None = None
         self._failures = 0
         """How often the user has asked to fail an AZ since all were last up."""
@@ -34,13 +42,18 @@ class PreviewPicture(ArchitecturePicture):
         """Whether an AZ is down."""
         return bool(self._failures)
 
-    def preview(self, current: Evaluation, previewed: Evaluation, option: str) -> None:
+    def preview(self, current: Evaluation, previewed: Evaluation, option: str, step: Step) -> None:
         """Draw ``previewed``, which results from selecting ``option`` in the current design."""
         if current is not self._current:
             self._baseline = None
-        elif self._baseline and (previewed is self._previewed and option == self._option):
+        elif (
+            self._baseline
+            and previewed is self._previewed
+            and (option, step) == (self._option, self._step)
+        ):
             return
         self._current, self._previewed, self._option = current, previewed, option
+        self._step = step
         self._draw()
 
     def fail_next_zone(self) -> None:
@@ -66,7 +79,7 @@ class PreviewPicture(ArchitecturePicture):
             architecture = mark_zone_failure(architecture, zone, scenarios.fail_zone(zone))
             title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
         self.border_title, self.border_subtitle = title, _HINTS[self.has_failure]
-        self.show_architecture(architecture, baseline)
+        self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
 
 
 def _describe(evaluation: Evaluation) -> Architecture:

@@ -49,7 +49,7 @@ def render_failure_impact(
         for key, scenario in _SCENARIO_KEYS.items():
             result = evaluation.scenarios[scenario]
             name = f" {name_failure(result.scenario):<25}"
-            outcome = render_outcome(result).truncate(16, pad=True)
+            outcome = render_outcome(result).truncate(18, pad=True)
             line = Content.assemble(
                 (key, "bold $text-primary"), name, outcome, (result.cause, _MUTED)
             )

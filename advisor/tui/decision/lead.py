@@ -1,0 +1,61 @@
+"""Renders what a question leads with: its recommendation, or else an explanation."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from textual.content import Content
+
+from advisor.tui.decision.state import Previews
+from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
+from advisor.tui.wrapping import fit_phrases, wrap_text
+
+if TYPE_CHECKING:
+    from advisor.recommend import Recommendation
+
+
+def render_lead(
+    question: WizardQuestion, previews: Previews, width: int, height: int, *, compact: bool
+) -> list[Content]:
+    """Render at most ``height`` lines. With ``compact``, the reason follows on the first line."""
+    advice = previews.advice
+    if advice is not None and advice.recommendation is not None:
+        headline = _render_headline(advice.recommendation)
+        reason = Content(advice.recommendation.reason)
+        if advice.note:
+            reason += Content.styled(f" ▲ {advice.note}", WARNING)
+        apart = [headline.truncate(width, ellipsis=True), *wrap_text(reason, width, height - 1)]
+        together = wrap_text(headline + "  " + reason, width, height)
+        return together if compact and (len(together) < len(apart) or not apart[1:]) else apart
+    if question.kind is QuestionKind.ONE and not previews.is_complete:
+        return [Content.styled("Comparing the options…", MUTED), Content()][:height]
+    note = wrap_text(Content(advice.note), width, min(2, height)) if advice and advice.note else []
+    if compact and question.choices:
+        height = min(height, 2)
+    why = Content.styled(question.why, MUTED)
+    lines = [*note, *wrap_text(why, width, min(4, height) - len(note))]
+    if question.kind is QuestionKind.SUBNETS:
+        subnets = [Content(subnet) for subnet in question.text.split(", ") if subnet]
+        lines += fit_phrases(subnets, width, height - len(lines))
+    return lines
+
+
+def _render_headline(recommendation: Recommendation) -> Content:
+    parts = [
+        (f" {RECOMMENDED} Recommended ", f"bold reverse {SUCCESS}"),
+        (f" {recommendation.label}", f"bold {SUCCESS}"),
+    ]
+    if not recommendation.is_current:
+        parts += [(" (press ", MUTED), ("y", "bold $text-primary"), (")", MUTED)]
+    if recommendation.needs_new_cluster:
+        parts.append((f" {ONE_WAY} needs a new cluster", WARNING))
+    return Content.assemble(*parts)
+
+
+def render_runner_up(previews: Previews, width: int) -> list[Content]:
+    """Render when to choose another option than the recommended one."""
+    recommendation = previews.advice.recommendation if previews.advice else None
+    if recommendation is None or not recommendation.runner_up:
+        return []
+    return wrap_text(Content.styled(recommendation.runner_up, MUTED), width, 3)
