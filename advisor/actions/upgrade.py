@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import pairwise, starmap
+from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -335,7 +335,11 @@ def _edit_source(
         return tuple(each[0] for each in edited), tuple(each[1] for each in edited)
     files: Iterator[StepFiles] = iter(())
     if source.source == Tool.TERRAFORM:
-        files = starmap(StepFiles, pairwise([source.texts, *tool.edit_files(plan.steps)]))
+        texts = pairwise([source.texts, *tool.edit_files(plan.steps)])
+        files = (
+            StepFiles(before, after, risks=tuple(tool.list_risks(step)))
+            for step, (before, after) in zip(plan.steps, texts, strict=True)
+        )
     elif source.texts and source.source:
         files = patch_files(plan, source, tool.deployment.address, tool.deployment.catalog)
     elif source.texts:

@@ -35,6 +35,7 @@ class Placeholder:
     field: str
     """The design field to set, or empty if the value can only be replaced in the files."""
     text: str
+    """What stands for the value, or empty if the files leave it out."""
     advice: str
 
 

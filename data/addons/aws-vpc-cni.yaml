@@ -35,6 +35,8 @@ $if design.network.ip_family == "ipv6":
           - ec2:DescribeTags
           - ec2:DescribeNetworkInterfaces
           - ec2:DescribeInstanceTypes
+          - ec2:DescribeSubnets
+          - ec2:DescribeSecurityGroups
         Resource: "*"
       - Action:
           - ec2:AssignIpv6Addresses

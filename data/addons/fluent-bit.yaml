@@ -23,6 +23,17 @@ values:
   tolerations: [{operator: Exists}]
   affinity:
     $include not-on-fargate:
+  # The chart listens on 0.0.0.0, where the liveness probe cannot reach an IPv6 pod.
+  $if design.network.ip_family == "ipv6":
+    service:
+      extraService: |
+        HTTP_Server On
+        HTTP_Listen [::]
+        HTTP_Port 2020
+        Health_Check On
+        HC_Errors_Count 5
+        HC_Retry_Failure_Count 5
+        HC_Period 5
   # With a hop limit of 1, only the host network reaches IMDS.
   $if addon.credentials == "node": {hostNetwork: true, dnsPolicy: ClusterFirstWithHostNet}
   $if design.security.image_mirror:

@@ -145,6 +145,7 @@ def test_karpenter_is_upgraded_before_the_version_that_needs_it(plan):
 
 
 AL2 = 'ami_type = "AL2_x86_64"\n  '
+FIXED_SIZE = "scaling_config {\n    desired_size = 3\n    max_size = 3\n  }\n  "
 TEMPLATE = 'resource "aws_launch_template" "web" {\n  %s\n}\n'
 USES_TEMPLATE = "launch_template {\n    id = aws_launch_template.web.id\n  }"
 
@@ -158,9 +159,9 @@ def plan_from_1_32(run, text):
 @pytest.mark.parametrize(
     "text",
     [
-        NODE_GROUP % AL2,
-        NODE_GROUP % (AL2 + "lifecycle {\n    ignore_changes = [tags]\n  }"),
-        NODE_GROUP % (AL2 + USES_TEMPLATE) + TEMPLATE % "",
+        NODE_GROUP % (AL2 + FIXED_SIZE),
+        NODE_GROUP % (AL2 + FIXED_SIZE + "lifecycle {\n    ignore_changes = [tags]\n  }"),
+        NODE_GROUP % (AL2 + FIXED_SIZE + USES_TEMPLATE) + TEMPLATE % "",
     ],
 )
 def test_amazon_linux_2_group_is_created_again_before_it_is_destroyed(run, text):
@@ -170,6 +171,28 @@ def test_amazon_linux_2_group_is_created_again_before_it_is_destroyed(run, text)
     edited = Path("main.tf").read_text("utf-8")
     assert 'node_group_name = "web-al2023"\n  ami_type = "AL2023_x86_64_STANDARD"' in edited
     assert edited.count("lifecycle") == edited.count("{\n    create_before_destroy = true\n") == 1
+
+
+def build_sized_group(form, desired, maximum):
+    sizes = f"desired_size = {desired}\n    max_size = {maximum}"
+    if form == "resource":
+        return CLUSTER + NODE_GROUP % f"{AL2}scaling_config {{\n    {sizes}\n  }}"
+    module = MODULE.replace("AL2023_x86_64_STANDARD", "AL2_x86_64")
+    start, end = module.index("    web    = {}"), module.rindex("  }\n}")
+    return f"{module[:start]}    web = {{\n    {sizes}\n    }}\n{module[end:]}"
+
+
+@pytest.mark.parametrize("form", ["resource", "module"])
+@pytest.mark.parametrize(("desired", "maximum"), [(3, 30), (3, 3)])
+def test_replaced_group_must_start_at_its_running_size(run, form, desired, maximum):
+    code, data = plan_from_1_32(run, build_sized_group(form, desired, maximum))
+    step = next(step for step in data["steps"] if "AL2023" in step["diff"])
+    (risk,) = (risk for step in data["steps"] for risk in step["risks"])
+    assert (code, step["risks"]) == (0, [risk])
+    assert 'node group "web"' in risk
+    assert "PodDisruptionBudgets" in risk
+    assert ("Set desired_size" in risk) == (desired < maximum)
+    assert ("web" in list_manual(data)) == (desired < maximum)
 
 
 @pytest.mark.parametrize(

@@ -24,6 +24,10 @@ _ADDONS = {
     "aws-ebs-csi-driver", "aws-efs-csi-driver", "snapshot-controller", "cert-manager",
     "external-dns", "amazon-cloudwatch-observability", "eks-node-monitoring-agent",
 }  # fmt: skip
+_WITH_POD_IDENTITY = {
+    "vpc-cni", "aws-ebs-csi-driver", "aws-efs-csi-driver", "external-dns",
+    "amazon-cloudwatch-observability",
+}  # fmt: skip
 _ON_EVERY_NODE = {"vpc-cni", "kube-proxy", "eks-pod-identity-agent"}
 _DESCRIPTION = re.compile(r"[A-Za-z0-9. _\-:/()#,@\[\]+=&;{}!$*]{0,255}")
 _BY_ARCH = {"x86_64": "_x86_64", "arm64": "_ARM_64"}
@@ -201,6 +205,14 @@ def _access(template: Template) -> Iterator[str]:
         yield "EKS lets managed nodes in by itself, and the entry collides"
 
 
+def _addon_roles(template: Template) -> Iterator[str]:
+    for name, addon in template.of("EKS::Addon").items():
+        if {"ServiceAccountRoleArn", "PodIdentityAssociations"} <= addon.keys():
+            yield f"{name} has a role in two ways"
+        if "PodIdentityAssociations" in addon and addon["AddonName"] not in _WITH_POD_IDENTITY:
+            yield f"Pod Identity feature is not supported for addon {addon['AddonName']}"
+
+
 def _addons(template: Template) -> Iterator[str]:
     first = set()
     for name, addon in template.of("EKS::Addon").items():
@@ -208,8 +220,6 @@ def _addons(template: Template) -> Iterator[str]:
             yield f"{addon['AddonName']} is no add-on"
         if "ConfigurationValues" in addon and not json.loads(addon["ConfigurationValues"]):
             yield f"{name} is told nothing"
-        if {"ServiceAccountRoleArn", "PodIdentityAssociations"} <= addon.keys():
-            yield f"{name} has a role in two ways"
         if addon["AddonName"] in _ON_EVERY_NODE:
             first.add(name)
     machines = template.of("EKS::Nodegroup", "AutoScaling::AutoScalingGroup")
@@ -365,5 +375,5 @@ def _references(template: Template) -> Iterator[str]:
 
 _CHECKS: tuple[Check, ...] = (
     _cluster, _logs, _access, _addons, _managed, _images, _start, _scaling_groups, _disks,
-    _fargate, _roles, _descriptions, _references,
+    _fargate, _roles, _descriptions, _references, _addon_roles,
 )  # fmt: skip

@@ -106,13 +106,17 @@ def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> I
         yield Heading("Fill in before you start")
     if in_files:
         yield "Set these fields in the design and export again, or replace the values in all files:"
-        yield from (Detail(f"{each.field} ({each.text}): {each.advice}") for each in in_files)
+        yield from (Detail(f"{_name_placeholder(each)}: {each.advice}") for each in in_files)
     if own.placeholders:
         yield "Replace these values in the commands below:"
         yield from (Detail(f"{each.text}: {each.advice}") for each in own.placeholders)
     if unsupported:
         yield "Change kubernetes.version, or install these add-ons manually:"
         yield from map(Detail, unsupported)
+
+
+def _name_placeholder(placeholder: Placeholder) -> str:
+    return f"{placeholder.field} ({placeholder.text})" if placeholder.text else placeholder.field
 
 
 def _describe_preparation(deployment: Deployment) -> Iterator[str]:

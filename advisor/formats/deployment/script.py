@@ -74,6 +74,9 @@ def _define_function(name: str, commands: Iterable[str]) -> list[str]:
 
 def _list_placeholder_checks(deployment: Deployment) -> Iterator[str]:
     for each in list_placeholders(deployment):
+        if not each.text:
+            yield format_command("problem", f"{each.field}: {each.advice} Then export again.")
+            continue
         # The brackets keep a search and replace of the placeholder from changing this pattern.
         pattern = f"[{each.text[0]}]" + each.text[1:].replace(".", "[.]")
         yield format_command("check_placeholder", pattern, f"{each.field}: {each.advice}")

@@ -49,7 +49,6 @@ class NodeGroupCoverageTerms:
 
     maker: str
     document: str
-    selectors: str
     profile_name: str
     name_note: str = ""
     labels: Callable[[NodePool, ComputeForm], ExportedLabels]
@@ -202,9 +201,10 @@ class _ExportedNodeGroup(NamedTuple):
         pool, form, at, words, _ = self
         match form, pool.kind:
             case ComputeForm.FARGATE, _:
-                yours = f"add your namespaces to {words.selectors}"
                 return approximated(
-                    at, f"the Fargate profile selects pods in namespace {pool.name}; {yours}"
+                    at,
+                    f"the Fargate profile selects pods in namespace {pool.name}; for another "
+                    "namespace, add a Fargate node group with its name to the design",
                 )
             case ComputeForm.MANAGED, PoolKind.SELF_MANAGED:
                 return approximated(at, words.no_own_group)

@@ -78,11 +78,6 @@ def needs_network_addons(design: Design) -> bool:
     return not uses_auto_mode(design) or bool(list_node_group_pools(design))
 
 
-def uses_karpenter_zonal_shift(design: Design) -> bool:
-    """Whether Karpenter follows zonal shifts; it panics on a cluster that has them disabled."""
-    return design.autoscaling.karpenter.zonal_shift and design.control_plane.zonal_shift
-
-
 def uses_existing_vpc(design: Design) -> bool:
     """Whether the cluster is deployed in an existing VPC."""
     network = design.network

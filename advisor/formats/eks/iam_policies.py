@@ -73,20 +73,11 @@ def build_ipv6_cni_policy() -> Statements:
                 "DescribeTags",
                 "DescribeNetworkInterfaces",
                 "DescribeInstanceTypes",
+                "DescribeSubnets",
+                "DescribeSecurityGroups",
             )
         ),
         build_allow_statement(
             _prefix_actions("ec2", "AssignIpv6Addresses", "CreateTags"), interfaces
         ),
-    )
-
-
-def allow_zonal_shift_status(cluster_arn: Value) -> dict[str, Any]:
-    """The statement that Karpenter needs to start with ``settings.enableZonalShift``.
-
-    ``cluster_arn`` may contain wildcards.
-    """
-    return build_allow_statement(
-        ["arc-zonal-shift:GetManagedResource"],
-        StringLike={"arc-zonal-shift:ResourceIdentifier": cluster_arn},
     )

@@ -69,6 +69,23 @@ _SOURCES: Final = {
     Credentials.NODE: CredentialSource.NODE,
 }
 
+_ADDONS_WITH_ROLE_SETTING: Final = frozenset(
+    {
+        "amazon-cloudwatch-observability",
+        "aws-ebs-csi-driver",
+        "aws-efs-csi-driver",
+        "aws-vpc-cni",
+        "external-dns",
+    }
+)
+"""For others, such as cert-manager, CreateAddon rejects a role (aws/containers-roadmap#2712)."""
+
+
+def needs_role_from_addon_stack(addon: Addon) -> bool:
+    """Return whether an EKS add-on needs an IAM role that EKS cannot give it."""
+    has_role = addon.credentials in (Credentials.POD_IDENTITY, Credentials.IRSA)
+    return addon.native and has_role and addon.name not in _ADDONS_WITH_ROLE_SETTING
+
 
 def choose_credential_source(identity: ControllerIdentity, design: Design) -> CredentialSource:
     """Return how a controller obtains credentials."""
@@ -99,8 +116,10 @@ def list_controller_identities(draft: ExportDraft) -> tuple[ControllerIdentity, 
 
 
 def build_addon_identity(addon: Addon | None) -> ControllerIdentity | None:
-    """Return the IAM identity of an add-on from the catalog, or None if it calls no AWS API."""
+    """Return the IAM identity of an add-on, or None if the cluster's own files need none."""
     if addon is None or addon.credentials is None or addon.service_account is None:
+        return None
+    if needs_role_from_addon_stack(addon):
         return None
     arns = {
         "QUEUE_ARN": get_att(QUEUE, "Arn"),

@@ -10,10 +10,11 @@ from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Distribution
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.eks.auto_mode import build_custom_node_pools
-from advisor.formats.eks.features import ComputeForm, has_public_endpoint
+from advisor.formats.eks.features import ComputeForm
 from advisor.formats.eks.identities import (
     build_addon_identity,
     get_karpenter_instance_profile_name,
+    needs_role_from_addon_stack,
 )
 from advisor.formats.eks.installation import EKS_LOOKUPS, build_eks_guard, resolve_eks_installation
 from advisor.formats.eks.karpenter import (
@@ -90,7 +91,7 @@ def _build_subnet_selector_terms(draft: ExportDraft, pool: NodePool) -> list[dic
 def describe_eks_deployment(
     draft: ExportDraft, tools: dict[str, str], read_output: OutputCommand
 ) -> Deployment:
-    """Describe a cluster whose stack or root module has the IAM roles of all add-ons."""
+    """Describe a cluster whose stack or root module has the IAM roles of the add-ons."""
     installation = resolve_eks_installation(draft)
     roles = {
         get_role_placeholder(addon.name): read_output(f"{identity.role}Arn")
@@ -105,7 +106,9 @@ def describe_eks_deployment(
         tools=tools,
         guard=build_eks_guard(draft.design),
         lookups={**EKS_LOOKUPS, **roles},
-        granted=frozenset(addon.name for addon in installation.addons),
+        granted=frozenset(
+            addon.name for addon in installation.addons if not needs_role_from_addon_stack(addon)
+        ),
         creates_flow_logs=True,
         **order_companion_files(draft, build_companion_manifests(draft)),
     )
@@ -124,15 +127,6 @@ def order_companion_files(draft: ExportDraft, parts: Collection[str]) -> Compani
         manifests=tuple(draft.file(part) for part in ("nodepools", "storage") if part in parts),
         manifests_after={"karpenter": draft.file("karpenter")} if "karpenter" in parts else {},
     )
-
-
-def describe_private_endpoint(design: Design) -> list[str]:
-    """Return the note about where to run kubectl, if the API has no public endpoint."""
-    note = (
-        "The API endpoint is private. Continue on a host that can reach the VPC, for example over "
-        "a VPN."
-    )
-    return [] if has_public_endpoint(design) else [note]
 
 
 def describe_self_managed_upgrades(design: Design) -> list[str]:

@@ -20,6 +20,7 @@ from advisor.formats.eks.installation import configure_eks_addon, list_native_ad
 from advisor.formats.eks.managed_capabilities import record_capabilities
 from advisor.formats.eksctl.capabilities import get_node_group_form
 from advisor.formats.eksctl.draft import EksctlExportContext, EksctlImportContext
+from advisor.formats.eksctl.permissions import build_addon_iam
 from advisor.formats.export_draft import uses_ipv6
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DocumentView, read_addon_configuration
@@ -103,9 +104,8 @@ def _build_addon_entry(
     draft: EksctlExportContext, name: CommentedValue, values: dict[str, Any] | None = None
 ) -> dict[str, Any]:
     values = configure_eks_addon(draft, name.value, values)
-    if not values:
-        return {"name": name}
-    return {"name": name, "configurationValues": emit_yaml(values)}
+    configuration = {"configurationValues": emit_yaml(values)} if values else {}
+    return {"name": name, **configuration, **build_addon_iam(draft, name.value)}
 
 
 # Import

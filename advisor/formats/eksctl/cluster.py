@@ -163,7 +163,7 @@ def build_access_config(draft: EksctlExportContext) -> dict[str, Any]:
     """Build ``accessConfig``. EKS can change the mode only toward access entries."""
     mode = draft.design.identity.eks_auth_mode
     reason = (
-        "Access entries only. Add other IAM principals under accessEntries."
+        "Only access entries grant access to the cluster."
         if mode == EksAuthMode.API
         else "The aws-auth ConfigMap grants access to the cluster."
     )

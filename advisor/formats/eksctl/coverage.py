@@ -336,7 +336,7 @@ def _build_identity_coverage(draft: EksctlExportContext) -> CoverageTable:
     why = "Karpenter" if uses_karpenter(draft.design) else "the Amazon VPC CNI with IPv6"
     return {
         "identity.authentication": assess_user_authentication(
-            "add your issuer under identityProviders"
+            "register yours with aws eks associate-identity-provider-config"
         ),
         "identity.eks_auth_mode": expressed("accessConfig.authenticationMode"),
         "identity.irsa": approximated(

@@ -84,7 +84,7 @@ def _build_addressing_coverage(draft: EksctlExportContext) -> CoverageTable:
             len,
             approximated(
                 "remoteNetworkConfig.remoteNodeNetworks",
-                "set vpcGatewayID in the config to route to the remote networks; pods on hybrid "
+                "add routes to the remote networks with aws ec2 create-route; pods on hybrid "
                 "nodes need a separate CIDR",
             )
             if allows_hybrid_nodes(draft.design)

@@ -61,7 +61,6 @@ def _get_exported_labels(pool: NodePool, kind: ComputeForm) -> ExportedLabels:
 _WORDS: Final = NodeGroupCoverageTerms(
     maker="eksctl",
     document="config",
-    selectors="selectors",
     profile_name="fargateProfiles[].name",
     labels=_get_exported_labels,
     no_own_group="eksctl does not support self-managed node groups in an IPv6 cluster",

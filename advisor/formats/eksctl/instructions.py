@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from advisor.addons.addon import Addon, Installation
+from advisor.addons.addon import Installation
 from advisor.addons.capacity import (
     TOLERATED_BY_KARPENTER,
     list_pools_blocking_karpenter,
@@ -20,6 +19,11 @@ from advisor.formats import export_header
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import Deployment, resolve_installation
 from advisor.formats.deployment_model.secrets_key import format_key_arn_lookup, needs_prepared_key
+from advisor.formats.eks.api_access import (
+    describe_disconnection,
+    describe_private_endpoint,
+    list_vpc_cidrs,
+)
 from advisor.formats.eks.auto_mode import build_custom_node_pools
 from advisor.formats.eks.features import (
     ComputeForm,
@@ -28,9 +32,8 @@ from advisor.formats.eks.features import (
     has_public_endpoint,
     list_node_group_pools,
     uses_existing_vpc,
-    uses_karpenter_zonal_shift,
 )
-from advisor.formats.eks.iam_policies import allow_zonal_shift_status, build_policy_document
+from advisor.formats.eks.iam_policies import get_aws_partition
 from advisor.formats.eks.in_cluster import order_companion_files
 from advisor.formats.eks.installation import (
     EKS_LOOKUPS,
@@ -51,12 +54,18 @@ from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.network import list_existing_subnets
 from advisor.formats.eksctl.node_groups import build_node_groups
 from advisor.formats.eksctl.nodes import build_karpenter_manifests
+from advisor.formats.eksctl.permissions import (
+    get_karpenter_role_name,
+    is_granted_by_config,
+    use_eksctl_karpenter_role,
+)
 from advisor.formats.export_draft import (
     drop_none_values,
 )
 from advisor.formats.shell import format_command, quote_shell_word
 from advisor.formats.stack_template import (
     list_stack_deletion_commands,
+    to_stack_name,
 )
 from advisor.formats.storage_class import build_storage_class
 from advisor.formats.writing import Command
@@ -133,6 +142,18 @@ def must_create_node_groups_after_endpoints(design: Design) -> bool:
     return cut_off and asked and bool(list_node_group_pools(design))
 
 
+def _needs_api_during_creation(design: Design) -> bool:
+    """Return whether the endpoint is private from the start. A fully private one starts public."""
+    return not has_public_endpoint(design) and not is_fully_private(design)
+
+
+def _must_connect_vpc_first(design: Design) -> bool:
+    """Return whether node groups must wait, as eksctl watches them join through the private API."""
+    can_wait = not uses_karpenter(design) and not uses_auto_mode(design)
+    is_unreachable = _needs_api_during_creation(design) and not uses_existing_vpc(design)
+    return is_unreachable and can_wait and bool(list_node_group_pools(design))
+
+
 def build_endpoints_template(draft: EksctlExportContext) -> Documents:
     """Build a CloudFormation template for the extra interface endpoints."""
     wanted = list_extra_interface_endpoints(draft.design)
@@ -157,12 +178,27 @@ def build_endpoints_template(draft: EksctlExportContext) -> Documents:
         }
         for number, service in enumerate(wanted)
     }
+    # The private DNS names also send a bastion host's AWS calls to the endpoints.
+    access = {
+        f"VpcAccess{number}": {
+            "Type": "AWS::EC2::SecurityGroupIngress",
+            "Properties": {
+                "GroupId": of_cluster("SharedNodeSecurityGroup"),
+                "IpProtocol": "tcp",
+                "FromPort": 443,
+                "ToPort": 443,
+                "CidrIp": cidr,
+                "Description": "HTTPS to the VPC endpoints from inside the VPC",
+            },
+        }
+        for number, cidr in enumerate(list_vpc_cidrs(draft.design), 1)
+    }
     reason = "Private access to AWS services. Each endpoint is charged per AZ."
     return (
         {
             "AWSTemplateFormatVersion": "2010-09-09",
             "Description": f"Interface endpoints of the cluster {draft.design.name}",
-            "Resources": CommentedValue(resources, reason, "network.endpoints"),
+            "Resources": CommentedValue(resources | access, reason, "network.endpoints"),
         },
     )
 
@@ -176,28 +212,39 @@ def _make_endpoint_logical_id(service: str, number: int) -> str:
 # The header comment
 
 
-def build_apply_commands(draft: EksctlExportContext) -> list[str]:
-    """Return the commands that create the cluster, in order."""
-    parts = build_extra_files(draft)
-    late = must_create_node_groups_after_endpoints(draft.design)
+def list_create_steps(draft: EksctlExportContext) -> list[str]:
+    """Return the steps that create the cluster, in order."""
+    design, parts = draft.design, build_extra_files(draft)
+    late = must_create_node_groups_after_endpoints(design) or _must_connect_vpc_first(design)
     config = quote_shell_word(draft.file())
-    found = [f"eksctl create cluster -f {config}{' --without-nodegroup' if late else ''}"]
-    found += _build_cluster_update_commands(draft)
+    # These commands call only AWS, so they work before the VPC is connected.
+    first = [f"eksctl create cluster -f {config}{' --without-nodegroup' if late else ''}"]
+    first += _build_public_endpoint_commands(draft)
     if "endpoints" in parts:
-        found.append(
-            f"aws cloudformation deploy --region {quote_shell_word(draft.design.placement.region)} "
-            f"--stack-name {quote_shell_word(draft.design.name)}-endpoints "
-            f"--template-file {quote_shell_word(draft.file('endpoints'))}"
+        first.append(
+            format_command(
+                *("aws", "cloudformation", "deploy", "--region", design.placement.region),
+                *("--stack-name", _get_endpoints_stack_name(design)),
+                *("--template-file", draft.file("endpoints")),
+            )
         )
-    found += _build_gateway_endpoint_commands(draft)
-    if late:
-        found.append(f"eksctl create nodegroup -f {config}")
+    first += _build_gateway_endpoint_commands(draft)
+    rest = [f"eksctl create nodegroup -f {config}"] if late else []
     if "nodegroups" in parts:
-        found += [
+        rest += [
             f"eksctl create addon -f {quote_shell_word(draft.file('nodegroups'))}",
             f"eksctl create nodegroup -f {quote_shell_word(draft.file('nodegroups'))}",
         ]
-    return [*found, *_build_karpenter_setup_commands(draft), *_build_encryption_command(draft)]
+    rest += _build_karpenter_access_command(draft)
+    rest += _build_encryption_command(draft)
+    # Last, so that eksctl can still delete a cluster whose creation failed.
+    if design.control_plane.deletion_protection:
+        rest.append(_format_cluster_update(draft, "--deletion-protection"))
+    return [*map(Command, first), *describe_private_endpoint(design), *map(Command, rest)]
+
+
+def _get_endpoints_stack_name(design: Design) -> str:
+    return to_stack_name(f"{design.name}-endpoints")
 
 
 def _get_secrets_key_alias(design: Design) -> str:
@@ -208,14 +255,11 @@ def _build_encryption_command(draft: EksctlExportContext) -> Iterator[str]:
     """Yield the command that adds the key, whose ARN is unknown when the config is written."""
     design, region = draft.design, draft.design.placement.region
     if alias := _get_secrets_key_alias(design):
-        ready = _format_aws_eks_command(
-            draft, f"wait cluster-active --name {quote_shell_word(design.name)}"
-        )
         enable = format_command(
             *("eksctl", "utils", "enable-secrets-encryption"),
             *("--cluster", design.name, "--region", region),
         )
-        yield f"{ready} && {enable} --key-arn {format_key_arn_lookup(alias, region)}"
+        yield f"{enable} --key-arn {format_key_arn_lookup(alias, region)}"
 
 
 def resolve_eksctl_installation(draft: EksctlExportContext) -> Installation:
@@ -241,14 +285,20 @@ def describe_deployment(draft: EksctlExportContext) -> Deployment:
         for each in controllers
     }
     roles[get_role_placeholder("karpenter")] = format_command(
-        "get_role_arn", _get_karpenter_role_name(design)
+        "get_role_arn", get_karpenter_role_name(design)
     )
-    native = [each.name for each in installation.addons if each.native]
+    native = [
+        each.name for each in installation.addons if each.native and is_granted_by_config(each)
+    ]
+    addons = (
+        use_eksctl_karpenter_role(each, design) if each.name == "karpenter" and each.chart else each
+        for each in installation.addons
+    )
     return Deployment(
         draft=draft,
         cluster=design.name,
         distribution=Distribution.EKS,
-        installation=_use_irsa_for_karpenter(installation),
+        installation=replace(installation, addons=tuple(addons)),
         tools={"eksctl": draft.eksctl},
         guard=build_eks_guard(design),
         lookups={**EKS_LOOKUPS, **roles},
@@ -259,63 +309,45 @@ def describe_deployment(draft: EksctlExportContext) -> Deployment:
     )
 
 
-def _use_irsa_for_karpenter(installation: Installation) -> Installation:
-    """Keep the IRSA role that eksctl gives Karpenter even if other add-ons use Pod Identity."""
-    role = get_role_placeholder("karpenter")
-
-    def annotate(addon: Addon) -> Addon:
-        account = {
-            "name": "karpenter",
-            "annotations": {"eks.amazonaws.com/role-arn": f"${{{role}}}"},
-        }
-        values = {**addon.values, "serviceAccount": account}
-        return replace(addon, values=values, placeholders=addon.placeholders | {role})
-
-    addons = (annotate(a) if a.name == "karpenter" and a.chart else a for a in installation.addons)
-    return replace(installation, addons=tuple(addons))
-
-
-def _get_karpenter_role_name(design: Design) -> str:
-    return f"eksctl-{design.name}-iamservice-role"
-
-
 def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     """Return the commands that delete the cluster, after the endpoints that would block the VPC."""
     design, region = draft.design, draft.design.placement.region
     commands = list_unprotect_commands(design)
     if list_extra_interface_endpoints(design):
-        commands += list_stack_deletion_commands(f"{design.name}-endpoints", region)
+        commands += list_stack_deletion_commands(_get_endpoints_stack_name(design), region)
     for service in list_extra_gateway_endpoints(design):
         commands.append(
             format_endpoint_deletion(region, _format_vpc_id_lookup(draft), service=service)
         )
-    if uses_karpenter(design) and uses_karpenter_zonal_shift(design):
-        # CloudFormation cannot delete a role that has a policy from outside the stack.
-        commands.append(f"aws iam delete-role-policy {_format_zonal_shift_policy_name(design)}")
     # Without the flag, PodDisruptionBudgets block the draining of the last nodes.
-    config = quote_shell_word(draft.file())
-    commands.append(f"eksctl delete cluster -f {config} --disable-nodegroup-eviction --wait")
-    return list(map(Command, commands))
+    delete = (
+        f"eksctl delete cluster -f {quote_shell_word(draft.file())} --disable-nodegroup-eviction"
+    )
+    if disconnect := describe_disconnection(design):
+        # eksctl needs the connection to the API, which keeps its last stack from being deleted.
+        retry = list_stack_deletion_commands(f"eksctl-{design.name}-cluster", region)
+        return [*map(Command, (*commands, delete)), *disconnect, *retry]
+    return list(map(Command, (*commands, f"{delete} --wait")))
 
 
 def _format_aws_eks_command(draft: EksctlExportContext, command: str) -> str:
     return f"aws eks {command} --region {quote_shell_word(draft.design.placement.region)}"
 
 
-def _build_cluster_update_commands(draft: EksctlExportContext) -> Iterator[str]:
-    name, plane = quote_shell_word(draft.design.name), draft.design.control_plane
-    # EKS rejects an update while another one is in progress.
+def _format_cluster_update(draft: EksctlExportContext, options: str) -> str:
+    name = quote_shell_word(draft.design.name)
+    # EKS rejects the next update while this one is in progress.
     ready = _format_aws_eks_command(draft, f"wait cluster-active --name {name}")
-    if plane.deletion_protection:
-        update = _format_aws_eks_command(
-            draft, f"update-cluster-config --name {name} --deletion-protection"
-        )
-        yield f"{ready} && {update}"
+    update = _format_aws_eks_command(draft, f"update-cluster-config --name {name} {options}")
+    return f"{update} && {ready}"
+
+
+def _build_public_endpoint_commands(draft: EksctlExportContext) -> Iterator[str]:
+    """Yield the command that reopens the public endpoint, which eksctl closes without egress."""
     if is_fully_private(draft.design) and has_public_endpoint(draft.design):
-        ranges = ",".join(plane.endpoint.public_cidrs) or "0.0.0.0/0"
-        access = f"endpointPublicAccess=true,publicAccessCidrs={ranges}"
-        update = f"update-cluster-config --name {name} --resources-vpc-config {access}"
-        yield f"{ready} && {_format_aws_eks_command(draft, update)}"
+        cidrs = ",".join(draft.design.control_plane.endpoint.public_cidrs) or "0.0.0.0/0"
+        access = f"endpointPublicAccess=true,publicAccessCidrs={cidrs}"
+        yield _format_cluster_update(draft, f"--resources-vpc-config {access}")
 
 
 def _build_gateway_endpoint_commands(draft: EksctlExportContext) -> Iterator[str]:
@@ -341,42 +373,22 @@ def _format_vpc_id_lookup(draft: EksctlExportContext) -> str:
     return f"$({_format_aws_eks_command(draft, query)} --output text)"
 
 
-def _build_karpenter_setup_commands(draft: EksctlExportContext) -> Iterator[str]:
-    """Yield the setup that eksctl 0.230 omits: node access and the zonal shift permission."""
+def _build_karpenter_access_command(draft: EksctlExportContext) -> Iterator[str]:
+    """Yield the access entry of Karpenter's nodes. eksctl adds them only to aws-auth."""
     design, name = draft.design, quote_shell_word(draft.design.name)
-    if not uses_karpenter(design):
-        return
-    if design.identity.eks_auth_mode == EksAuthMode.API:
+    if uses_karpenter(design) and design.identity.eks_auth_mode == EksAuthMode.API:
         account = "$(aws sts get-caller-identity --query Account --output text)"
-        role = f"arn:aws:iam::{account}:role/eksctl-KarpenterNodeRole-{name}"
+        partition = get_aws_partition(design.placement.region)
+        role = f"arn:{partition}:iam::{account}:role/eksctl-KarpenterNodeRole-{name}"
         entry = f"create-access-entry --cluster-name {name} --type EC2_LINUX"
         yield _format_aws_eks_command(draft, f"{entry} --principal-arn {role}")
-    if uses_karpenter_zonal_shift(design):
-        yield _build_zonal_shift_policy_command(design)
-
-
-def _build_zonal_shift_policy_command(design: Design) -> str:
-    """Return the command that adds the zonal shift permission, which eksctl's policy lacks."""
-    cluster_arn = f"arn:*:eks:{design.placement.region}:*:cluster/{design.name}"
-    policy = json.dumps(
-        build_policy_document([allow_zonal_shift_status(cluster_arn)]), separators=(",", ":")
-    )
-    return (
-        f"aws iam put-role-policy {_format_zonal_shift_policy_name(design)} "
-        f"--policy-document {quote_shell_word(policy)}"
-    )
-
-
-def _format_zonal_shift_policy_name(design: Design) -> str:
-    role = _get_karpenter_role_name(design)
-    return format_command("--role-name", role, "--policy-name", "karpenter-zonal-shift")
 
 
 def build_header(draft: EksctlExportContext, deployment: Deployment) -> list[str]:
     """Build the header: the title, the steps in order and operating notes."""
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
-        create=[*_describe_creation(draft), *map(Command, build_apply_commands(draft))],
+        create=[*_describe_creation(draft), *list_create_steps(draft)],
         notes=[*_list_operating_notes(draft), *_describe_validation_scope(draft)],
     )
     return build_instructions(deployment, own)
@@ -420,16 +432,25 @@ def _describe_creation(draft: EksctlExportContext) -> Iterator[str]:
             "its last steps: EKS capabilities, and closing the public endpoint of a private "
             f"cluster. To avoid this, use the taint key {TOLERATED_BY_KARPENTER}."
         )
-    if not has_public_endpoint(design) or is_fully_private(design):
+    if _needs_api_during_creation(design) and uses_existing_vpc(design):
+        yield "eksctl needs the private API. Run all commands on a host that can reach the VPC."
+    elif _needs_api_during_creation(design) and uses_karpenter(design):
         yield (
-            "The API endpoint is private. Run every command after the first from a host that can "
-            "reach the VPC, for example over a VPN."
+            "eksctl installs Karpenter through the private API. Connect this host to the new VPC "
+            "during the first command, which creates the VPC about ten minutes before it needs "
+            "the API."
         )
 
 
 def _list_operating_notes(draft: EksctlExportContext) -> Iterator[str]:
-    if draft.design.identity.eks_auth_mode == EksAuthMode.API:
+    design = draft.design
+    if design.identity.eks_auth_mode != EksAuthMode.CONFIG_MAP:
+        where = format_command("--region", design.placement.region, "--cluster-name", design.name)
+        partition = get_aws_partition(design.placement.region)
+        policy = f"arn:{partition}:eks::aws:cluster-access-policy/AmazonEKSClusterAdminPolicy"
         yield (
-            "The IAM principal that creates the cluster becomes its administrator. Add other "
-            "principals under accessConfig.accessEntries."
+            "The IAM principal that creates the cluster becomes its administrator. To add another, "
+            f"run aws eks create-access-entry {where} --principal-arn ARN, then aws eks "
+            f"associate-access-policy {where} --principal-arn ARN --access-scope type=cluster "
+            f"--policy-arn {policy}"
         )

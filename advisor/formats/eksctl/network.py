@@ -11,6 +11,7 @@ from itertools import cycle
 from typing import Any, Final
 
 from advisor.errors import ExportError
+from advisor.formats.eks.api_access import list_api_clients
 from advisor.formats.eks.features import allows_hybrid_nodes, has_public_endpoint, uses_existing_vpc
 from advisor.formats.eksctl.capabilities import (
     OPTIONAL_ENDPOINTS,
@@ -144,16 +145,25 @@ def build_vpc(draft: EksctlExportContext) -> dict[str, Any]:
             "subnets": _build_existing_subnets(draft) if existing else None,
             "controlPlaneSubnetIDs": _build_control_plane_subnet_ids(draft),
             "nat": _build_nat(draft),
-            "extraCIDRs": draft.with_comment(
-                list(network.peer_cidrs),
-                "network.peer_cidrs",
-                "CIDRs that can reach the private API endpoint.",
-            )
-            if network.peer_cidrs
+            "extraCIDRs": _build_api_client_cidrs(draft, ipv6=False),
+            "extraIPv6CIDRs": _build_api_client_cidrs(draft, ipv6=True)
+            if uses_ipv6(draft.design)
             else None,
             **_build_api_endpoint_access(draft),
         }
     )
+
+
+def _build_api_client_cidrs(draft: EksctlExportContext, *, ipv6: bool) -> Any:
+    """List the CIDRs of one IP family. eksctl admits the networks of hybrid nodes by itself."""
+    cidrs = [
+        cidr
+        for clients in list_api_clients(draft.design)
+        for cidr in clients.cidrs
+        if clients.path != "network.remote_networks" and (":" in cidr) == ipv6
+    ]
+    reason = "CIDRs that can reach the private API endpoint."
+    return draft.with_comment(cidrs, "network.peer_cidrs", reason) if cidrs else None
 
 
 def _build_existing_subnets(draft: EksctlExportContext) -> Any:
@@ -284,7 +294,7 @@ def build_remote_network_config(draft: EksctlExportContext) -> dict[str, Any] | 
         "remoteNodeNetworks": draft.with_comment(
             [{"cidrs": networks}],
             "network.remote_networks",
-            "Hybrid node networks. Add vpcGatewayID (tgw- or vgw-) to create routes to them.",
+            "CIDRs of hybrid nodes outside AWS.",
         ),
     }
 
@@ -425,8 +435,12 @@ def _read_vpc(case: EksctlImportContext) -> None:
     else:
         case.choose("network.vpc_cidr", cidr, parse_cidr(cidr), default, reason)
     extra = vpc.get("extraCIDRs")
-    if found := [text for each in extra.items() if (text := parse_cidr(each))]:
-        case.record.read("network.peer_cidrs", found, extra.place)
+    admitted = (*extra.items(), *vpc.get("extraIPv6CIDRs").items())
+    # A rule for the VPC itself names no other network.
+    own = ip_network(parse_cidr(cidr) or default, strict=False)
+    cidrs = filter(None, map(parse_cidr, admitted))
+    if peers := [text for text in cidrs if ip_network(text, strict=False) != own]:
+        case.record.read("network.peer_cidrs", peers, extra.place)
 
 
 def _list_subnet_cidrs(found: Sequence[EksctlExistingSubnet]) -> list[str]:

@@ -11,6 +11,7 @@ from advisor.formats.eks.pools import get_allowed_node_labels, get_valid_taints
 from advisor.formats.eksctl.capabilities import get_node_group_form, uses_private_subnets
 from advisor.formats.eksctl.draft import EksctlExportContext, EksctlImportContext
 from advisor.formats.eksctl.network import list_configured_subnets
+from advisor.formats.eksctl.permissions import build_node_group_iam
 from advisor.formats.export_draft import (
     ExportedNodeGroup,
     drop_none_values,
@@ -188,6 +189,7 @@ def _build_node_group(
         "taints": get_valid_taints(pool) or None,
         "tags": _build_cluster_autoscaler_tags(draft, kind),
         "propagateASGTags": _needs_asg_tag_propagation(draft, pool),
+        "iam": build_node_group_iam(draft),
         "ssh": {"allow": True} if pool.ssh else None,
         "efaEnabled": True if pool.efa else None,
         "updateConfig": build_update_config(pool, share) if kind == ComputeForm.MANAGED else None,

@@ -60,7 +60,7 @@ def _build_fargate_profile(
     if found := get_allowed_node_labels(pool):
         selector["labels"] = found
     selectors = [selector, *([{"namespace": "kube-system"}] if with_dns else [])]
-    reason = f"Pods in the {pool.name} namespace run on Fargate. Add your namespaces here."
+    reason = f"Pods in the {pool.name} namespace run on Fargate."
     return {
         "name": get_fargate_profile_name(pool),
         "selectors": draft.with_pool_comment(pool, "kind", selectors, reason),

@@ -27,6 +27,8 @@ from advisor.formats.terraform.iam import (
     controller_policy_addresses,
     controller_resource_name,
 )
+from advisor.formats.terraform.naming import shorten_name
+from advisor.model.design import Design
 from advisor.model.vocabulary import Interruption
 
 _CLUSTER: Final = HclExpression("aws_eks_cluster.this.name")
@@ -122,6 +124,11 @@ _TERMINATION_HANDLER_EVENTS: Final = {
 }
 
 
+def _build_rule_name_prefix(design: Design) -> HclExpression:
+    start = shorten_name(design, "", 27)
+    return interpolated_string(start, "-", HclExpression("each.key"), "-")
+
+
 def build_interruption_queue(draft: ExportDraft) -> Iterator[TopLevelBlock]:
     """Yield the SQS queue for EC2 interruption events, its policy and its EventBridge rules."""
     design = draft.design
@@ -181,9 +188,7 @@ def build_interruption_queue(draft: ExportDraft) -> Iterator[TopLevelBlock]:
                 name: {"source": source, "detail-type": detail}
                 for name, (source, detail) in events.items()
             },
-            "name_prefix": interpolated_string(
-                f"{design.name[:27]}-", HclExpression("each.key"), "-"
-            ),
+            "name_prefix": _build_rule_name_prefix(design),
             "event_pattern": HclExpression(
                 "jsonencode({ for field, value in each.value : field => [value] })"
             ),

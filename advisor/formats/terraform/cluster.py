@@ -7,6 +7,7 @@ from ipaddress import ip_network
 from typing import Any, Final
 
 from advisor.addons.capacity import uses_auto_mode
+from advisor.formats.eks.api_access import list_api_clients
 from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
     TIERS,
@@ -78,7 +79,7 @@ def build_cluster_blocks(draft: ExportDraft, net: TerraformNetwork) -> Iterator[
         )
     if uses_access_entries(design):
         yield from _build_admin_access_entries(draft)
-    yield from _build_peer_ingress_rules(draft)
+    yield from _build_api_ingress_rules(draft)
 
 
 def _cluster_role_policy_names(draft: ExportDraft) -> list[str]:
@@ -362,36 +363,24 @@ def _build_admin_access_entries(draft: ExportDraft) -> Iterator[TopLevelBlock]:
     )
 
 
-def _build_peer_ingress_rules(draft: ExportDraft) -> Iterator[TopLevelBlock]:
-    """Yield ingress rules that let peered and hybrid node CIDRs reach the private API endpoint."""
-    network = draft.design.network
-    wanted = [("peers", "network.peer_cidrs", network.peer_cidrs)]
-    if allows_hybrid_nodes(draft.design):
-        wanted.append(("remote", "network.remote_networks", network.remote_networks))
-    for name, path, ranges in wanted:
-        for six in (False, True):
-            found = [each for each in ranges if (ip_network(each).version == 6) == six]
-            if found:
-                why = draft.with_comment(
-                    "", path, "Allows these CIDRs to reach the private API endpoint."
-                )
-                yield build_https_ingress_rule(f"{name}_ipv6" if six else name, found, why, six=six)
-
-
-def build_https_ingress_rule(name: str, ranges: list[str], why: Any, *, six: bool) -> TopLevelBlock:
-    """Build an HTTPS ingress rule for ``ranges`` on the cluster security group."""
+def _build_api_ingress_rules(draft: ExportDraft) -> Iterator[TopLevelBlock]:
+    """Yield the ingress rules for the networks that can reach the private API endpoint."""
     group = "aws_eks_cluster.this.vpc_config[0].cluster_security_group_id"
-    return resource_block(
-        "aws_vpc_security_group_ingress_rule",
-        name,
-        {
-            "for_each": HclFunctionCall("toset", ranges),
-            "security_group_id": HclExpression(group),
-            "description": "The API, from outside the VPC",
-            "ip_protocol": "tcp",
-            "from_port": 443,
-            "to_port": 443,
-            "cidr_ipv6" if six else "cidr_ipv4": HclExpression("each.key"),
-        },
-        why,
-    )
+    for clients in list_api_clients(draft.design):
+        for six in (False, True):
+            cidrs = [cidr for cidr in clients.cidrs if (ip_network(cidr).version == 6) == six]
+            if cidrs:
+                yield resource_block(
+                    "aws_vpc_security_group_ingress_rule",
+                    f"{clients.name}_ipv6" if six else clients.name,
+                    {
+                        "for_each": HclFunctionCall("toset", cidrs),
+                        "security_group_id": HclExpression(group),
+                        "description": clients.description,
+                        "ip_protocol": "tcp",
+                        "from_port": 443,
+                        "to_port": 443,
+                        "cidr_ipv6" if six else "cidr_ipv4": HclExpression("each.key"),
+                    },
+                    draft.with_comment("", clients.path, clients.why),
+                )

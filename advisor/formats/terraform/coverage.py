@@ -84,7 +84,7 @@ def build_coverage_table(draft: ExportDraft) -> CoverageTable:
             ),
         ),
         "identity.authentication": assess_user_authentication(
-            "add an aws_eks_identity_provider_config resource"
+            "add an aws_eks_identity_provider_config resource in a new .tf file"
         ),
         f"{_POOL}.warm_pool": for_pool(lambda pool: _assess_warm_pool(pool, draft)),
         f"{_POOL}.az_rebalance": for_pool(lambda pool: _assess_az_rebalance(pool, draft)),

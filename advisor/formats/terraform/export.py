@@ -57,12 +57,22 @@ from advisor.formats.terraform.iam import (
 from advisor.formats.terraform.instructions import (
     build_header,
     describe_deployment,
-    list_delete_steps,
+)
+from advisor.formats.terraform.naming import (
+    NAME_VARIABLE,
+    REGION_VARIABLE,
+    insert_variables,
+    mark_cluster_name,
 )
 from advisor.formats.terraform.nodes import TerraformNodeBuilder, plan_node_group_resources
-from advisor.formats.terraform.settings import build_settings_blocks
+from advisor.formats.terraform.settings import (
+    BACKEND_TEMPLATE,
+    VARIABLES_TEMPLATE,
+    build_settings_blocks,
+)
 from advisor.formats.terraform.takeover import is_takeover
 from advisor.formats.terraform.takeover.export import Takeover
+from advisor.formats.terraform.teardown import build_unprotect_files, list_delete_steps
 from advisor.formats.terraform.vpc import TerraformNetwork, build_network
 from advisor.formats.writing import Export, ExportFile
 from advisor.formats.yaml.comments import list_commented_paths
@@ -74,7 +84,7 @@ __all__ = ["coverage", "export"]
 
 PROVIDER: Final = ">= 6.25, < 7.0"
 _FILE_DESCRIPTIONS: Final = {
-    "terraform.tf": "Required versions, state backend and AWS Region",
+    "terraform.tf": "Required versions and the AWS provider",
     "variables.tf": "Input variables",
     "network.tf": "VPC, subnets, gateways, routes and VPC endpoints",
     "cluster.tf": "EKS control plane, KMS key, logs and access entries",
@@ -121,7 +131,8 @@ def export(design: Design, catalog: Catalog) -> Export:
     noted.update(list_commented_paths(beside))
     notes = list_remaining_notes(draft.notes, noted)
     deployment = describe_deployment(draft)
-    told = build_header(deployment)
+    required = [block.labels[0] for block in files["variables.tf"] if "default" not in block.body]
+    told = build_header(deployment, required)
     policies: dict[str, Any] = {}
     apart = [
         ExportFile(
@@ -137,6 +148,7 @@ def export(design: Design, catalog: Catalog) -> Export:
         )
         for name, policy in policies.items()
     ]
+    apart += [BACKEND_TEMPLATE, VARIABLES_TEMPLATE, *build_unprotect_files(design)]
     whole = (block for blocks in files.values() for block in _extract_policy_files(blocks, None))
     own = Export(
         "terraform",
@@ -178,6 +190,29 @@ def _extract_policy_files(
 
 
 def _build_blocks_by_file(draft: ExportDraft) -> dict[str, list[TopLevelBlock]]:
+    files = _build_marked_blocks(mark_cluster_name(draft))
+    # The default of a variable cannot refer to another variable.
+    variables = [*_build_name_and_region_variables(draft), *files["variables.tf"]]
+    return {
+        name: variables
+        if name == "variables.tf"
+        else [insert_variables(block, draft.design) for block in blocks]
+        for name, blocks in files.items()
+    }
+
+
+def _build_name_and_region_variables(draft: ExportDraft) -> Iterator[TopLevelBlock]:
+    design = draft.design
+    for name, what, value in (
+        (NAME_VARIABLE, "Name of the cluster", design.name),
+        (REGION_VARIABLE, "AWS Region", design.placement.region),
+    ):
+        description = f"{what}. The scripts and add-on files work only with the default"
+        body = {"description": description, "type": HclExpression("string"), "default": value}
+        yield TopLevelBlock("variable", (name,), body)
+
+
+def _build_marked_blocks(draft: ExportDraft) -> dict[str, list[TopLevelBlock]]:
     design = draft.design
     net = build_network(draft)
     addons = TerraformAddonBuilder(draft)
@@ -189,12 +224,18 @@ def _build_blocks_by_file(draft: ExportDraft) -> dict[str, list[TopLevelBlock]]:
         *build_controller_iam(draft),
         *build_karpenter_node_iam(draft),
     ]
+    tags = f"merge({{ Cluster = var.{NAME_VARIABLE} }}, var.tags)"
     found: dict[str, list[TopLevelBlock]] = {
-        "terraform.tf": list(build_settings_blocks(draft, PROVIDER, tags=True)),
+        "terraform.tf": [
+            *build_settings_blocks(
+                draft, PROVIDER, region=design.placement.region, tags=HclExpression("local.tags")
+            ),
+            TopLevelBlock("locals", (), {"tags": HclExpression(tags)}),
+        ],
         "variables.tf": [
             *_build_variables(draft, net),
             *machines.build_size_variables(),
-            *_build_tags_variable(design),
+            *_build_tags_variable(),
         ],
         "network.tf": [*net.blocks, *build_flow_log_blocks(draft, net)],
         "cluster.tf": list(build_cluster_blocks(draft, net)),
@@ -266,14 +307,14 @@ def _build_variables(draft: ExportDraft, net: TerraformNetwork) -> Iterator[TopL
         )
 
 
-def _build_tags_variable(design: Design) -> Iterator[TopLevelBlock]:
+def _build_tags_variable() -> Iterator[TopLevelBlock]:
     yield TopLevelBlock(
         "variable",
         ("tags",),
         {
             "description": "Tags for all resources, including EC2 instances and EBS volumes",
             "type": HclExpression("map(string)"),
-            "default": {"Cluster": design.name},
+            "default": {},
         },
     )
 

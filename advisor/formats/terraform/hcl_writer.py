@@ -199,7 +199,7 @@ def _render_argument_or_block(key: str, value: Any, why: str, depth: int) -> Ite
         return
     first, *rest = _render_expression(value, depth)
     name = (
-        f"({key})"
+        (key if key.startswith('"') else f"({key})")
         if isinstance(key, HclExpression)
         else key
         if _NAME.fullmatch(key) and key != "for"  # a leading for would start a for expression

@@ -29,6 +29,7 @@ from advisor.formats.terraform.hcl_writer import (
     resource_block,
     to_identifier,
 )
+from advisor.formats.terraform.naming import has_marked_name, shorten_name
 from advisor.model.design import Design
 
 _LONGEST_PREFIX: Final = 38
@@ -86,12 +87,12 @@ def convert_sub_string(text: str, region: str) -> str:
 
 
 def contains_expression(value: Any) -> bool:
-    """Return whether ``value`` contains a Terraform expression."""
+    """Return whether ``value`` contains a Terraform expression, or the cluster name."""
     if isinstance(value, Mapping):
-        return any(contains_expression(each) for each in value.values())
+        return any(contains_expression(each) for each in (*value, *value.values()))
     if isinstance(value, list):
         return any(contains_expression(each) for each in value)
-    return isinstance(value, HclExpression)
+    return isinstance(value, HclExpression) or has_marked_name(str(value))
 
 
 def build_service_trust_policy(service: str, *more: str) -> HclFunctionCall:
@@ -113,8 +114,9 @@ def build_service_trust_policy(service: str, *more: str) -> HclFunctionCall:
 
 def build_role(design: Design, name: str, trusted: Any, why: Any = "") -> TopLevelBlock:
     """Build an IAM role. Its name starts with the cluster's, because IAM names are global."""
-    prefix = f"{design.name}-{name.replace('_', '-')}"[: _LONGEST_PREFIX - 1].rstrip("-")
-    body = {"name_prefix": f"{prefix}-", "assume_role_policy": trusted}
+    suffix = f"-{name.replace('_', '-')}"
+    prefix = shorten_name(design, suffix, _LONGEST_PREFIX - 1, trim="-", end="-")
+    body = {"name_prefix": prefix, "assume_role_policy": trusted}
     return resource_block("aws_iam_role", name, body, why)
 
 

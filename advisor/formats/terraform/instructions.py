@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor.addons.capacity import uses_auto_mode
 from advisor.formats import export_header
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import Deployment
+from advisor.formats.eks.api_access import describe_private_endpoint
 from advisor.formats.eks.features import get_control_plane_log_group
 from advisor.formats.eks.in_cluster import (
     describe_eks_deployment,
-    describe_private_endpoint,
     describe_self_managed_upgrades,
 )
 from advisor.formats.eks.installation import format_kubeconfig_command
+from advisor.formats.eks.resource_selection import uses_access_entries
 from advisor.formats.export_draft import ExportDraft, uses_cluster_autoscaler
 from advisor.formats.shell import quote_shell_word
 from advisor.formats.writing import Command
-from advisor.model.design import Design
 
 _VALIDATION_SCOPE: Final = (
     (
@@ -40,13 +40,14 @@ def describe_deployment(draft: ExportDraft) -> Deployment:
     return describe_eks_deployment(draft, {"tofu|terraform": "1.6"}, _format_output_lookup)
 
 
-def build_header(deployment: Deployment) -> list[str]:
-    """Return the header lines: the title, the steps in order and operating notes."""
+def build_header(deployment: Deployment, required: Sequence[str]) -> list[str]:
+    """Return the title, the steps and the notes. ``required`` has the variables to set."""
     draft, design = deployment.draft, deployment.design
     title = f"Cluster {design.name} for Terraform and OpenTofu"
     create = [
+        *([f"Set {', '.join(required)} in terraform.tfvars."] if required else ()),
         (
-            "To share the state, first enable the backend in terraform.tf. terraform accepts the "
+            "To share the state, first enable the backend in backend.tf. terraform accepts the "
             "same arguments as tofu. Review the plan:"
         ),
         Command("tofu init"),
@@ -65,26 +66,20 @@ def build_header(deployment: Deployment) -> list[str]:
     return build_instructions(deployment, own)
 
 
-def list_delete_steps(design: Design) -> list[str]:
-    """Return the steps that delete the cluster."""
-    unprotect = [
-        "In cluster.tf, set deletion_protection to false and remove prevent_destroy. Then run:",
-        Command("tofu apply"),
-    ]
-    return [
-        *(unprotect if design.control_plane.deletion_protection else ()),
-        Command("tofu destroy"),
-    ]
-
-
 def _format_output_lookup(name: str) -> str:
     return f"terraform_output {re.sub(r'(?<=[a-z0-9])(?=[A-Z])', '_', name).lower()}"
 
 
 def _list_operating_notes(draft: ExportDraft) -> Iterator[str]:
     design = draft.design
+    if uses_access_entries(design):
+        yield (
+            "The IAM principal that creates the cluster becomes its administrator. To add others, "
+            "set admin_role_arns in terraform.tfvars."
+        )
     yield (
-        "To upgrade, raise kubernetes_version by one minor version. The control plane is "
+        "To upgrade, raise kubernetes.version in the design by one minor version, export again "
+        "and apply. The control plane is "
         "upgraded first, then the managed node groups in all AZs at once. Use -parallelism=1 to "
         "upgrade one node group at a time."
     )

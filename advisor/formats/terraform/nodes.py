@@ -63,6 +63,7 @@ from advisor.formats.terraform.iam import (
     build_service_trust_policy,
     convert_sub_string,
 )
+from advisor.formats.terraform.naming import NAME_VARIABLE, REGION_VARIABLE, shorten_name
 from advisor.formats.terraform.vpc import TerraformNetwork
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, SubnetRole, TaintEffect
@@ -112,7 +113,7 @@ def plan_node_group_resources(draft: ExportDraft) -> tuple[NodeGroupResource, ..
     taken: set[str] = {"kubernetes_version", "api_cidrs", "admin_role_arns", "tags", "vpc_id",
                        "internet_gateway_id", "key_name", "source", "version", "providers",
                        "count", "for_each", "lifecycle", "depends_on", "locals", "node",
-                       "karpenter_node"}  # fmt: skip
+                       "karpenter_node", NAME_VARIABLE, REGION_VARIABLE}  # fmt: skip
     for pool in list_node_group_pools(draft.design):
         parts = tuple(
             split_pool_into_groups(pool, draft.design, names, halves=needs_spot_split(draft, pool))
@@ -184,7 +185,7 @@ class TerraformNodeBuilder:
             "aws_iam_instance_profile",
             "own_node",
             {
-                "name_prefix": f"{self.design.name}-"[:38],
+                "name_prefix": shorten_name(self.design, "-", 38),
                 "role": HclExpression("aws_iam_role.own_node.name"),
             },
         )
@@ -245,6 +246,7 @@ class TerraformNodeBuilder:
     def _build_launch_template(self, of: NodeGroupResource) -> TopLevelBlock:
         pool, draft = of.pool, self.draft
         alone = get_compute_form(pool, self.design) == ComputeForm.SELF_MANAGED
+        name = quote_string(self._instance_name(pool))
         reaches = pool.imds.hops > 1
         hops = (
             "Pods can reach IMDS and use the node's IAM role."
@@ -252,7 +254,7 @@ class TerraformNodeBuilder:
             else "Prevents pods from using the node's IAM role."
         )
         body = {
-            "name_prefix": f"{self.design.name}-{pool.name}"[:90] + "-",
+            "name_prefix": shorten_name(self.design, f"-{pool.name}", 90, end="-"),
             "image_id": self._choose_ami(pool, alone=alone),
             "instance_type": pool.instance_types[0] if alone else None,
             "key_name": HclExpression("var.key_name") if pool.ssh else None,
@@ -287,10 +289,7 @@ class TerraformNodeBuilder:
                     for_each=["instance", "volume"],
                     content=NestedBlock(
                         resource_type=HclExpression("tag_specifications.value"),
-                        tags=HclExpression(
-                            f"merge(var.tags, {{ Name = {quote_string(self._instance_name(pool))} "
-                            f"}})"
-                        ),
+                        tags=HclExpression(f"merge(local.tags, {{ Name = {name} }})"),
                     ),
                 ),
                 "",
@@ -535,7 +534,7 @@ class TerraformNodeBuilder:
         yield build_policy_attachments(
             self.design, "fargate", ["AmazonEKSFargatePodExecutionRolePolicy"]
         )
-        why = "Pods in these namespaces run on Fargate. Replace them with your namespaces."
+        why = "Pods in these namespaces run on Fargate."
         selector = NestedBlock(
             for_each=HclExpression("each.value"),
             content=NestedBlock(

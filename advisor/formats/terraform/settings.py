@@ -1,4 +1,7 @@
-"""Generate ``terraform.tf``: the required versions, the state backend and the provider."""
+"""Generate ``terraform.tf``, and the files that are written once for the user to edit.
+
+Those files hold no value from the design, because a later export could not change it.
+"""
 
 from __future__ import annotations
 
@@ -6,27 +9,52 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.formats.export_draft import ExportDraft
+from advisor.formats.export_result import ExportFile
+from advisor.formats.terraform.backend import BACKEND_FILE
 from advisor.formats.terraform.hcl_writer import HclExpression, NestedBlock, TopLevelBlock
 
-_BACKEND_TEMPLATE: Final = """\
-Without a backend, the state is stored locally and is not shared. Before the first init, uncomment
-this block and set an S3 bucket that has versioning enabled.
-terraform {{
-  backend "s3" {{
-    bucket       = "YOUR-STATE-BUCKET"
-    key          = "{name}/terraform.tfstate"
-    region       = "{region}"
-    encrypt      = true
-    use_lockfile = true
-  }}
-}}"""
+BACKEND_TEMPLATE: Final = ExportFile(
+    BACKEND_FILE,
+    """\
+# This file is yours. k8s-advisor never replaces it.
+#
+# Without a backend, the state is stored locally and is not shared. Before the first init, uncomment
+# this block and set an S3 bucket that has versioning enabled. Give each cluster a different key.
+# use_lockfile needs Terraform or OpenTofu 1.10.
+#
+# terraform {
+#   backend "s3" {
+#     bucket       = "YOUR-STATE-BUCKET"
+#     key          = "CLUSTER/terraform.tfstate"
+#     region       = "BUCKET-REGION"
+#     encrypt      = true
+#     use_lockfile = true
+#   }
+# }
+""",
+    "State backend, for you to edit",
+    is_user_owned=True,
+)
+VARIABLES_TEMPLATE: Final = ExportFile(
+    "terraform.tfvars",
+    """\
+# This file is yours. k8s-advisor never replaces it.
+#
+# Set the variables of variables.tf here. A value in this file overrides the design, also after you
+# export again, so change versions, sizes and CIDRs in the design.
+#
+# admin_role_arns = ["arn:aws:iam::111122223333:role/platform-admins"]
+# tags            = { Team = "platform" }
+""",
+    "Values of the input variables, for you to edit",
+    is_user_owned=True,
+)
 
 
 def build_settings_blocks(
-    draft: ExportDraft, provider: str, *, tags: bool
+    draft: ExportDraft, provider: str, *, region: str, tags: HclExpression | None = None
 ) -> Iterator[TopLevelBlock]:
-    """Yield the blocks for the version constraint ``provider``; ``tags`` applies ``var.tags``."""
-    design = draft.design
+    """Yield the required versions and the provider. ``provider`` is its version constraint."""
     major = "Major provider versions can rename arguments."
     source = {"source": "hashicorp/aws", "version": draft.with_comment(provider, "", major)}
     yield TopLevelBlock(
@@ -38,14 +66,10 @@ def build_settings_blocks(
         },
     )
     yield TopLevelBlock(
-        "", (), {}, _BACKEND_TEMPLATE.format(name=design.name, region=design.placement.region)
-    )
-    why = "Keep the region a literal value, so that tools that read the plan can find it."
-    yield TopLevelBlock(
         "provider",
         ("aws",),
         {
-            "region": draft.with_comment(design.placement.region, "placement.region", why),
-            "default_tags": NestedBlock(tags=HclExpression("var.tags")) if tags else None,
+            "region": draft.with_comment(region, "placement.region", ""),
+            "default_tags": NestedBlock(tags=tags) if tags else None,
         },
     )

@@ -6,7 +6,7 @@ The behavior of terraform-aws-modules/eks is that of its releases 17.24 to 21.19
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final
 
@@ -60,6 +60,8 @@ class NodeGroup:
     """Whether EKS chose its AMI type, which depends on the version at its creation."""
     is_replaceable: bool = False
     """Whether it has no user data, and can run beside a replacement with another AMI type."""
+    has_fixed_size: bool = False
+    """Whether it is known to be created at its maximum size."""
     fixed_template: bool = False
     """Whether its AMI is set in a launch template whose new versions it does not use."""
     version_argument: str = "version"
@@ -145,6 +147,9 @@ def _read_resource(config: Configuration, address: str, found: VersionInventory)
                 ami_type=config.find_pin(address, "ami_type"),
                 has_default_ami=config.find_pin(address, "ami_type") is None,
                 is_replaceable=not _may_have_user_data(config, address),
+                has_fixed_size=_has_fixed_size(
+                    {place[-1]: value for place, value in config.walk(address, "scaling_config")}
+                ),
             )
             group, image = _read_launch_template(config, group)
             version, release = (config.find_pin(address, k) for k in ("version", "release_version"))
@@ -175,6 +180,11 @@ def _read_resource(config: Configuration, address: str, found: VersionInventory)
             )
             tag = _find_image_tag(config, address)
             found.charts.append(Chart(name, address, repository, version, tag))
+
+
+def _has_fixed_size(sizes: Mapping[str | int, object]) -> bool:
+    desired = sizes.get("desired_size")
+    return isinstance(desired, int | str) and desired == sizes.get("max_size")
 
 
 def _find_image_tag(config: Configuration, address: str) -> Pin | None:
@@ -341,6 +351,7 @@ class _ModuleCall:
     ) -> NodeGroup:
         stated = self._find_pin(places, "ami_type", "platform")
         default_is_al2 = not managed and self._major < _FIRST_WITH_NEW_NAMES
+        sizes = {key: self._find_pin(places, key) for key in ("desired_size", "max_size")}
         group = NodeGroup(
             name,
             self._address,
@@ -351,6 +362,7 @@ class _ModuleCall:
             is_replaceable=self._major >= FIRST_MODULE_WITH_AL2023
             and self._find_pin(places, *_USER_DATA_INPUTS) is None
             and all(self._config.get_value(*e, "use_name_prefix") in (None, True) for e in places),
+            has_fixed_size=_has_fixed_size({key: pin and pin.text for key, pin in sizes.items()}),
             version_argument=_VERSION_INPUTS[self._major < _FIRST_WITH_NEW_NAMES],
             auto_scaling_group="" if managed else f"{module}.aws_autoscaling_group.this[0]",
             refreshes=self._major >= _FIRST_WITH_DEFAULT_REFRESH

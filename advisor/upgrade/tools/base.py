@@ -167,6 +167,10 @@ class ToolUpgrade(ABC):
         """
         return ()
 
+    def list_risks(self, step: Step) -> Iterable[str]:
+        """List the effects of a step from ``edit_files`` that its diff does not show."""
+        return ()
+
     @abstractmethod
     def build_commands(self, change: StepChange) -> Iterable[UpgradeCommand]:
         """List the commands that roll out a step whose edits have been made."""

@@ -37,7 +37,11 @@ from advisor.upgrade.tools.base import (
     ToolUpgrade,
     describe_custom_ami,
 )
-from advisor.upgrade.tools.terraform_al2 import build_al2023_edits
+from advisor.upgrade.tools.terraform_al2 import (
+    build_al2023_edits,
+    describe_initial_size,
+    describe_replacement_risk,
+)
 from advisor.upgrade.tools.terraform_charts import HelmReleases
 from advisor.upgrade.version_path import UpgradeHop
 
@@ -90,6 +94,10 @@ class TerraformUpgrade(ToolUpgrade):
         before, after = self._versions, self._list_versions(self._upgraded)
         for old, new in zip(before.node_groups, after.node_groups, strict=False):
             yield self._describe_node_group(old, new)
+            if _is_replaced(old, new) and not old.has_fixed_size:
+                # A separate entry, because the steps still upgrade the group itself.
+                how = describe_initial_size(old)
+                yield Component(ComponentKind.CONFIGURATION, old.name, how, manual=True)
         yield from map(describe_fargate_profile, before.fargate_profiles)
         for addon, upgraded in zip(before.addons, after.addons, strict=False):
             yield self._describe_addon(addon, upgraded)
@@ -144,7 +152,7 @@ class TerraformUpgrade(ToolUpgrade):
             and not new.release
             and all(map(self._is_at_target, new.pins))
         ):
-            is_replaced = old.amazon_linux_2 and not new.amazon_linux_2
+            is_replaced = _is_replaced(old, new)
             how = REPLACES_AL2_AND_LIMITS_IMDS if is_replaced else "Each step rolls its nodes."
             return Component(kind, old.name, how, version)
         how = "Its version is not an editable literal, or is ignored. Set it in each step."
@@ -194,6 +202,12 @@ class TerraformUpgrade(ToolUpgrade):
                 )
             self._states[step.rung] = self._list_versions(before), versions
             yield {name: file.text for name, file in config.files.items() if file.editable}
+
+    def list_risks(self, step: Step) -> Iterator[str]:
+        before, after = self._states[step.rung]
+        for old, new in zip(before.node_groups, after.node_groups, strict=False):
+            if _is_replaced(old, new):
+                yield describe_replacement_risk(old)
 
     def _edit(self, config: Configuration, hop: UpgradeHop) -> Configuration:
         # The cluster's version goes first, because many other values are computed from it.
@@ -285,6 +299,10 @@ class TerraformUpgrade(ToolUpgrade):
             f"{variable}=$({self.deployment.root.command('show -json')} | jq -r --arg address "
             f"{quote_shell_word(address)} '.. | select(.address? == $address) | .values.name')"
         )
+
+
+def _is_replaced(old: NodeGroup, new: NodeGroup) -> bool:
+    return old.amazon_linux_2 and not new.amazon_linux_2
 
 
 def _get_minor(pin: Pin) -> str:

@@ -13,6 +13,7 @@ from typing import Final
 from advisor.formats.terraform.references import strip_instance_key
 from advisor.formats.terraform.version_inventory import NodeGroup
 from advisor.formats.terraform.version_pins import Configuration, TextEdit
+from advisor.model.text import printable
 from advisor.upgrade.tools.base import AL2023_AMI_TYPES
 
 _SUFFIX: Final = "-al2023"
@@ -40,6 +41,27 @@ def build_al2023_edits(config: Configuration, groups: Sequence[NodeGroup]) -> li
             if config.get_value(group.address, "node_group_name"):
                 edits.append(_build_name_edit(config, group.address))
     return [each for each in edits if each] if all(edits) else []
+
+
+def describe_initial_size(group: NodeGroup) -> str:
+    """Return what the user must do so that the new group can hold the pods of the old one."""
+    return (
+        f'Set desired_size of node group "{printable(group.name)}" to the number of nodes that it '
+        "has now. Its replacement starts at that size, whatever an autoscaler has added."
+    )
+
+
+def describe_replacement_risk(group: NodeGroup) -> str:
+    """Return what the plan of a replaced group does not show.
+
+    Source: Amazon EKS User Guide, "Delete a managed node group from your cluster".
+    """
+    deletion = (
+        f'Terraform deletes the old node group "{printable(group.name)}" once the new one is '
+        "active. EKS then terminates the old nodes after a few minutes, even if "
+        "PodDisruptionBudgets still block their drain."
+    )
+    return deletion if group.has_fixed_size else f"{describe_initial_size(group)} {deletion}"
 
 
 def _build_name_edit(config: Configuration, address: str) -> TextEdit | None:

@@ -23,6 +23,11 @@
 #   $ aws cloudformation deploy --region eu-central-1 --stack-name eks-auto --template-file eks-auto.yaml --capabilities CAPABILITY_IAM
 #   $ aws cloudformation update-termination-protection --enable-termination-protection --region eu-central-1 --stack-name eks-auto
 #   $ aws eks update-kubeconfig --region eu-central-1 --name eks-auto
+# If the first deployment fails, delete the stack with the aws commands in the README's teardown
+#   before you deploy again. Deletion protection keeps the rollback from deleting the cluster, so
+#   start with the command that disables it.
+# If the log group /aws/eks/eks-auto/cluster already exists, delete it before you deploy. EKS
+#   can recreate it after a cluster is deleted.
 #
 # Step 3: Install the add-ons:
 # This sets up Network policy enforcement for Auto Mode, Argo CD, CSI snapshot controller,
@@ -41,8 +46,9 @@
 # Operating notes:
 # The IAM principal that deploys the stack becomes cluster admin. To grant admin access to
 #   another role, add --parameter-overrides AdminRoleArn=arn:... to the deploy command.
-# To upgrade, raise KubernetesVersion by one minor version at a time. The control plane is
-#   upgraded first, then each managed node group.
+# A deployed stack keeps its parameter values, even if a new export has other defaults. To
+#   upgrade, add --parameter-overrides KubernetesVersion=NEXT-MINOR-VERSION to the deploy command.
+#   The control plane is upgraded first, then each managed node group.
 # Checked offline: resource types and properties match the CloudFormation schemas. Names, AZs,
 #   CIDRs and sizes match the design. Run k8s-advisor check to find settings that AWS rejects.
 # Not checked (requires AWS): quotas, free IP addresses, instance type availability per AZ,
@@ -497,7 +503,7 @@ Resources:
   # Customer managed key for Secrets. Set it now: adding it later replaces the cluster.
   SecretsKey:
     Type: AWS::KMS::Key
-    DeletionPolicy: Retain
+    DeletionPolicy: RetainExceptOnCreate
     UpdateReplacePolicy: Retain
     Properties:
       Description: Secrets of the cluster eks-auto
@@ -547,8 +553,6 @@ Resources:
   Cluster:
     Type: AWS::EKS::Cluster
     DependsOn: ClusterLogs
-    DeletionPolicy: Retain
-    UpdateReplacePolicy: Retain
     Properties:
       Name: eks-auto
       Version:

@@ -74,3 +74,13 @@ Resources:
           - Fn::ImportValue: eksctl-eks-private-cluster::SubnetsPrivate
       SecurityGroupIds:
         - Fn::ImportValue: eksctl-eks-private-cluster::SharedNodeSecurityGroup
+  VpcAccess1:
+    Type: AWS::EC2::SecurityGroupIngress
+    Properties:
+      GroupId:
+        Fn::ImportValue: eksctl-eks-private-cluster::SharedNodeSecurityGroup
+      IpProtocol: tcp
+      FromPort: 443
+      ToPort: 443
+      CidrIp: 10.0.0.0/16
+      Description: HTTPS to the VPC endpoints from inside the VPC

@@ -3,6 +3,8 @@
 #
 # Fill in before you start:
 # Set these fields in the design and export again, or replace the values in all files:
+#   network.peer_cidrs: Set the CIDR of your VPN clients or office, which the private API must
+#     admit.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
 #   platform.git_url (YOUR-GIT-URL): Set the Git repository to deploy from.
 #   platform.backup_bucket (YOUR-BACKUP-BUCKET): Set a globally unique name for the backup
@@ -28,13 +30,14 @@
 #   through the eks-auth endpoint, which eksctl does not create.
 # eksctl utils enable-secrets-encryption switches the new cluster to the KMS key from step 1.
 #   This cannot be undone, and eksctl waits up to 80 minutes for it.
-# The API endpoint is private. Run every command after the first from a host that can reach the
-#   VPC, for example over a VPN.
 #   $ eksctl create cluster -f eks-private.yaml --without-nodegroup
-#   $ aws eks wait cluster-active --name eks-private --region eu-central-1 && aws eks update-cluster-config --name eks-private --deletion-protection --region eu-central-1
 #   $ aws cloudformation deploy --region eu-central-1 --stack-name eks-private-endpoints --template-file eks-private-endpoints.yaml
+# The API endpoint is private. Connect your VPN to the new VPC. Continue on a host in
+#   10.0.0.0/16 that can also reach the AWS APIs and the Helm repositories, through a proxy if
+#   necessary.
 #   $ eksctl create nodegroup -f eks-private.yaml
 #   $ aws eks wait cluster-active --name eks-private --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster eks-private --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-private-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks wait cluster-active --name eks-private --region eu-central-1 && aws eks update-cluster-config --name eks-private --deletion-protection --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Gateway API CRDs, Cluster Autoscaler, Argo CD, CSI snapshot controller, AWS Load
@@ -53,8 +56,11 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
-# The IAM principal that creates the cluster becomes its administrator. Add other principals
-#   under accessConfig.accessEntries.
+# The IAM principal that creates the cluster becomes its administrator. To add another, run aws
+#   eks create-access-entry --region eu-central-1 --cluster-name eks-private --principal-arn ARN,
+#   then aws eks associate-access-policy --region eu-central-1 --cluster-name eks-private
+#   --principal-arn ARN --access-scope type=cluster --policy-arn arn:aws:eks::aws:cluster-access-
+#   policy/AmazonEKSClusterAdminPolicy
 # Checked offline: all keys are valid for eksctl 0.230 (v1alpha5), and names, AZs, CIDRs and
 #   sizes match the design. Run k8s-advisor check to list anything that eksctl would reject.
 # Not checked (requires AWS access): quotas, free IP addresses, instance type availability per
@@ -111,6 +117,9 @@ vpc:
   nat:
     # No internet egress.
     gateway: Disable
+  # CIDRs that can reach the private API endpoint.
+  extraCIDRs:
+    - 10.0.0.0/16
 privateCluster:
   # No internet egress. eksctl creates VPC endpoints for EC2, ECR, S3 and STS, and disables the
   #   public API endpoint after creation.
@@ -134,7 +143,7 @@ iam:
       wellKnownPolicies:
         autoScaler: true
 accessConfig:
-  # Access entries only. Add other IAM principals under accessEntries.
+  # Only access entries grant access to the cluster.
   authenticationMode: API
   bootstrapClusterCreatorAdminPermissions: true
 upgradePolicy:

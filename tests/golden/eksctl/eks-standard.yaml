@@ -23,9 +23,9 @@
 # eksctl utils enable-secrets-encryption switches the new cluster to the KMS key from step 1.
 #   This cannot be undone, and eksctl waits up to 80 minutes for it.
 #   $ eksctl create cluster -f eks-standard.yaml
-#   $ aws eks wait cluster-active --name eks-standard --region eu-central-1 && aws eks update-cluster-config --name eks-standard --deletion-protection --region eu-central-1
 #   $ aws ec2 create-vpc-endpoint --region eu-central-1 --vpc-id $(aws eks describe-cluster --name eks-standard --query cluster.resourcesVpcConfig.vpcId --region eu-central-1 --output text) --service-name com.amazonaws.eu-central-1.s3 --route-table-ids $(aws ec2 describe-route-tables --region eu-central-1 --filters Name=tag:aws:cloudformation:stack-name,Values=eksctl-eks-standard-cluster --query 'RouteTables[].RouteTableId' --output text)
 #   $ aws eks wait cluster-active --name eks-standard --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster eks-standard --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-standard-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks wait cluster-active --name eks-standard --region eu-central-1 && aws eks update-cluster-config --name eks-standard --deletion-protection --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Gateway API CRDs, Cluster Autoscaler, Argo CD, CSI snapshot controller, AWS Load
@@ -42,8 +42,11 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
-# The IAM principal that creates the cluster becomes its administrator. Add other principals
-#   under accessConfig.accessEntries.
+# The IAM principal that creates the cluster becomes its administrator. To add another, run aws
+#   eks create-access-entry --region eu-central-1 --cluster-name eks-standard --principal-arn ARN,
+#   then aws eks associate-access-policy --region eu-central-1 --cluster-name eks-standard
+#   --principal-arn ARN --access-scope type=cluster --policy-arn arn:aws:eks::aws:cluster-access-
+#   policy/AmazonEKSClusterAdminPolicy
 # Checked offline: all keys are valid for eksctl 0.230 (v1alpha5), and names, AZs, CIDRs and
 #   sizes match the design. Run k8s-advisor check to list anything that eksctl would reject.
 # Not checked (requires AWS access): quotas, free IP addresses, instance type availability per
@@ -127,7 +130,7 @@ iam:
       wellKnownPolicies:
         externalDNS: true
 accessConfig:
-  # Access entries only. Add other IAM principals under accessEntries.
+  # Only access entries grant access to the cluster.
   authenticationMode: API
   bootstrapClusterCreatorAdminPermissions: true
 upgradePolicy:

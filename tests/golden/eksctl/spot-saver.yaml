@@ -23,11 +23,10 @@
 # eksctl utils enable-secrets-encryption switches the new cluster to the KMS key from step 1.
 #   This cannot be undone, and eksctl waits up to 80 minutes for it.
 #   $ eksctl create cluster -f spot-saver.yaml
-#   $ aws eks wait cluster-active --name spot-saver --region eu-central-1 && aws eks update-cluster-config --name spot-saver --deletion-protection --region eu-central-1
 #   $ aws ec2 create-vpc-endpoint --region eu-central-1 --vpc-id $(aws eks describe-cluster --name spot-saver --query cluster.resourcesVpcConfig.vpcId --region eu-central-1 --output text) --service-name com.amazonaws.eu-central-1.s3 --route-table-ids $(aws ec2 describe-route-tables --region eu-central-1 --filters Name=tag:aws:cloudformation:stack-name,Values=eksctl-spot-saver-cluster --query 'RouteTables[].RouteTableId' --output text)
 #   $ aws eks create-access-entry --cluster-name spot-saver --type EC2_LINUX --principal-arn arn:aws:iam::$(aws sts get-caller-identity --query Account --output text):role/eksctl-KarpenterNodeRole-spot-saver --region eu-central-1
-#   $ aws iam put-role-policy --role-name eksctl-spot-saver-iamservice-role --policy-name karpenter-zonal-shift --policy-document '{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":["arc-zonal-shift:GetManagedResource"],"Resource":"*","Condition":{"StringLike":{"arc-zonal-shift:ResourceIdentifier":"arn:*:eks:eu-central-1:*:cluster/spot-saver"}}}]}'
 #   $ aws eks wait cluster-active --name spot-saver --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster spot-saver --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/spot-saver-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks wait cluster-active --name spot-saver --region eu-central-1 && aws eks update-cluster-config --name spot-saver --deletion-protection --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Gateway API CRDs, Karpenter, Argo CD, CSI snapshot controller, AWS Load Balancer
@@ -44,8 +43,11 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
-# The IAM principal that creates the cluster becomes its administrator. Add other principals
-#   under accessConfig.accessEntries.
+# The IAM principal that creates the cluster becomes its administrator. To add another, run aws
+#   eks create-access-entry --region eu-central-1 --cluster-name spot-saver --principal-arn ARN,
+#   then aws eks associate-access-policy --region eu-central-1 --cluster-name spot-saver
+#   --principal-arn ARN --access-scope type=cluster --policy-arn arn:aws:eks::aws:cluster-access-
+#   policy/AmazonEKSClusterAdminPolicy
 # Checked offline: all keys are valid for eksctl 0.230 (v1alpha5), and names, AZs, CIDRs and
 #   sizes match the design. Run k8s-advisor check to list anything that eksctl would reject.
 # Not checked (requires AWS access): quotas, free IP addresses, instance type availability per
@@ -131,7 +133,7 @@ iam:
       wellKnownPolicies:
         externalDNS: true
 accessConfig:
-  # Access entries only. Add other IAM principals under accessEntries.
+  # Only access entries grant access to the cluster.
   authenticationMode: API
   bootstrapClusterCreatorAdminPermissions: true
 upgradePolicy:

@@ -41,14 +41,6 @@ def test_the_smoke_test_pulls_from_the_image_mirror() -> None:
     assert "DEFAULT_IMAGE=mirror.test/public.ecr.aws/" in list_text(exported)["smoke.sh"]
 
 
-def test_eksctl_teardown_removes_the_policy_that_would_block_the_karpenter_stack() -> None:
-    exported = export_preset("eksctl", "spot-saver")
-    (added,) = (each for each in exported.commands if "put-role-policy" in each)
-    removal = added.replace("put-", "delete-").partition(" --policy-document")[0]
-    deletion = next(each for each in exported.teardown if each.startswith("eksctl delete"))
-    assert exported.teardown.index(removal) < exported.teardown.index(deletion)
-
-
 def test_manual_steps_are_sentences() -> None:
     readme = list_files_with_readme(export_preset("capa", "ha-kops"))[-1].text
     section = readme.partition("## Manual steps")[2].partition("## Files")[0]

@@ -1,6 +1,7 @@
 """Karpenter is exported with the IAM permissions that it needs to start."""
 
 import pytest
+import yaml
 
 from advisor import presets
 from advisor.catalog import bundled
@@ -34,6 +35,13 @@ def test_zonal_shift_must_be_enabled_on_both_the_cluster_and_karpenter(target, s
     assert ACTION not in text
 
 
-def test_eksctl_grants_the_permission_before_enabling_the_setting():
-    text = export_text("eksctl", {})
-    assert text.index("eksctl-spot-saver-iamservice-role") < text.index("./addons/install.sh")
+def test_eksctl_role_gets_the_actions_that_its_policy_lacks():
+    files = list_text(export("eksctl", presets.load("spot-saver"), bundled()))
+    policy = yaml.safe_load(files["aws/addons.yaml"])["Resources"]["KarpenterPolicy"]["Properties"]
+    assert policy["Roles"] == ["eksctl-spot-saver-iamservice-role"]
+    assert [statement["Action"] for statement in policy["PolicyDocument"]["Statement"]] == [
+        ["ec2:DescribeInstanceStatus", "ec2:DescribePlacementGroups"],
+        [ACTION],
+    ]
+    script = files["addons/install.sh"]
+    assert script.index("aws/addons.yaml") < script.index("install_chart karpenter")

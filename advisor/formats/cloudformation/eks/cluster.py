@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from advisor.addons.capacity import uses_auto_mode
 from advisor.formats.cloudformation.network import TemplateNetwork
+from advisor.formats.eks.api_access import list_api_clients
 from advisor.formats.eks.features import (
     BUILT_IN_POOLS,
     TIERS,
@@ -93,6 +94,7 @@ def build_secrets_key(draft: ExportDraft) -> dict[str, Value]:
     }
     reason = "Customer managed key for Secrets. Set it now: adding it later replaces the cluster."
     made = build_cfn_resource("AWS::KMS::Key", properties, retain=True)
+    made["DeletionPolicy"] = "RetainExceptOnCreate"  # a rolled-back key has encrypted nothing
     alias = {"AliasName": f"alias/{draft.design.name}-secrets", "TargetKeyId": ref(KEY)}
     return {
         KEY: draft.with_comment(made, "security.secrets_encryption", reason),
@@ -123,13 +125,10 @@ def build_log_group(draft: ExportDraft) -> dict[str, Value]:
 
 
 def build_api_ingress_rules(draft: ExportDraft) -> dict[str, Value]:
-    """Build ingress rules that let peered and hybrid node CIDRs reach the private endpoint."""
-    design = draft.design
-    wanted = [("Peer", c, "network.peer_cidrs") for c in design.network.peer_cidrs]
-    if allows_hybrid_nodes(design):
-        wanted += [("Remote", c, "network.remote_networks") for c in design.network.remote_networks]
+    """Build the ingress rules for the networks that can reach the private endpoint."""
+    wanted = [(group, cidr) for group in list_api_clients(draft.design) for cidr in group.cidrs]
     found: dict[str, Value] = {}
-    for number, (what, cidr, path) in enumerate(wanted, 1):
+    for number, (clients, cidr) in enumerate(wanted, 1):
         six = ip_network(cidr).version == 6
         properties = {
             "GroupId": get_att(CLUSTER, "ClusterSecurityGroupId"),
@@ -137,12 +136,11 @@ def build_api_ingress_rules(draft: ExportDraft) -> dict[str, Value]:
             "FromPort": 443,
             "ToPort": 443,
             "CidrIpv6" if six else "CidrIp": cidr,
-            "Description": "The API, from outside the VPC",
+            "Description": clients.description,
         }
         made = build_cfn_resource("AWS::EC2::SecurityGroupIngress", properties)
-        found[f"{what}Access{number}"] = draft.with_comment(
-            made, path, "Allows this CIDR to reach the private API endpoint."
-        )
+        name = f"{clients.name.removesuffix('s').title()}Access{number}"
+        found[name] = draft.with_comment(made, clients.path, clients.why)
     return found
 
 
@@ -302,9 +300,8 @@ def _build_cluster_resource(draft: ExportDraft, net: TemplateNetwork, before: li
             else "A single API call can delete the cluster.",
         ),
     }
-    return build_cfn_resource(
-        "AWS::EKS::Cluster", properties, depends_on=before, retain=plane.deletion_protection
-    )
+    # A retained cluster would keep the stack's subnets from being deleted.
+    return build_cfn_resource("AWS::EKS::Cluster", properties, depends_on=before)
 
 
 def _build_vpc_config(draft: ExportDraft, net: TemplateNetwork) -> dict[str, Value]:

@@ -259,7 +259,7 @@ def _assess_identity(draft: ExportDraft) -> CoverageTable:
     forced = needs_oidc_provider(draft.design) and not draft.design.identity.irsa
     return {
         "identity.authentication": assess_user_authentication(
-            "add an AWS::EKS::IdentityProviderConfig resource"
+            "register yours with aws eks associate-identity-provider-config"
         ),
         "identity.eks_auth_mode": expressed("Cluster.AccessConfig.AuthenticationMode"),
         "identity.irsa": approximated(

@@ -72,7 +72,6 @@ def _get_exported_labels(pool: NodePool, kind: ComputeForm) -> ExportedLabels:
 _COVERAGE_TERMS: Final = NodeGroupCoverageTerms(
     maker="EKS",
     document="export",
-    selectors="Selectors",
     profile_name="FargateProfile.FargateProfileName",
     name_note="the export names the node group's resources and instances after the node group",
     labels=_get_exported_labels,

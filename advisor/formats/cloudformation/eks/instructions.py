@@ -8,14 +8,15 @@ from functools import partial
 from advisor.formats import export_header
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import Deployment
+from advisor.formats.eks.api_access import describe_disconnection, describe_private_endpoint
+from advisor.formats.eks.features import get_control_plane_log_group
 from advisor.formats.eks.in_cluster import (
     describe_eks_deployment,
-    describe_private_endpoint,
     describe_self_managed_upgrades,
 )
 from advisor.formats.eks.installation import format_kubeconfig_command, list_unprotect_commands
-from advisor.formats.eks.logical_ids import ADMIN
-from advisor.formats.eks.resource_selection import uses_access_entries
+from advisor.formats.eks.logical_ids import ADMIN, VERSION
+from advisor.formats.eks.resource_selection import creates_kms_key, uses_access_entries
 from advisor.formats.export_draft import (
     ExportDraft,
 )
@@ -77,10 +78,31 @@ def list_delete_steps(design: Design) -> list[str]:
         *map(Command, list_unprotect_commands(design)),
         Command(_format_termination_protection(design, "no-enable")),
     ]
+    key = "The stack retains its KMS key for Secrets. Schedule the key's deletion separately."
     return [
+        *describe_disconnection(design),
         *(unprotect if design.control_plane.deletion_protection else ()),
         *list_stack_deletion_commands(to_stack_name(design.name), design.placement.region),
+        *([key] if creates_kms_key(design) else ()),
     ]
+
+
+def _describe_failed_deployment(design: Design) -> Iterator[str]:
+    """Yield how to start again. CloudFormation cannot update a stack that it has rolled back."""
+    protected = (
+        " Deletion protection keeps the rollback from deleting the cluster, so start with the "
+        "command that disables it."
+    )
+    yield (
+        "If the first deployment fails, delete the stack with the aws commands in the README's "
+        "teardown before you deploy again."
+        f"{protected if design.control_plane.deletion_protection else ''}"
+    )
+    if design.control_plane.logs:
+        yield (
+            f"If the log group {get_control_plane_log_group(design)} already exists, delete it "
+            "before you deploy. EKS can recreate it after a cluster is deleted."
+        )
 
 
 def list_required_parameters(template: CloudFormationTemplate) -> list[str]:
@@ -102,6 +124,7 @@ def build_header(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[
             *map(Command, list_deploy_commands(draft, template, inline=inline)),
+            *_describe_failed_deployment(draft.design),
             *describe_private_endpoint(draft.design),
         ],
         notes=[*_list_operating_notes(draft, reasons=reasons), *_describe_validation_scope()],
@@ -143,7 +166,8 @@ def _list_operating_notes(draft: ExportDraft, *, reasons: bool) -> Iterator[str]
             f"command."
         )
     yield (
-        "To upgrade, raise KubernetesVersion by one minor version at a time. The control plane "
-        "is upgraded first, then each managed node group."
+        "A deployed stack keeps its parameter values, even if a new export has other defaults. To "
+        f"upgrade, add --parameter-overrides {VERSION}=NEXT-MINOR-VERSION to the deploy command. "
+        "The control plane is upgraded first, then each managed node group."
     )
     yield from describe_self_managed_upgrades(draft.design)

@@ -609,7 +609,7 @@ def _build_fargate_selectors(
 ) -> tuple[str, Value]:
     selector = _build_selector(pool.name, get_allowed_node_labels(pool))
     selectors = [selector, *([{"Namespace": "kube-system"}] if with_dns else [])]
-    reason = f"Pods in namespace {pool.name} run on Fargate. Add your namespaces here."
+    reason = f"Pods in namespace {pool.name} run on Fargate."
     return get_fargate_profile_name(pool), draft.with_pool_comment(pool, "kind", selectors, reason)
 
 

@@ -14,7 +14,7 @@ from advisor.formats.export_header import list_coverage_gaps
 from advisor.formats.export_result import Export, ExportFile
 from advisor.formats.terraform.coverage import build_coverage_table
 from advisor.formats.terraform.hcl_writer import HclExpression, TopLevelBlock, render_file
-from advisor.formats.terraform.settings import build_settings_blocks
+from advisor.formats.terraform.settings import BACKEND_TEMPLATE, build_settings_blocks
 from advisor.formats.terraform.takeover.blocks import (
     AddressedResource,
     assign_addresses,
@@ -34,7 +34,7 @@ from advisor.model.design import Design
 _PROVIDER: Final = ">= 6.46, < 7.0"
 """Older providers lack arguments that a running cluster can have, such as ``update_strategy``."""
 _FILE_DESCRIPTIONS: Final = {
-    "terraform.tf": "Required versions, state backend and AWS Region",
+    "terraform.tf": "Required versions and AWS Region",
     "variables.tf": "Input variables",
     "cluster.tf": "EKS control plane and its log group",
     "nodes.tf": "Managed node groups and Fargate profiles",
@@ -86,7 +86,10 @@ class Takeover:
             files=(ExportFile(PATCH, patch, about),) if patch else (),
             file="main.tf",
             header=tuple(header),
-            apart=tuple(ExportFile(n, text, _FILE_DESCRIPTIONS[n]) for n, text in texts.items()),
+            apart=(
+                *(ExportFile(n, text, _FILE_DESCRIPTIONS[n]) for n, text in texts.items()),
+                BACKEND_TEMPLATE,
+            ),
         )
 
     def assess_coverage(self) -> tuple[Coverage, ...]:
@@ -133,7 +136,8 @@ class Takeover:
         self, resources: Sequence[AddressedResource]
     ) -> dict[str, list[TopLevelBlock]]:
         files = build_blocks_by_file(resources, ignore_all=not has_recorded_settings(self._design))
-        files["terraform.tf"] = list(build_settings_blocks(self._draft, _PROVIDER, tags=False))
+        region = self._design.placement.region
+        files["terraform.tf"] = list(build_settings_blocks(self._draft, _PROVIDER, region=region))
         files["outputs.tf"] = [
             TopLevelBlock("output", (name,), {"value": HclExpression(f"aws_eks_cluster.this.{to}")})
             for name, to in _OUTPUTS.items()

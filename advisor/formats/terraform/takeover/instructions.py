@@ -28,7 +28,7 @@ def build_header(design: Design, imports: int, *, has_patch: bool) -> list[str]:
         ),
         *_describe_missing_settings(design),
         (
-            "Set a state backend in terraform.tf first. The state will contain the add-on "
+            "Set a state backend in backend.tf first. The state will contain the add-on "
             "configuration, which can include secrets. Then plan and check the plan (terraform "
             "accepts the same arguments as tofu):"
         ),

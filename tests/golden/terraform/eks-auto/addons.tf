@@ -48,7 +48,7 @@ resource "aws_eks_addon" "cert_manager" {
 
 # IAM permissions for external-dns.
 resource "aws_iam_role" "external_dns" {
-  name_prefix        = "eks-auto-external-dns-"
+  name_prefix        = "${var.cluster_name}-external-dns-"
   assume_role_policy = local.pod_identity
 }
 
@@ -63,7 +63,7 @@ resource "aws_eks_addon" "external_dns" {
   cluster_name                = aws_eks_cluster.this.name
   addon_name                  = "external-dns"
   addon_version               = data.aws_eks_addon_version.this["external-dns"].version
-  configuration_values        = jsonencode({ policy = "sync", txtOwnerId = "eks-auto" })
+  configuration_values        = jsonencode({ policy = "sync", txtOwnerId = var.cluster_name })
   resolve_conflicts_on_create = "OVERWRITE"
   resolve_conflicts_on_update = "OVERWRITE"
 

@@ -1,6 +1,6 @@
 # IAM permissions for Alertmanager.
 resource "aws_iam_role" "alertmanager" {
-  name_prefix        = "eks-auto-alertmanager-"
+  name_prefix        = "${var.cluster_name}-alertmanager-"
   assume_role_policy = local.pod_identity
 }
 
@@ -13,8 +13,8 @@ resource "aws_iam_role_policy" "alertmanager" {
       Effect = "Allow"
       Action = ["sns:Publish"]
       Resource = [
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:eks-auto-alerts",
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:eks-auto-heartbeat",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-alerts",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-heartbeat",
       ]
     }]
   })
@@ -29,7 +29,7 @@ resource "aws_eks_pod_identity_association" "alertmanager" {
 
 # IAM permissions for External Secrets Operator.
 resource "aws_iam_role" "external_secrets" {
-  name_prefix        = "eks-auto-external-secrets-"
+  name_prefix        = "${var.cluster_name}-external-secrets-"
   assume_role_policy = local.pod_identity
 }
 
@@ -46,7 +46,7 @@ resource "aws_iam_role_policy" "external_secrets" {
         "secretsmanager:GetResourcePolicy",
         "secretsmanager:ListSecretVersionIds",
       ]
-      Resource = "arn:aws:secretsmanager:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:secret:eks-auto/*"
+      Resource = "arn:aws:secretsmanager:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:secret:${var.cluster_name}/*"
     }]
   })
 }
@@ -60,7 +60,7 @@ resource "aws_eks_pod_identity_association" "external_secrets" {
 
 # IAM permissions for Fluent Bit.
 resource "aws_iam_role" "fluent_bit" {
-  name_prefix        = "eks-auto-fluent-bit-"
+  name_prefix        = "${var.cluster_name}-fluent-bit-"
   assume_role_policy = local.pod_identity
 }
 
@@ -77,7 +77,7 @@ resource "aws_iam_role_policy" "fluent_bit" {
         "logs:PutLogEvents",
         "logs:PutRetentionPolicy",
       ]
-      Resource = "arn:aws:logs:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/eks-auto/*"
+      Resource = "arn:aws:logs:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/${var.cluster_name}/*"
     }]
   })
 }
@@ -91,14 +91,52 @@ resource "aws_eks_pod_identity_association" "fluent_bit" {
 
 # IAM permissions for Velero.
 resource "aws_iam_role" "velero" {
-  name_prefix        = "eks-auto-velero-"
+  name_prefix        = "${var.cluster_name}-velero-"
   assume_role_policy = local.pod_identity
 }
 
 resource "aws_iam_role_policy" "velero" {
   name_prefix = "velero-"
   role        = aws_iam_role.velero.name
-  policy      = file("${path.module}/policies/velero.json")
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [
+      {
+        Effect = "Allow"
+        Action = [
+          "s3:GetObject",
+          "s3:DeleteObject",
+          "s3:PutObject",
+          "s3:PutObjectTagging",
+          "s3:AbortMultipartUpload",
+          "s3:ListMultipartUploadParts",
+        ]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET/${var.cluster_name}/*"
+      },
+      {
+        Effect   = "Allow"
+        Action   = ["s3:ListBucket"]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET"
+      },
+      {
+        Effect = "Allow"
+        Action = [
+          "s3:GetObject",
+          "s3:DeleteObject",
+          "s3:PutObject",
+          "s3:PutObjectTagging",
+          "s3:AbortMultipartUpload",
+          "s3:ListMultipartUploadParts",
+        ]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET-eu-west-1/${var.cluster_name}/*"
+      },
+      {
+        Effect   = "Allow"
+        Action   = ["s3:ListBucket"]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET-eu-west-1"
+      },
+    ]
+  })
 }
 
 resource "aws_eks_pod_identity_association" "velero" {

@@ -1,5 +1,5 @@
 resource "aws_iam_role" "node" {
-  name_prefix = "eks-auto-node-"
+  name_prefix = "${var.cluster_name}-node-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{

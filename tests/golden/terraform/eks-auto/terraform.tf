@@ -9,23 +9,14 @@ terraform {
   }
 }
 
-# Without a backend, the state is stored locally and is not shared. Before the first init, uncomment
-# this block and set an S3 bucket that has versioning enabled.
-# terraform {
-#   backend "s3" {
-#     bucket       = "YOUR-STATE-BUCKET"
-#     key          = "eks-auto/terraform.tfstate"
-#     region       = "eu-central-1"
-#     encrypt      = true
-#     use_lockfile = true
-#   }
-# }
-
 provider "aws" {
-  # Keep the region a literal value, so that tools that read the plan can find it.
-  region = "eu-central-1"
+  region = var.aws_region
 
   default_tags {
-    tags = var.tags
+    tags = local.tags
   }
+}
+
+locals {
+  tags = merge({ Cluster = var.cluster_name }, var.tags)
 }

@@ -1,3 +1,15 @@
+variable "cluster_name" {
+  description = "Name of the cluster. The scripts and add-on files work only with the default"
+  type        = string
+  default     = "eks-auto"
+}
+
+variable "aws_region" {
+  description = "AWS Region. The scripts and add-on files work only with the default"
+  type        = string
+  default     = "eu-central-1"
+}
+
 variable "kubernetes_version" {
   description = "Kubernetes minor version. Upgrade one minor version at a time; the control plane is upgraded before the nodes"
   type        = string
@@ -24,5 +36,5 @@ variable "admin_role_arns" {
 variable "tags" {
   description = "Tags for all resources, including EC2 instances and EBS volumes"
   type        = map(string)
-  default     = { Cluster = "eks-auto" }
+  default     = {}
 }

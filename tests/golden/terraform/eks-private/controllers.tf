@@ -1,13 +1,46 @@
 # IAM permissions for Cluster Autoscaler.
 resource "aws_iam_role" "cluster_autoscaler" {
-  name_prefix        = "eks-private-cluster-autoscaler-"
+  name_prefix        = "${var.cluster_name}-cluster-autoscaler-"
   assume_role_policy = local.pod_identity
 }
 
 resource "aws_iam_role_policy" "cluster_autoscaler" {
   name_prefix = "cluster-autoscaler-"
   role        = aws_iam_role.cluster_autoscaler.name
-  policy      = file("${path.module}/policies/cluster-autoscaler.json")
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [
+      {
+        Effect = "Allow"
+        Action = [
+          "autoscaling:DescribeAutoScalingGroups",
+          "autoscaling:DescribeAutoScalingInstances",
+          "autoscaling:DescribeLaunchConfigurations",
+          "autoscaling:DescribeScalingActivities",
+          "autoscaling:DescribeTags",
+          "ec2:DescribeImages",
+          "ec2:DescribeInstanceTypes",
+          "ec2:DescribeLaunchTemplateVersions",
+          "ec2:GetInstanceTypesFromInstanceRequirements",
+          "eks:DescribeNodegroup",
+        ]
+        Resource = "*"
+      },
+      {
+        Effect = "Allow"
+        Action = [
+          "autoscaling:SetDesiredCapacity",
+          "autoscaling:TerminateInstanceInAutoScalingGroup",
+        ]
+        Resource = "*"
+        Condition = {
+          StringEquals = {
+            "aws:ResourceTag/k8s.io/cluster-autoscaler/${var.cluster_name}" = "owned"
+          }
+        }
+      },
+    ]
+  })
 }
 
 resource "aws_eks_pod_identity_association" "cluster_autoscaler" {
@@ -19,7 +52,7 @@ resource "aws_eks_pod_identity_association" "cluster_autoscaler" {
 
 # IAM permissions for AWS Load Balancer Controller.
 resource "aws_iam_role" "load_balancer_controller" {
-  name_prefix        = "eks-private-load-balancer-controller-"
+  name_prefix        = "${var.cluster_name}-load-balancer-controller-"
   assume_role_policy = local.pod_identity
 }
 
@@ -38,7 +71,7 @@ resource "aws_eks_pod_identity_association" "load_balancer_controller" {
 
 # IAM permissions for Alertmanager.
 resource "aws_iam_role" "alertmanager" {
-  name_prefix        = "eks-private-alertmanager-"
+  name_prefix        = "${var.cluster_name}-alertmanager-"
   assume_role_policy = local.pod_identity
 }
 
@@ -51,8 +84,8 @@ resource "aws_iam_role_policy" "alertmanager" {
       Effect = "Allow"
       Action = ["sns:Publish"]
       Resource = [
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:eks-private-alerts",
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:eks-private-heartbeat",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-alerts",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-heartbeat",
       ]
     }]
   })
@@ -67,7 +100,7 @@ resource "aws_eks_pod_identity_association" "alertmanager" {
 
 # IAM permissions for External Secrets Operator.
 resource "aws_iam_role" "external_secrets" {
-  name_prefix        = "eks-private-external-secrets-"
+  name_prefix        = "${var.cluster_name}-external-secrets-"
   assume_role_policy = local.pod_identity
 }
 
@@ -84,7 +117,7 @@ resource "aws_iam_role_policy" "external_secrets" {
         "secretsmanager:GetResourcePolicy",
         "secretsmanager:ListSecretVersionIds",
       ]
-      Resource = "arn:aws:secretsmanager:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:secret:eks-private/*"
+      Resource = "arn:aws:secretsmanager:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:secret:${var.cluster_name}/*"
     }]
   })
 }
@@ -98,7 +131,7 @@ resource "aws_eks_pod_identity_association" "external_secrets" {
 
 # IAM permissions for Fluent Bit.
 resource "aws_iam_role" "fluent_bit" {
-  name_prefix        = "eks-private-fluent-bit-"
+  name_prefix        = "${var.cluster_name}-fluent-bit-"
   assume_role_policy = local.pod_identity
 }
 
@@ -115,7 +148,7 @@ resource "aws_iam_role_policy" "fluent_bit" {
         "logs:PutLogEvents",
         "logs:PutRetentionPolicy",
       ]
-      Resource = "arn:aws:logs:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/eks-private/*"
+      Resource = "arn:aws:logs:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/${var.cluster_name}/*"
     }]
   })
 }
@@ -129,14 +162,35 @@ resource "aws_eks_pod_identity_association" "fluent_bit" {
 
 # IAM permissions for Velero.
 resource "aws_iam_role" "velero" {
-  name_prefix        = "eks-private-velero-"
+  name_prefix        = "${var.cluster_name}-velero-"
   assume_role_policy = local.pod_identity
 }
 
 resource "aws_iam_role_policy" "velero" {
   name_prefix = "velero-"
   role        = aws_iam_role.velero.name
-  policy      = file("${path.module}/policies/velero.json")
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [
+      {
+        Effect = "Allow"
+        Action = [
+          "s3:GetObject",
+          "s3:DeleteObject",
+          "s3:PutObject",
+          "s3:PutObjectTagging",
+          "s3:AbortMultipartUpload",
+          "s3:ListMultipartUploadParts",
+        ]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET/${var.cluster_name}/*"
+      },
+      {
+        Effect   = "Allow"
+        Action   = ["s3:ListBucket"]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET"
+      },
+    ]
+  })
 }
 
 resource "aws_eks_pod_identity_association" "velero" {

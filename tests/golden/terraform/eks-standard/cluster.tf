@@ -1,5 +1,5 @@
 resource "aws_iam_role" "cluster" {
-  name_prefix = "eks-standard-cluster-"
+  name_prefix = "${var.cluster_name}-cluster-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{
@@ -20,7 +20,7 @@ data "aws_caller_identity" "current" {}
 # Encrypts Secrets with a customer-managed KMS key. You can enable this later, but you cannot
 # disable it.
 resource "aws_kms_key" "secrets" {
-  description             = "Secrets and logs of the cluster eks-standard"
+  description             = "Secrets and logs of the cluster ${var.cluster_name}"
   enable_key_rotation     = true
   deletion_window_in_days = 30
   policy = jsonencode({
@@ -36,9 +36,11 @@ resource "aws_kms_key" "secrets" {
         Resource = "*"
       },
       {
-        Sid       = "Logs"
-        Effect    = "Allow"
-        Principal = { Service = "logs.eu-central-1.amazonaws.com" }
+        Sid    = "Logs"
+        Effect = "Allow"
+        Principal = {
+          Service = "logs.${var.aws_region}.amazonaws.com"
+        }
         Action = [
           "kms:Encrypt*",
           "kms:Decrypt*",
@@ -49,7 +51,7 @@ resource "aws_kms_key" "secrets" {
         Resource = "*"
         Condition = {
           ArnEquals = {
-            "kms:EncryptionContext:aws:logs:arn" = "arn:aws:logs:eu-central-1:${data.aws_caller_identity.current.account_id}:log-group:/aws/eks/eks-standard/cluster"
+            "kms:EncryptionContext:aws:logs:arn" = "arn:aws:logs:${var.aws_region}:${data.aws_caller_identity.current.account_id}:log-group:/aws/eks/${var.cluster_name}/cluster"
           }
         }
       },
@@ -62,19 +64,19 @@ resource "aws_kms_key" "secrets" {
 }
 
 resource "aws_kms_alias" "secrets" {
-  name          = "alias/eks-standard-secrets"
+  name          = "alias/${var.cluster_name}-secrets"
   target_key_id = aws_kms_key.secrets.key_id
 }
 
 # Created before the cluster. Otherwise EKS creates the log group, and logs never expire.
 resource "aws_cloudwatch_log_group" "cluster" {
-  name              = "/aws/eks/eks-standard/cluster"
+  name              = "/aws/eks/${var.cluster_name}/cluster"
   retention_in_days = 30
   kms_key_id        = aws_kms_key.secrets.arn
 }
 
 resource "aws_eks_cluster" "this" {
-  name                          = "eks-standard"
+  name                          = var.cluster_name
   version                       = var.kubernetes_version
   role_arn                      = aws_iam_role.cluster.arn
   bootstrap_self_managed_addons = false                             # The EKS add-ons in addons.tf are installed instead.

@@ -3,25 +3,25 @@ resource "aws_vpc" "this" {
   # The private API endpoint requires both DNS hostnames and DNS support.
   enable_dns_hostnames = true
   enable_dns_support   = true
-  tags                 = { Name = "eks-standard" }
+  tags                 = { Name = var.cluster_name }
 }
 
 resource "aws_internet_gateway" "this" {
   vpc_id = aws_vpc.this.id
-  tags   = { Name = "eks-standard" }
+  tags   = { Name = var.cluster_name }
 }
 
 locals {
   # AZ names can map to different AZ IDs in each account. Compare AZ IDs to align accounts.
   private_subnets = {
-    eu-central-1a = "10.0.32.0/19"
-    eu-central-1b = "10.0.64.0/19"
-    eu-central-1c = "10.0.96.0/19"
+    "${var.aws_region}a" = "10.0.32.0/19"
+    "${var.aws_region}b" = "10.0.64.0/19"
+    "${var.aws_region}c" = "10.0.96.0/19"
   }
   public_subnets = {
-    eu-central-1a = "10.0.0.0/22"
-    eu-central-1b = "10.0.4.0/22"
-    eu-central-1c = "10.0.8.0/22"
+    "${var.aws_region}a" = "10.0.0.0/22"
+    "${var.aws_region}b" = "10.0.4.0/22"
+    "${var.aws_region}c" = "10.0.8.0/22"
   }
 }
 
@@ -32,9 +32,9 @@ resource "aws_subnet" "private" {
   availability_zone = each.key
   cidr_block        = each.value
   tags = {
-    Name                                 = "eks-standard-private-${each.key}"
-    "kubernetes.io/cluster/eks-standard" = "owned"
-    "kubernetes.io/role/internal-elb"    = "1" # For internal load balancers.
+    Name                                        = "${var.cluster_name}-private-${each.key}"
+    "kubernetes.io/cluster/${var.cluster_name}" = "owned"
+    "kubernetes.io/role/internal-elb"           = "1" # For internal load balancers.
   }
 }
 
@@ -45,15 +45,15 @@ resource "aws_subnet" "public" {
   availability_zone = each.key
   cidr_block        = each.value
   tags = {
-    Name                                 = "eks-standard-public-${each.key}"
-    "kubernetes.io/cluster/eks-standard" = "owned"
-    "kubernetes.io/role/elb"             = "1" # For internet-facing load balancers.
+    Name                                        = "${var.cluster_name}-public-${each.key}"
+    "kubernetes.io/cluster/${var.cluster_name}" = "owned"
+    "kubernetes.io/role/elb"                    = "1" # For internet-facing load balancers.
   }
 }
 
 resource "aws_route_table" "public" {
   vpc_id = aws_vpc.this.id
-  tags   = { Name = "eks-standard-public" }
+  tags   = { Name = "${var.cluster_name}-public" }
 }
 
 resource "aws_route" "public" {
@@ -70,10 +70,10 @@ resource "aws_route_table_association" "public" {
 }
 
 resource "aws_eip" "nat" {
-  for_each = toset(["eu-central-1a", "eu-central-1b", "eu-central-1c"])
+  for_each = toset(["${var.aws_region}a", "${var.aws_region}b", "${var.aws_region}c"])
 
   domain = "vpc"
-  tags   = { Name = "eks-standard-nat-${each.key}" }
+  tags   = { Name = "${var.cluster_name}-nat-${each.key}" }
 
   depends_on = [aws_internet_gateway.this]
 }
@@ -84,16 +84,16 @@ resource "aws_nat_gateway" "this" {
 
   subnet_id     = aws_subnet.public[each.key].id
   allocation_id = each.value.id
-  tags          = { Name = "eks-standard-${each.key}" }
+  tags          = { Name = "${var.cluster_name}-${each.key}" }
 
   depends_on = [aws_internet_gateway.this]
 }
 
 resource "aws_route_table" "private" {
-  for_each = toset(["eu-central-1a", "eu-central-1b", "eu-central-1c"])
+  for_each = toset(["${var.aws_region}a", "${var.aws_region}b", "${var.aws_region}c"])
 
   vpc_id = aws_vpc.this.id
-  tags   = { Name = "eks-standard-private-${each.key}" }
+  tags   = { Name = "${var.cluster_name}-private-${each.key}" }
 }
 
 resource "aws_route" "private" {
@@ -117,18 +117,18 @@ resource "aws_vpc_endpoint" "gateway" {
 
   vpc_id            = aws_vpc.this.id
   vpc_endpoint_type = "Gateway"
-  service_name      = "com.amazonaws.eu-central-1.${each.key}"
+  service_name      = "com.amazonaws.${var.aws_region}.${each.key}"
   route_table_ids   = concat([aws_route_table.public.id], [for table in aws_route_table.private : table.id])
-  tags              = { Name = "eks-standard-${each.key}" }
+  tags              = { Name = "${var.cluster_name}-${each.key}" }
 }
 
 resource "aws_cloudwatch_log_group" "flows" {
-  name              = "/aws/vpc/eks-standard/flows"
+  name              = "/aws/vpc/${var.cluster_name}/flows"
   retention_in_days = 30
 }
 
 resource "aws_iam_role" "flow_logs" {
-  name_prefix = "eks-standard-flow-logs-"
+  name_prefix = "${var.cluster_name}-flow-logs-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{

@@ -1,5 +1,5 @@
 resource "aws_iam_role" "node" {
-  name_prefix = "eks-standard-node-"
+  name_prefix = "${var.cluster_name}-node-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{
@@ -22,7 +22,7 @@ resource "aws_iam_role_policy_attachment" "node" {
 }
 
 resource "aws_launch_template" "workers" {
-  name_prefix = "eks-standard-workers-"
+  name_prefix = "${var.cluster_name}-workers-"
 
   block_device_mappings {
     device_name = "/dev/xvda"
@@ -46,7 +46,7 @@ resource "aws_launch_template" "workers" {
 
     content {
       resource_type = tag_specifications.value
-      tags          = merge(var.tags, { Name = "eks-standard-workers" })
+      tags          = merge(local.tags, { Name = "${var.cluster_name}-workers" })
     }
   }
 }

@@ -31,7 +31,7 @@ data "aws_eks_addon_version" "this" {
 
 # IAM permissions for the Amazon VPC CNI.
 resource "aws_iam_role" "vpc_cni" {
-  name_prefix        = "spot-saver-vpc-cni-"
+  name_prefix        = "${var.cluster_name}-vpc-cni-"
   assume_role_policy = local.pod_identity
 }
 
@@ -114,7 +114,7 @@ resource "aws_eks_addon" "eks_node_monitoring_agent" {
 
 # IAM permissions for Amazon EBS CSI driver.
 resource "aws_iam_role" "ebs_csi" {
-  name_prefix        = "spot-saver-ebs-csi-"
+  name_prefix        = "${var.cluster_name}-ebs-csi-"
   assume_role_policy = local.pod_identity
 }
 

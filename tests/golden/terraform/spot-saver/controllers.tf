@@ -1,6 +1,6 @@
 # Receives EC2 interruption events so that nodes can be drained. Spot gives two minutes' notice.
 resource "aws_sqs_queue" "interruptions" {
-  name                      = "spot-saver"
+  name                      = var.cluster_name
   message_retention_seconds = 300
   sqs_managed_sse_enabled   = true
 }
@@ -49,7 +49,7 @@ resource "aws_cloudwatch_event_rule" "interruptions" {
     }
   }
 
-  name_prefix   = "spot-saver-${each.key}-"
+  name_prefix   = "${var.cluster_name}-${each.key}-"
   event_pattern = jsonencode({ for field, value in each.value : field => [value] })
 }
 
@@ -62,7 +62,7 @@ resource "aws_cloudwatch_event_target" "interruptions" {
 
 # IAM permissions for Karpenter.
 resource "aws_iam_role" "karpenter" {
-  name_prefix        = "spot-saver-karpenter-"
+  name_prefix        = "${var.cluster_name}-karpenter-"
   assume_role_policy = local.pod_identity
 }
 
@@ -76,21 +76,21 @@ resource "aws_iam_role_policy" "karpenter" {
         Effect = "Allow"
         Action = ["ec2:RunInstances", "ec2:CreateFleet"]
         Resource = [
-          "arn:aws:ec2:eu-central-1:*:image/*",
-          "arn:aws:ec2:eu-central-1:*:snapshot/*",
-          "arn:aws:ec2:eu-central-1:*:security-group/*",
-          "arn:aws:ec2:eu-central-1:*:subnet/*",
-          "arn:aws:ec2:eu-central-1:*:capacity-reservation/*",
-          "arn:aws:ec2:eu-central-1:*:placement-group/*",
+          "arn:aws:ec2:${var.aws_region}:*:image/*",
+          "arn:aws:ec2:${var.aws_region}:*:snapshot/*",
+          "arn:aws:ec2:${var.aws_region}:*:security-group/*",
+          "arn:aws:ec2:${var.aws_region}:*:subnet/*",
+          "arn:aws:ec2:${var.aws_region}:*:capacity-reservation/*",
+          "arn:aws:ec2:${var.aws_region}:*:placement-group/*",
         ]
       },
       {
         Effect   = "Allow"
         Action   = ["ec2:RunInstances", "ec2:CreateFleet"]
-        Resource = ["arn:aws:ec2:eu-central-1:*:launch-template/*"]
+        Resource = ["arn:aws:ec2:${var.aws_region}:*:launch-template/*"]
         Condition = {
           StringEquals = {
-            "aws:ResourceTag/kubernetes.io/cluster/spot-saver" = "owned"
+            "aws:ResourceTag/kubernetes.io/cluster/${var.cluster_name}" = "owned"
           }
           StringLike = {
             "aws:ResourceTag/karpenter.sh/nodepool" = "*"
@@ -101,16 +101,16 @@ resource "aws_iam_role_policy" "karpenter" {
         Effect = "Allow"
         Action = ["ec2:RunInstances", "ec2:CreateFleet", "ec2:CreateLaunchTemplate"]
         Resource = [
-          "arn:aws:ec2:eu-central-1:*:fleet/*",
-          "arn:aws:ec2:eu-central-1:*:instance/*",
-          "arn:aws:ec2:eu-central-1:*:volume/*",
-          "arn:aws:ec2:eu-central-1:*:network-interface/*",
-          "arn:aws:ec2:eu-central-1:*:launch-template/*",
-          "arn:aws:ec2:eu-central-1:*:spot-instances-request/*",
+          "arn:aws:ec2:${var.aws_region}:*:fleet/*",
+          "arn:aws:ec2:${var.aws_region}:*:instance/*",
+          "arn:aws:ec2:${var.aws_region}:*:volume/*",
+          "arn:aws:ec2:${var.aws_region}:*:network-interface/*",
+          "arn:aws:ec2:${var.aws_region}:*:launch-template/*",
+          "arn:aws:ec2:${var.aws_region}:*:spot-instances-request/*",
         ]
         Condition = {
           StringEquals = {
-            "aws:RequestTag/kubernetes.io/cluster/spot-saver" = "owned"
+            "aws:RequestTag/kubernetes.io/cluster/${var.cluster_name}" = "owned"
           }
           StringLike = { "aws:RequestTag/karpenter.sh/nodepool" = "*" }
         }
@@ -119,17 +119,17 @@ resource "aws_iam_role_policy" "karpenter" {
         Effect = "Allow"
         Action = ["ec2:CreateTags"]
         Resource = [
-          "arn:aws:ec2:eu-central-1:*:fleet/*",
-          "arn:aws:ec2:eu-central-1:*:instance/*",
-          "arn:aws:ec2:eu-central-1:*:volume/*",
-          "arn:aws:ec2:eu-central-1:*:network-interface/*",
-          "arn:aws:ec2:eu-central-1:*:launch-template/*",
-          "arn:aws:ec2:eu-central-1:*:spot-instances-request/*",
+          "arn:aws:ec2:${var.aws_region}:*:fleet/*",
+          "arn:aws:ec2:${var.aws_region}:*:instance/*",
+          "arn:aws:ec2:${var.aws_region}:*:volume/*",
+          "arn:aws:ec2:${var.aws_region}:*:network-interface/*",
+          "arn:aws:ec2:${var.aws_region}:*:launch-template/*",
+          "arn:aws:ec2:${var.aws_region}:*:spot-instances-request/*",
         ]
         Condition = {
           StringEquals = {
-            "aws:RequestTag/kubernetes.io/cluster/spot-saver" = "owned"
-            "ec2:CreateAction"                                = ["RunInstances", "CreateFleet", "CreateLaunchTemplate"]
+            "aws:RequestTag/kubernetes.io/cluster/${var.cluster_name}" = "owned"
+            "ec2:CreateAction"                                         = ["RunInstances", "CreateFleet", "CreateLaunchTemplate"]
           }
           StringLike = { "aws:RequestTag/karpenter.sh/nodepool" = "*" }
         }
@@ -137,10 +137,10 @@ resource "aws_iam_role_policy" "karpenter" {
       {
         Effect   = "Allow"
         Action   = ["ec2:CreateTags"]
-        Resource = ["arn:aws:ec2:eu-central-1:*:instance/*"]
+        Resource = ["arn:aws:ec2:${var.aws_region}:*:instance/*"]
         Condition = {
           StringEquals = {
-            "aws:ResourceTag/kubernetes.io/cluster/spot-saver" = "owned"
+            "aws:ResourceTag/kubernetes.io/cluster/${var.cluster_name}" = "owned"
           }
           StringLike = {
             "aws:ResourceTag/karpenter.sh/nodepool" = "*"
@@ -151,12 +151,12 @@ resource "aws_iam_role_policy" "karpenter" {
         Effect = "Allow"
         Action = ["ec2:TerminateInstances", "ec2:DeleteLaunchTemplate"]
         Resource = [
-          "arn:aws:ec2:eu-central-1:*:instance/*",
-          "arn:aws:ec2:eu-central-1:*:launch-template/*",
+          "arn:aws:ec2:${var.aws_region}:*:instance/*",
+          "arn:aws:ec2:${var.aws_region}:*:launch-template/*",
         ]
         Condition = {
           StringEquals = {
-            "aws:ResourceTag/kubernetes.io/cluster/spot-saver" = "owned"
+            "aws:ResourceTag/kubernetes.io/cluster/${var.cluster_name}" = "owned"
           }
           StringLike = {
             "aws:ResourceTag/karpenter.sh/nodepool" = "*"
@@ -181,13 +181,13 @@ resource "aws_iam_role_policy" "karpenter" {
         ]
         Resource = "*"
         Condition = {
-          StringEquals = { "aws:RequestedRegion" = "eu-central-1" }
+          StringEquals = { "aws:RequestedRegion" = var.aws_region }
         }
       },
       {
         Effect   = "Allow"
         Action   = ["ssm:GetParameter"]
-        Resource = ["arn:aws:ssm:eu-central-1::parameter/aws/service/*"]
+        Resource = ["arn:aws:ssm:${var.aws_region}::parameter/aws/service/*"]
       },
       {
         Effect   = "Allow"
@@ -250,7 +250,7 @@ resource "aws_eks_pod_identity_association" "karpenter" {
 
 # IAM permissions for AWS Load Balancer Controller.
 resource "aws_iam_role" "load_balancer_controller" {
-  name_prefix        = "spot-saver-load-balancer-controller-"
+  name_prefix        = "${var.cluster_name}-load-balancer-controller-"
   assume_role_policy = local.pod_identity
 }
 
@@ -269,7 +269,7 @@ resource "aws_eks_pod_identity_association" "load_balancer_controller" {
 
 # IAM permissions for external-dns.
 resource "aws_iam_role" "external_dns" {
-  name_prefix        = "spot-saver-external-dns-"
+  name_prefix        = "${var.cluster_name}-external-dns-"
   assume_role_policy = local.pod_identity
 }
 
@@ -288,7 +288,7 @@ resource "aws_eks_pod_identity_association" "external_dns" {
 
 # IAM permissions for Alertmanager.
 resource "aws_iam_role" "alertmanager" {
-  name_prefix        = "spot-saver-alertmanager-"
+  name_prefix        = "${var.cluster_name}-alertmanager-"
   assume_role_policy = local.pod_identity
 }
 
@@ -301,8 +301,8 @@ resource "aws_iam_role_policy" "alertmanager" {
       Effect = "Allow"
       Action = ["sns:Publish"]
       Resource = [
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:spot-saver-alerts",
-        "arn:aws:sns:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:spot-saver-heartbeat",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-alerts",
+        "arn:aws:sns:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:${var.cluster_name}-heartbeat",
       ]
     }]
   })
@@ -317,7 +317,7 @@ resource "aws_eks_pod_identity_association" "alertmanager" {
 
 # IAM permissions for External Secrets Operator.
 resource "aws_iam_role" "external_secrets" {
-  name_prefix        = "spot-saver-external-secrets-"
+  name_prefix        = "${var.cluster_name}-external-secrets-"
   assume_role_policy = local.pod_identity
 }
 
@@ -334,7 +334,7 @@ resource "aws_iam_role_policy" "external_secrets" {
         "secretsmanager:GetResourcePolicy",
         "secretsmanager:ListSecretVersionIds",
       ]
-      Resource = "arn:aws:secretsmanager:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:secret:spot-saver/*"
+      Resource = "arn:aws:secretsmanager:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:secret:${var.cluster_name}/*"
     }]
   })
 }
@@ -348,7 +348,7 @@ resource "aws_eks_pod_identity_association" "external_secrets" {
 
 # IAM permissions for Fluent Bit.
 resource "aws_iam_role" "fluent_bit" {
-  name_prefix        = "spot-saver-fluent-bit-"
+  name_prefix        = "${var.cluster_name}-fluent-bit-"
   assume_role_policy = local.pod_identity
 }
 
@@ -365,7 +365,7 @@ resource "aws_iam_role_policy" "fluent_bit" {
         "logs:PutLogEvents",
         "logs:PutRetentionPolicy",
       ]
-      Resource = "arn:aws:logs:eu-central-1:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/spot-saver/*"
+      Resource = "arn:aws:logs:${var.aws_region}:${split(":", aws_eks_cluster.this.arn)[4]}:log-group:/k8s/${var.cluster_name}/*"
     }]
   })
 }
@@ -379,14 +379,52 @@ resource "aws_eks_pod_identity_association" "fluent_bit" {
 
 # IAM permissions for Velero.
 resource "aws_iam_role" "velero" {
-  name_prefix        = "spot-saver-velero-"
+  name_prefix        = "${var.cluster_name}-velero-"
   assume_role_policy = local.pod_identity
 }
 
 resource "aws_iam_role_policy" "velero" {
   name_prefix = "velero-"
   role        = aws_iam_role.velero.name
-  policy      = file("${path.module}/policies/velero.json")
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [
+      {
+        Effect = "Allow"
+        Action = [
+          "s3:GetObject",
+          "s3:DeleteObject",
+          "s3:PutObject",
+          "s3:PutObjectTagging",
+          "s3:AbortMultipartUpload",
+          "s3:ListMultipartUploadParts",
+        ]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET/${var.cluster_name}/*"
+      },
+      {
+        Effect   = "Allow"
+        Action   = ["s3:ListBucket"]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET"
+      },
+      {
+        Effect = "Allow"
+        Action = [
+          "s3:GetObject",
+          "s3:DeleteObject",
+          "s3:PutObject",
+          "s3:PutObjectTagging",
+          "s3:AbortMultipartUpload",
+          "s3:ListMultipartUploadParts",
+        ]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET-eu-west-1/${var.cluster_name}/*"
+      },
+      {
+        Effect   = "Allow"
+        Action   = ["s3:ListBucket"]
+        Resource = "arn:aws:s3:::YOUR-BACKUP-BUCKET-eu-west-1"
+      },
+    ]
+  })
 }
 
 resource "aws_eks_pod_identity_association" "velero" {
@@ -397,7 +435,7 @@ resource "aws_eks_pod_identity_association" "velero" {
 }
 
 resource "aws_iam_role" "karpenter_node" {
-  name_prefix = "spot-saver-karpenter-node-"
+  name_prefix = "${var.cluster_name}-karpenter-node-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{
@@ -420,7 +458,8 @@ resource "aws_iam_role_policy_attachment" "karpenter_node" {
 }
 
 resource "aws_iam_instance_profile" "karpenter_node" {
-  name = "spot-saver-karpenter-eu-central-1" # The Karpenter EC2NodeClasses refer to this name.
+  # The Karpenter EC2NodeClasses refer to this name.
+  name = "${var.cluster_name}-karpenter-${var.aws_region}"
   role = aws_iam_role.karpenter_node.name
 }
 

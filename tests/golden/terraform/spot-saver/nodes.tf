@@ -1,5 +1,5 @@
 resource "aws_iam_role" "node" {
-  name_prefix = "spot-saver-node-"
+  name_prefix = "${var.cluster_name}-node-"
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{
@@ -22,7 +22,7 @@ resource "aws_iam_role_policy_attachment" "node" {
 }
 
 resource "aws_launch_template" "system" {
-  name_prefix = "spot-saver-system-"
+  name_prefix = "${var.cluster_name}-system-"
 
   block_device_mappings {
     device_name = "/dev/xvda"
@@ -46,7 +46,7 @@ resource "aws_launch_template" "system" {
 
     content {
       resource_type = tag_specifications.value
-      tags          = merge(var.tags, { Name = "spot-saver-system" })
+      tags          = merge(local.tags, { Name = "${var.cluster_name}-system" })
     }
   }
 }

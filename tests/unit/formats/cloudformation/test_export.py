@@ -406,8 +406,8 @@ def test_what_absence_would_get_wrong_is_written() -> None:
 
 def test_what_must_outlive_the_stack_stays() -> None:
     found = of().resources
-    assert found["Cluster"]["DeletionPolicy"] == found["SecretsKey"]["DeletionPolicy"] == "Retain"
-    assert "DeletionPolicy" not in of(VARIANTS["no logs"]).resources["Cluster"]
+    assert found["SecretsKey"]["DeletionPolicy"] == "RetainExceptOnCreate"
+    assert "DeletionPolicy" not in found["Cluster"]
 
 
 def test_secrets_and_logs_are_under_the_key() -> None:

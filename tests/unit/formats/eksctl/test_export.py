@@ -265,7 +265,9 @@ def test_endpoints_eksctl_does_not_make_are_a_stack_of_their_own() -> None:
     services = [
         each["Properties"]["ServiceName"].removeprefix("com.amazonaws.eu-central-1.")
         for each in template["Resources"].values()
+        if each["Type"] == "AWS::EC2::VPCEndpoint"
     ]
+    assert template["Resources"]["VpcAccess1"]["Properties"]["CidrIp"] == "10.0.0.0/16"
     assert services == ["elasticloadbalancing", "eks", "eks-auth", "secretsmanager", "sns"]
     assert "eks-private-cluster::SubnetsPrivate" in str(template)
     assert any("cloudformation deploy" in line for line in commands("eks-private"))

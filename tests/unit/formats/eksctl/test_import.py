@@ -293,10 +293,10 @@ def test_every_value_is_read_or_named(name: str) -> None:
     """Nothing is dropped: each scalar was looked at or stands below something not understood."""
     config = yaml.safe_load(shape(name))
     config["metadata"]["annotations"] = {"owner": "shop"}
-    config.setdefault("vpc", {})["extraIPv6CIDRs"] = []
+    config.setdefault("vpc", {})["hostnameType"] = "resource-name"
     kept = {each.place for each in _read(config).of(ValueOrigin.NOT_UNDERSTOOD)}
     assert (0, "metadata", "annotations") in kept
-    assert (0, "vpc", "extraIPv6CIDRs") in kept
+    assert (0, "vpc", "hostnameType") in kept
 
 
 # --- there and back ------------------------------------------------------------------------------

@@ -71,12 +71,16 @@ def test_files_are_by_subject() -> None:
         "controllers.tf",
         "outputs.tf",
     ]
-    assert all(name.startswith("policies/") for name in listed[8:])
+    assert [name for name in listed[8:] if not name.startswith("policies/")] == [
+        "backend.tf",
+        "terraform.tfvars",
+        "unprotect_override.tf.off",
+    ]
 
 
 def test_zones_are_the_keys() -> None:
     text = exported("eks-standard").text
-    assert 'eu-central-1a = "10.0.32.0/19"' in text
+    assert '"${var.aws_region}a" = "10.0.32.0/19"' in text
     assert "for_each = aws_subnet.private" in text
     assert "[0].id" not in text
 

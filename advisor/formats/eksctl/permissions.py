@@ -1,0 +1,130 @@
+"""Complete the IAM permissions that eksctl gives to EKS add-ons and to Karpenter.
+
+The facts are from eksctl 0.230.0: ``pkg/actions/addon/create.go`` and
+``pkg/cfn/builder/karpenter.go``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from advisor.addons.addon import Addon
+from advisor.addons.resolution import get_role_placeholder
+from advisor.addons.target import Credentials
+from advisor.formats.eks.addon_statements import build_addon_statements
+from advisor.formats.eks.iam_policies import (
+    build_ipv6_cni_policy,
+    build_policy_document,
+    get_aws_partition,
+)
+from advisor.formats.eks.installation import resolve_eks_installation
+from advisor.formats.eks.intrinsics import build_cfn_resource, sub
+from advisor.formats.eksctl.capabilities import needs_oidc_provider
+from advisor.formats.export_draft import ExportDraft, uses_ipv6
+from advisor.model.design import Design
+
+_CLOUDWATCH: Final = "amazon-cloudwatch-observability"
+_NODE_POLICIES: Final = {
+    "aws-ebs-csi-driver": "ebs",
+    "aws-efs-csi-driver": "efs",
+    _CLOUDWATCH: "cloudWatch",
+}
+"""The key of each EKS add-on in a node group's ``iam.withAddonPolicies``."""
+
+KARPENTER_ACTIONS: Final = frozenset(
+    {
+        "ec2:CreateFleet", "ec2:CreateLaunchTemplate", "ec2:CreateTags",
+        "ec2:DeleteLaunchTemplate", "ec2:DescribeAvailabilityZones",
+        "ec2:DescribeCapacityReservations", "ec2:DescribeImages", "ec2:DescribeInstances",
+        "ec2:DescribeInstanceTypeOfferings", "ec2:DescribeInstanceTypes",
+        "ec2:DescribeLaunchTemplates", "ec2:DescribeSecurityGroups",
+        "ec2:DescribeSpotPriceHistory", "ec2:DescribeSubnets", "ec2:RunInstances",
+        "ec2:TerminateInstances", "eks:DescribeCluster", "iam:CreateServiceLinkedRole",
+        "iam:GetInstanceProfile", "iam:ListInstanceProfiles", "iam:PassRole",
+        "pricing:GetProducts", "sqs:DeleteMessage", "sqs:GetQueueUrl", "sqs:ReceiveMessage",
+        "ssm:GetParameter",
+    }
+)  # fmt: skip
+"""The actions that eksctl's policy for Karpenter already allows."""
+
+
+def is_granted_by_config(addon: Addon) -> bool:
+    """Return whether the config gives an EKS add-on its permissions."""
+    if addon.name == "external-dns":
+        return addon.credentials == Credentials.POD_IDENTITY
+    return addon.name in ("aws-vpc-cni", *_NODE_POLICIES)
+
+
+def build_addon_iam(draft: ExportDraft, name: str) -> dict[str, Any]:
+    """Build the IAM fields of an EKS add-on for which eksctl's own choice is not enough."""
+    design = draft.design
+    partition = get_aws_partition(design.placement.region)
+    if name == "vpc-cni" and uses_ipv6(design):
+        statements = _set_partition(build_ipv6_cni_policy(), partition)
+        reason = "eksctl's IPv6 policy lacks ec2:DescribeSecurityGroups, which the VPC CNI needs."
+        policy = draft.with_comment(build_policy_document(statements), "", reason)
+        if not design.identity.pod_identity:
+            return {"attachPolicy": policy}
+        account = {"namespace": "kube-system", "serviceAccountName": "aws-node"}
+        return {"podIdentityAssociations": [{**account, "permissionPolicy": policy}]}
+    if name == _CLOUDWATCH and needs_oidc_provider(design) and not design.identity.pod_identity:
+        addon = resolve_eks_installation(draft).get(name)
+        policies = addon.managed_policies if addon else ()
+        return {"attachPolicyARNs": [f"arn:{partition}:iam::aws:policy/{p}" for p in policies]}
+    return {}
+
+
+def _set_partition(value: Any, partition: str) -> Any:
+    if isinstance(value, Mapping):
+        if "Fn::Sub" in value:
+            return value["Fn::Sub"].replace("${AWS::Partition}", partition)
+        return {key: _set_partition(item, partition) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [_set_partition(item, partition) for item in value]
+    return value
+
+
+def build_node_group_iam(draft: ExportDraft) -> dict[str, Any] | None:
+    """Build a node group's ``iam`` if EKS add-ons can use only the node role.
+
+    eksctl waits for the add-ons, so the install script would grant the permissions too late.
+    """
+    if draft.design.identity.pod_identity or needs_oidc_provider(draft.design):
+        return None
+    addons = resolve_eks_installation(draft).addons
+    keys = [_NODE_POLICIES[a.name] for a in addons if a.native and a.name in _NODE_POLICIES]
+    return {"withAddonPolicies": dict.fromkeys(keys, True)} if keys else None
+
+
+def get_karpenter_role_name(design: Design) -> str:
+    """Return the name of the IRSA role that eksctl creates for Karpenter."""
+    return f"eksctl-{design.name}-iamservice-role"
+
+
+def use_eksctl_karpenter_role(karpenter: Addon, design: Design) -> Addon:
+    """Keep eksctl's IRSA role even with Pod Identity, and add the actions that it lacks."""
+    role = get_role_placeholder("karpenter")
+    account = {"name": "karpenter", "annotations": {"eks.amazonaws.com/role-arn": f"${{{role}}}"}}
+    return replace(
+        karpenter,
+        values={**karpenter.values, "serviceAccount": account},
+        placeholders=karpenter.placeholders | {role},
+        aws_resources={**karpenter.aws_resources, **_build_karpenter_policy(karpenter, design)},
+    )
+
+
+def _build_karpenter_policy(karpenter: Addon, design: Design) -> dict[str, Any]:
+    cluster = "arn:${AWS::Partition}:eks:${AWS::Region}:${AWS::AccountId}:cluster/" + design.name
+    statements = [
+        {**statement, "Action": missing}
+        for statement in build_addon_statements(karpenter, {"CLUSTER_ARN": sub(cluster)})
+        if (missing := [name for name in statement["Action"] if name not in KARPENTER_ACTIONS])
+    ]
+    properties = {
+        "PolicyName": "karpenter-additions",
+        "PolicyDocument": build_policy_document(statements),
+        "Roles": [get_karpenter_role_name(design)],
+    }
+    return {"KarpenterPolicy": build_cfn_resource("AWS::IAM::Policy", properties)}
