@@ -24,8 +24,8 @@
 #   This cannot be undone, and eksctl waits up to 80 minutes for it.
 #   $ eksctl create cluster -f eks-auto.yaml
 #   $ aws ec2 create-vpc-endpoint --region eu-central-1 --vpc-id $(aws eks describe-cluster --name eks-auto --query cluster.resourcesVpcConfig.vpcId --region eu-central-1 --output text) --service-name com.amazonaws.eu-central-1.s3 --route-table-ids $(aws ec2 describe-route-tables --region eu-central-1 --filters Name=tag:aws:cloudformation:stack-name,Values=eksctl-eks-auto-cluster --query 'RouteTables[].RouteTableId' --output text)
-#   $ aws eks wait cluster-active --name eks-auto --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster eks-auto --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-auto-secrets --query KeyMetadata.Arn --output text)
-#   $ aws eks wait cluster-active --name eks-auto --region eu-central-1 && aws eks update-cluster-config --name eks-auto --deletion-protection --region eu-central-1
+#   $ eksctl utils enable-secrets-encryption --cluster eks-auto --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-auto-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks update-cluster-config --name eks-auto --deletion-protection --region eu-central-1 && aws eks wait cluster-active --name eks-auto --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Network policy enforcement for Auto Mode, Argo CD, CSI snapshot controller,

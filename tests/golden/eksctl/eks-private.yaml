@@ -36,8 +36,8 @@
 #   10.0.0.0/16 that can also reach the AWS APIs and the Helm repositories, through a proxy if
 #   necessary.
 #   $ eksctl create nodegroup -f eks-private.yaml
-#   $ aws eks wait cluster-active --name eks-private --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster eks-private --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-private-secrets --query KeyMetadata.Arn --output text)
-#   $ aws eks wait cluster-active --name eks-private --region eu-central-1 && aws eks update-cluster-config --name eks-private --deletion-protection --region eu-central-1
+#   $ eksctl utils enable-secrets-encryption --cluster eks-private --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-private-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks update-cluster-config --name eks-private --deletion-protection --region eu-central-1 && aws eks wait cluster-active --name eks-private --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Gateway API CRDs, Cluster Autoscaler, Argo CD, CSI snapshot controller, AWS Load

@@ -25,8 +25,8 @@
 #   $ eksctl create cluster -f spot-saver.yaml
 #   $ aws ec2 create-vpc-endpoint --region eu-central-1 --vpc-id $(aws eks describe-cluster --name spot-saver --query cluster.resourcesVpcConfig.vpcId --region eu-central-1 --output text) --service-name com.amazonaws.eu-central-1.s3 --route-table-ids $(aws ec2 describe-route-tables --region eu-central-1 --filters Name=tag:aws:cloudformation:stack-name,Values=eksctl-spot-saver-cluster --query 'RouteTables[].RouteTableId' --output text)
 #   $ aws eks create-access-entry --cluster-name spot-saver --type EC2_LINUX --principal-arn arn:aws:iam::$(aws sts get-caller-identity --query Account --output text):role/eksctl-KarpenterNodeRole-spot-saver --region eu-central-1
-#   $ aws eks wait cluster-active --name spot-saver --region eu-central-1 && eksctl utils enable-secrets-encryption --cluster spot-saver --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/spot-saver-secrets --query KeyMetadata.Arn --output text)
-#   $ aws eks wait cluster-active --name spot-saver --region eu-central-1 && aws eks update-cluster-config --name spot-saver --deletion-protection --region eu-central-1
+#   $ eksctl utils enable-secrets-encryption --cluster spot-saver --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/spot-saver-secrets --query KeyMetadata.Arn --output text)
+#   $ aws eks update-cluster-config --name spot-saver --deletion-protection --region eu-central-1 && aws eks wait cluster-active --name spot-saver --region eu-central-1
 #
 # Step 3: Install the add-ons:
 # This sets up Gateway API CRDs, Karpenter, Argo CD, CSI snapshot controller, AWS Load Balancer
