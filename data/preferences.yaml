@@ -10,7 +10,7 @@ preferences:
       design.provisioner.tool != "kube-aws" && design.load_balancing.kind != "clb"
       && design.load_balancing.ingress != "ingress-nginx"
       && !(design.network.cni in ["weave", "canal", "romana", "lyft-vpc", "classic", "kopeio"])
-    reason: it replaces software that is no longer maintained
+    reason: it uses no software that is retired
     source: {ref: "kops documentation, Networking", url: "https://kops.sigs.k8s.io/networking/", seen: 2026-08}
 
   - id: three-zones-for-quorum
@@ -181,15 +181,23 @@ preferences:
     reason: "a failed node takes only {int(plan.largest_node_share * 100.0 + 0.5)}% of the capacity"
     source: *eks-data-plane
 
+  # Only whole designs differ in this. A budget that needs Spot decides before any preference.
+  - id: on-demand-in-production
+    questions: []
+    when: design.goals.environment == "production"
+    prefer: "!design.nodes.pools.exists(p, p.spot_percent > 0)"
+    reason: EC2 cannot reclaim its nodes at 2 minutes' notice
+    source: &eks-compute
+      ref: "EKS Best Practices Guide, Compute and Autoscaling"
+      url: https://docs.aws.amazon.com/eks/latest/best-practices/cost-opt-compute.html
+      seen: 2026-05
+
   - id: autoscaler-for-varying-demand
     questions: [autoscaler]
     when: design.workload.peak_factor > 1.0
     prefer: design.autoscaling.engine != "none"
     reason: "nodes follow a demand that peaks at {design.workload.peak_factor} times the usual"
-    source:
-      ref: "EKS Best Practices Guide, Compute and Autoscaling"
-      url: https://docs.aws.amazon.com/eks/latest/best-practices/cost-opt-compute.html
-      seen: 2026-05
+    source: *eks-compute
 
   - id: keep-auto-mode
     questions: [autoscaler]
@@ -212,11 +220,11 @@ preferences:
       url: https://docs.aws.amazon.com/eks/latest/best-practices/karpenter.html
       seen: 2026-05
 
-  - id: karpenter-for-spot
+  - id: keep-karpenter
     questions: [autoscaler]
-    when: design.nodes.pools.exists(p, p.kind == "karpenter" && p.spot_percent > 0)
+    when: design.autoscaling.engine == "karpenter"
     prefer: design.autoscaling.engine == "karpenter"
-    reason: it spreads Spot nodes over many instance types
+    reason: it launches the nodes that pods need, and has no fee
     source: *eks-karpenter
 
   # A NodePool costs less mostly because it runs no spare nodes.
@@ -224,14 +232,13 @@ preferences:
     questions: [autoscaler]
     when: >-
       design.workload.peak_factor < 2.0 && design.goals.survive_zone_loss
-      && design.autoscaling.engine != "karpenter"
     prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
     reason: it keeps spare nodes running, so an AZ outage needs no launches
     source: *eks-karpenter
 
   - id: node-groups-for-steady-demand
     questions: [autoscaler]
-    when: design.workload.peak_factor < 2.0 && design.autoscaling.engine != "karpenter"
+    when: design.workload.peak_factor < 2.0 && design.goals.environment == "production"
     prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
     reason: "node groups suit a demand that peaks at only {design.workload.peak_factor} times the usual"
     source: *eks-karpenter

@@ -86,6 +86,9 @@ class AnswerApplier:
                 return design
             # Confirming an import's placeholder makes it a known value.
             return apply_changes(design, {decision.path.replace("[]", f"[{pool}]"): value})
+        same = self._find_withdrawal(answer)
+        if same is not None and design == same.after:
+            return self._hold_fixed_answers(same.before, answer)
         plain = self._apply_forward(design, answer)
         return self._hold_fixed_answers(self._withdraw(design, answer, plain) or plain, answer)
 
@@ -104,17 +107,19 @@ class AnswerApplier:
             return after
         return adjust_node_counts(before, after, decision, self.catalog, self.context.kept_groups)
 
+    def _find_withdrawal(self, answer: Answer) -> Withdrawal | None:
+        earlier = self.context.withdrawals.get((answer.decision.id, answer.pool), ())
+        return next((w for w in earlier if are_values_equal(w.answer, answer.value)), None)
+
     def _withdraw(self, design: Design, answer: Answer, plain: Design) -> Design | None:
         """Return the result without what earlier answers to the question changed, if it is sound.
 
         ``plain`` is the result if nothing is withdrawn.
         """
         earlier = self.context.withdrawals.get((answer.decision.id, answer.pool), ())
-        same = next((w for w in earlier if are_values_equal(w.answer, answer.value)), None)
+        same = self._find_withdrawal(answer)
         if same is None:
             return self._start_over(design, answer, plain, earlier[0]) if earlier else None
-        if design == same.after:
-            return same.before
         # An edit made since may not suit the earlier answer, such as kubeadm on EKS.
         for on_edit in (None, plain):
             restored = same.apply(design, on_edit)

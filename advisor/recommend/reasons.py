@@ -2,9 +2,24 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from advisor.recommend.cost_change import compute_cost_change, format_dollars
 from advisor.recommend.criteria import PLACEHOLDER_RULES, Candidate, Criterion, Test
 from advisor.rules import Severity
+from advisor.scenarios import Outcome, ScenarioResult
+
+_UNKNOWN: Final = "its outcome is unknown"
+_API_LOSSES: Final = {
+    Outcome.DOWN: "the API goes down",
+    Outcome.DEGRADED: "the API degrades",
+    Outcome.UNKNOWN: _UNKNOWN,
+}
+_WORKLOAD_LOSSES: Final = {
+    Outcome.DOWN: "workloads go down",
+    Outcome.DEGRADED: "workloads degrade",
+    Outcome.UNKNOWN: _UNKNOWN,
+}
 
 
 def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subject: str) -> str:
@@ -17,7 +32,7 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
         return f"The best options are equivalent for this design; {rival.name} would {cost}."
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
-        lead = _capitalize(reason) if subject == "It" else f"With {subject}, {reason}"
+        lead = _capitalize(reason) if subject == "It" else f"{subject} is better because {reason}"
         return f"{lead}; {rival.name} would {cost}."
     if test.criterion is Criterion.COST:
         saving = format_dollars(rival.evaluation.bill.total - winner.evaluation.bill.total)
@@ -29,7 +44,7 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
     joint = "but" if cost.startswith("save") else "and"
     if test.criterion is Criterion.KEEP:
         return rival.objection.format(name=rival.name, cost=cost)
-    if scenario := _explain_scenario(winner, rival, subject, f"{cost} {joint}"):
+    if scenario := _explain_scenario(winner, rival, subject, f"{cost}, {joint}"):
         return scenario
     return f"{rival.name} would {cost} {joint} {describe_problem(winner, rival)}."
 
@@ -62,10 +77,17 @@ def _explain_scenario(winner: Candidate, rival: Candidate, subject: str, cost: s
     also_missed = {result.scenario.id for result in winner.evaluation.scenarios.missed}
     missed = min(rival.evaluation.scenarios.missed, key=lambda r: r.scenario.id in also_missed)
     event = lower_first_word(missed.scenario.title)
-    if missed.scenario.id in also_missed:
-        return f"{subject} loses less when {event}; {rival.name} would {cost} fare worse."
     lead = f"{subject} keeps working when {event}, as you require"
-    return f"{lead}; {rival.name} would {cost} would not."
+    if missed.scenario.id in also_missed:
+        lead = f"{subject} loses the least when {event}"
+    return f"{lead}; {rival.name} would {cost} {_describe_loss(missed)}."
+
+
+def _describe_loss(result: ScenarioResult) -> str:
+    workloads, api = result.protectable.outcome, result.api.outcome
+    if api.rank > workloads.rank:
+        return _API_LOSSES[api]
+    return _WORKLOAD_LOSSES[workloads]
 
 
 def _describe_tie(winner: Candidate) -> str:

@@ -97,28 +97,27 @@ def _break_tie(best: Sequence[Candidate], rows: Mapping[Candidate, OptionRow]) -
 def _find_runner_up(
     decision: Decision, winner: Candidate, rows: Mapping[Candidate, OptionRow], tests: list[Test]
 ) -> Candidate | None:
+    """Return the best other option that there is a reason to choose."""
     rejected = {finding.rule for finding in winner.evaluation.findings.refused}
 
+    def is_deployable(candidate: Candidate) -> bool:
+        return all(finding.rule in rejected for finding in candidate.evaluation.findings.refused)
+
     def has_advantage(candidate: Candidate) -> bool:
-        """Whether it is cheaper, a different kind of thing, or at least as sound."""
+        """Whether it is as sound, cheaper, or a different kind of thing."""
+        row = rows[candidate]
         is_sound = candidate.problems.keys() <= winner.problems.keys()
-        is_cheaper = is_materially_cheaper(candidate.evaluation, winner.evaluation)
         return (
-            is_sound or is_cheaper or rows[candidate].switches_tool or bool(rows[candidate].needs)
+            (is_sound and candidate.shortfall <= winner.shortfall)
+            or is_materially_cheaper(candidate.evaluation, winner.evaluation)
+            or row.switches_tool
+            or bool(row.needs)
         )
 
-    others = [
-        candidate
-        for candidate, row in rows.items()
-        if candidate is not winner
-        and not row.option.history
-        and has_advantage(candidate)
-        and all(finding.rule in rejected for finding in candidate.evaluation.findings.refused)
-    ]
-    if not others:
-        return None
-    best = choose(others, tests).best
-    return min(best, key=lambda c: not _find_condition(decision, winner, c, rows))
+    others = [c for c in rows if c is not winner and _find_condition(decision, winner, c, rows)]
+    for is_suitable in (is_deployable, has_advantage, lambda c: not rows[c].removes):
+        others = list(filter(is_suitable, others)) or others
+    return choose(others, tests).best[0] if others else None
 
 
 def _find_rival(
@@ -127,7 +126,11 @@ def _find_rival(
     rows: Mapping[Candidate, OptionRow],
     failed: Mapping[Candidate, Test],
 ) -> Candidate | None:
-    """Return the option that the user most likely considers: the current or a cheaper one."""
+    """Return the option that the user most likely considers.
+
+    That is the current one, a cheaper one, a runner-up that is a real alternative, or else the
+    first listed.
+    """
     others = [candidate for candidate in rows if candidate is not winner]
     if current := next((candidate for candidate in others if rows[candidate].is_current), None):
         return current
@@ -139,7 +142,9 @@ def _find_rival(
     ]
     if cheaper:
         return min(cheaper, key=lambda candidate: candidate.evaluation.bill.total)
-    return runner_up or next(iter(others), None)
+    if runner_up and not (rows[runner_up].removes or rows[runner_up].needs):
+        return runner_up
+    return next(iter(others), None)
 
 
 def _describe_runner_up(

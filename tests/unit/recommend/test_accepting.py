@@ -1,0 +1,75 @@
+"""Accepting every recommendation ends, adds no problem and takes nothing away."""
+
+import pytest
+
+from advisor import presets
+from advisor.model.vocabulary import LoadBalancerKind, NatMode, NodeAutoscaler, NodeSubnets
+from advisor.recommend.criteria import BUDGET_RULE, PLACEHOLDER_RULES
+from advisor.rules import Severity
+from advisor.session import Session
+from tests.support import design_corpus
+from tests.unit.recommend.sessions import CURRENT_PRESETS, get_context
+
+TOOLS = ("kops", "eksctl", "cloudformation", "terraform", "kubeadm")
+
+
+def list_problems(evaluation):
+    return {f.rule for f in evaluation.findings.fired if f.severity is not Severity.ADVICE}
+
+
+def list_capabilities(design):
+    network, balancing = design.network, design.load_balancing
+    is_private = network.node_subnets == NodeSubnets.PRIVATE
+    is_isolated = is_private and network.nat.mode == NatMode.NONE and not network.nat.gateway_id
+    capabilities = {
+        "load balancer": balancing.kind != LoadBalancerKind.NONE,
+        "routing": balancing.kind != LoadBalancerKind.NONE and balancing.ingress != "none",
+        "egress": not is_isolated,
+        "autoscaling": design.autoscaling.engine != NodeAutoscaler.NONE,
+        "private nodes": is_private,
+        "isolation": is_isolated,
+        "internal ingress": balancing.scheme == "internal",
+        "private API": not design.control_plane.endpoint.public,
+    }
+    return {name for name, holds in capabilities.items() if holds}
+
+
+def accept_and_check(design, **options):
+    session = Session(design, get_context().evaluate, **options)
+    before = session.evaluation
+    session.accept_recommendations()
+    after = session.evaluation
+
+    assert [departure.decision.id for departure in session.list_departures()] == []
+    added = list_problems(after) - list_problems(before)
+    if before.scenarios.missed:
+        added.discard(BUDGET_RULE)  # the budget never overrides a required scenario
+    assert added == set()
+    assert list_capabilities(design) <= list_capabilities(session.design)
+    return session
+
+
+@pytest.mark.parametrize("preset", CURRENT_PRESETS)
+def test_a_preset_keeps_its_tool_and_only_placeholder_warnings(preset):
+    design = presets.load(preset)
+    session = accept_and_check(design)
+    assert list_problems(session.evaluation) <= PLACEHOLDER_RULES
+    assert session.design.provisioner.tool == design.provisioner.tool
+    for advice in session.recommender.iter_advice(session.design):
+        assert advice.recommendation.is_current
+        assert advice.recommendation.reason.endswith(".")
+        assert len(advice.recommendation.reason) <= 160
+
+
+def test_a_new_design_may_move_to_eks():
+    assert accept_and_check(presets.load("ha-kops"), keep_tool=False).design.control_plane.managed
+
+
+def pytest_generate_tests(metafunc):
+    if "seed" in metafunc.fixturenames:
+        metafunc.parametrize("seed", range(200 if metafunc.config.getoption("exhaustive") else 5))
+
+
+def test_random_designs(seed):
+    (design,) = design_corpus.designs(TOOLS[seed % len(TOOLS)], 1, seed)
+    accept_and_check(design, keep_tool=seed % 4 > 0)
