@@ -56,6 +56,8 @@ _MAX_SMALL_NODES: Final = 12
 MAX_CLUSTER_NODES: Final = 5_000
 _SAMPLE_MARGIN: Final = 1.02
 _MAX_SIMULATIONS: Final = 300
+_SCREENING_ORDERS: Final = 30
+"""Enough random arrival orders to let a larger type win over one that passes only by luck."""
 _GPU_ROOT_GIB: Final = 128
 _IMAGE_GIB: Final = 20
 """The root volume space kept for the operating system and container images."""
@@ -140,7 +142,8 @@ class GroupSizer:
             cheapest = heapq.heappop(queue)
             model = SchedulingModel((), pod_sets, (cheapest.template,), ())
             sizes = ((group.name, cheapest.count),)
-            verdict = simulate_model(model, sizes, self._survives_zone(group))
+            orders = 0 if cheapest.pool.kind in NODE_POOL_KINDS else _SCREENING_ORDERS
+            verdict = simulate_model(model, sizes, self._survives_zone(group), orders)
             if not (failures := verdict.failures):
                 return cheapest
             if not all(each.cause.needs_nodes for each in failures):

@@ -31,8 +31,12 @@ def resize_to_fit_workload(
     return evaluator(paths.replace(larger, find_ip_capacity_changes(larger, catalog)))
 
 
-def grow_node_groups(design: Design, catalog: Catalog, *, simulate: bool = True) -> Design:
+def grow_node_groups(
+    design: Design, catalog: Catalog, *, simulate: bool = True, orders: int = 0
+) -> Design:
     """Return ``design`` with enough nodes for the bounds and, given pod shapes, the simulation.
+
+    ``orders`` is the most random arrival orders to simulate after the fixed ones.
 
     Raises:
         UnschedulableWorkloadError: Pods stay Pending however large the node groups are.
@@ -41,7 +45,7 @@ def grow_node_groups(design: Design, catalog: Catalog, *, simulate: bool = True)
         design = paths.replace(design, changes)
     if not simulate or not design.workload.shapes:
         return design
-    if grown := grow_until_scheduled(design, catalog):
+    if grown := grow_until_scheduled(design, catalog, orders=orders):
         return grown
     survive = design.goals.survive_zone_loss
     raise explain_pending_pods(simulate_design(design, catalog, size="min", lose_zone=survive))

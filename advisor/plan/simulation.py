@@ -37,12 +37,19 @@ from advisor.scheduling import (
     is_eligible,
 )
 from advisor.scheduling.eligibility import iter_label_requirements
+from advisor.scheduling.placement import MAX_BATCHES
 
 Size = Literal["min", "desired", "max"]
 
 MAX_SIMULATED_PODS: Final = 300_000
 MAX_SIMULATED_NODES: Final = 20_000
 _MAX_PODS_FOR_ALL_ORDERS: Final = 2_000
+CONFIRMING_ORDERS: Final = 300
+"""If that many random orders pass, fewer than 1% of all orders fail, with 95% confidence."""
+_MAX_STEPS: Final = 900_000
+_STEPS_PER_BATCH: Final = 8
+_STEPS_PER_POD: Final = 5
+"""A step is the time that scoring one node takes. Counting steps keeps results reproducible."""
 _MAX_GROWTH_STEPS: Final = 100
 _KARPENTER_CONTROLLER: Final = f"{ADDON_PREFIX}karpenter"
 """It has the system-cluster-critical priority, so it preempts the pods that fill its node group."""
@@ -68,6 +75,8 @@ class Verdict(NamedTuple):
     templates: tuple[NodeTemplate, ...] = ()
     avoidable: bool = False
     """Whether the Pending pods run if the pods arrive in another order."""
+    random_orders: int = 0
+    """The number of random arrival orders in which no pod stayed Pending."""
 
     @property
     def failures(self) -> tuple[PendingPods, ...]:
@@ -104,7 +113,8 @@ class SchedulingModel(NamedTuple):
     def iter_placements(self, nodes: Sequence[Node]) -> Iterator[Placement]:
         """Place the workloads smallest first, as listed, and largest first. Add-ons always lead.
 
-        Smallest first is the least favorable order, and the only one for a large cluster.
+        Smallest first is often unfavorable, and is the only order for a large cluster. Passing all
+        three does not rule out an unlucky order; ``simulate_model`` can look for one.
         """
         ascending = tuple(sorted(self.workloads, key=_measure_pod))
         orders = [ascending]
@@ -162,12 +172,16 @@ def simulate_design(
     size: Size = "desired",
     peak: bool = True,
     lose_zone: bool = False,
+    orders: int = 0,
 ) -> Verdict:
-    """Simulate ``design`` with every node group at one size, and then without each AZ in turn."""
+    """Simulate ``design`` with every node group at one size, and then without each AZ in turn.
+
+    If the fixed arrival orders pass, up to ``orders`` random ones follow.
+    """
     model = build_scheduling_model(design, catalog, peak=peak)
     if isinstance(model, str):
         return Verdict(Method.NOT_EVALUATED, unmodeled=(model,))
-    return simulate_model(model, tuple(_get_sizes(design, size).items()), lose_zone)
+    return simulate_model(model, tuple(_get_sizes(design, size).items()), lose_zone, orders)
 
 
 def simulate_largest_cluster(design: Design, catalog: Catalog) -> Verdict:
@@ -196,10 +210,11 @@ def simulate_largest_cluster(design: Design, catalog: Catalog) -> Verdict:
     return verdict._replace(pending=best or verdict.pending, avoidable=not best)
 
 
-def grow_until_scheduled(design: Design, catalog: Catalog) -> Design | None:
+def grow_until_scheduled(design: Design, catalog: Catalog, *, orders: int = 0) -> Design | None:
     """Return ``design`` with node groups large enough to pass the simulation, or None if none are.
 
     The requirements are those of ``compute_required_sizes``, which gives a good starting point.
+    The nodes that are always running must also pass up to ``orders`` random arrival orders.
     """
     fixed = design.autoscaling.engine == NodeAutoscaler.NONE
     checks: list[tuple[Size, bool, bool]] = [("desired", fixed, False), ("max", True, False)]
@@ -211,7 +226,9 @@ def grow_until_scheduled(design: Design, catalog: Catalog) -> Design | None:
         model = build_scheduling_model(design, catalog, peak=peak)
         if isinstance(model, str):
             return design
-        sizes = _grow_sizes(model, _get_sizes(design, size), design, lose_zone=lose_zone)
+        # The first check is the hardest one for the nodes that are always running.
+        shuffles = orders if (size, peak, lose_zone) == checks[0] and size != "max" else 0
+        sizes = _grow_sizes(model, _get_sizes(design, size), design, shuffles, lose_zone=lose_zone)
         if sizes is None:
             return None
         for pool in design.nodes.pools:
@@ -241,10 +258,10 @@ def choose_group_to_grow(
 
 
 def _grow_sizes(
-    model: SchedulingModel, sizes: dict[str, int], design: Design, *, lose_zone: bool
+    model: SchedulingModel, sizes: dict[str, int], design: Design, orders: int, *, lose_zone: bool
 ) -> dict[str, int] | None:
     for _ in range(_MAX_GROWTH_STEPS):
-        failures = simulate_model(model, tuple(sizes.items()), lose_zone).failures
+        failures = simulate_model(model, tuple(sizes.items()), lose_zone, orders).failures
         if not failures:
             return sizes
         if not all(each.cause.needs_nodes for each in failures):
@@ -259,11 +276,54 @@ def _grow_sizes(
     return None
 
 
-@lru_cache(maxsize=512)
 def simulate_model(
-    model: SchedulingModel, sizes: tuple[tuple[str, int], ...], lose_zone: bool
+    model: SchedulingModel, sizes: tuple[tuple[str, int], ...], lose_zone: bool, orders: int = 0
 ) -> Verdict:
     """Simulate ``model`` with the given size for each node group. See ``simulate_design``."""
+    verdict = _simulate_fixed_orders(model, sizes, lose_zone)
+    if not orders or not verdict.fits:
+        return verdict
+    shuffled = _simulate_random_orders(model, sizes, lose_zone, orders)
+    return shuffled if shuffled.pending else verdict._replace(random_orders=shuffled.random_orders)
+
+
+@lru_cache(maxsize=512)
+def _simulate_random_orders(
+    model: SchedulingModel, sizes: tuple[tuple[str, int], ...], lose_zone: bool, orders: int
+) -> Verdict:
+    """Return the first failure in random arrival orders, each followed by the loss of one AZ.
+
+    The seeds are fixed, so the result is reproducible.
+    """
+    nodes = model.list_nodes(dict(sizes))
+    zones = deduplicate([node.zone for node in nodes])
+    pod_sets = (*model.addons, *model.workloads)
+    start = Placement(pod_sets, nodes, model.templates, arrived=len(model.addons))
+    passed = Verdict(Method.SIMULATED, unmodeled=model.unmodeled, templates=model.templates)
+    count = _limit_random_orders(model, len(nodes), orders)
+    for seed in range(count):
+        placement = start.shuffle(seed)
+        verdict = passed._replace(pending=placement.pending)
+        if lose_zone and zones and not verdict.pending:
+            zone = zones[seed // 2 % len(zones)]
+            verdict = passed._replace(pending=placement.lose_zone(zone).pending, zone=zone)
+        # More nodes cannot help pods that a spread constraint blocks in this order.
+        if pending := tuple(each for each in verdict.failures if each.cause.needs_nodes):
+            return verdict._replace(pending=pending)
+    return passed._replace(random_orders=count)
+
+
+def _limit_random_orders(model: SchedulingModel, nodes: int, orders: int) -> int:
+    """Return how many of ``orders`` fit into about a second for each `CONFIRMING_ORDERS`."""
+    batches = sum(min(pods.replicas, MAX_BATCHES) + 1 for pods in model.workloads) / 2
+    steps = batches * (nodes + _STEPS_PER_BATCH) + model.count_pods() * _STEPS_PER_POD
+    return min(orders, int(orders / CONFIRMING_ORDERS * _MAX_STEPS / max(1, steps)))
+
+
+@lru_cache(maxsize=512)
+def _simulate_fixed_orders(
+    model: SchedulingModel, sizes: tuple[tuple[str, int], ...], lose_zone: bool
+) -> Verdict:
     if sum(count for _, count in sizes) > MAX_SIMULATED_NODES:
         reason = f"the cluster has more than {MAX_SIMULATED_NODES:,} nodes"
         return Verdict(Method.NOT_EVALUATED, unmodeled=(reason,))

@@ -7,17 +7,23 @@ not proof. Running pods are never moved to make space, and there is no preemptio
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import copy
 from enum import StrEnum
 from math import inf
 from operator import le, sub
-from typing import NamedTuple
+from random import Random
+from typing import Final, NamedTuple
 
 from advisor.scheduling.bounds import count_pods_per_node, needs_own_node
 from advisor.scheduling.cluster import Node, NodeTemplate, PodSet
 from advisor.scheduling.eligibility import is_eligible, list_eligible_zones, selects, tolerates
 from advisor.scheduling.scoring import NodeQueue, score_resources
+
+MAX_BATCHES: Final = 8
+"""The most parts in which one workload's pods arrive in a random order."""
+_SCORE_RESOLUTION: Final = 0.02
+"""Each plugin's score is a whole number up to 100, so closer nodes tie."""
 
 
 class PendingCause(StrEnum):
@@ -67,8 +73,13 @@ class Placement:
         pod_sets: Iterable[PodSet],
         nodes: Iterable[Node],
         templates: Iterable[NodeTemplate] = (),
+        *,
+        arrived: int | None = None,
     ) -> None:
-        """Place ``pod_sets`` in order. ``templates`` adds the node groups that have no nodes."""
+        """Place ``pod_sets`` in order. ``templates`` adds the node groups that have no nodes.
+
+        With ``arrived``, only that many workloads are placed, and the others wait for ``shuffle``.
+        """
         self.pod_sets = tuple(pod_sets)
         self.nodes = list(nodes)
         self._templates = tuple(dict.fromkeys([*templates, *(n.template for n in self.nodes)]))
@@ -82,7 +93,10 @@ class Placement:
         self._closed: set[int] = set()
         self._deleted: set[int] = set()
         self._lost_zones: frozenset[str] = frozenset()
-        self.schedule()
+        self._eligible_zones: dict[int, dict[str, Collection[str]]] = {}
+        self._order: _RandomOrder | None = None
+        for index in range(len(self.pod_sets))[:arrived]:
+            self._place(index, None)
 
     @property
     def pending(self) -> tuple[PendingPods, ...]:
@@ -106,7 +120,7 @@ class Placement:
 
     def has_usable_node(self, pods: PodSet) -> bool:
         """Return whether the pods select and tolerate any node that is still schedulable."""
-        return bool(self._list_usable_nodes(pods, None))
+        return bool(self._filter_nodes(self._find_eligible_zones(pods), None))
 
     def list_workloads_on(self, node: int) -> list[int]:
         """Return the workload of each pod on a node."""
@@ -120,6 +134,17 @@ class Placement:
         other._waiting = [each.copy() for each in self._waiting]
         other._closed, other._deleted = {*self._closed}, {*self._deleted}
         return other
+
+    def shuffle(self, seed: int) -> Placement:
+        """Return a copy in which Pending pods, and those evicted later, arrive in a random order.
+
+        For an even seed, the pods of all workloads are interleaved, as after a mass eviction. For
+        an odd one, each workload arrives as a whole. Nodes with nearly equal scores tie.
+        """
+        after = self.copy()
+        after._order = _RandomOrder(Random(seed), 1 if seed % 2 else MAX_BATCHES)
+        after.schedule()
+        return after
 
     def lose_zone(self, zone: str, *, keep_nodes: bool = False) -> Placement:
         """Return the placement after an AZ is lost and its pods are rescheduled."""
@@ -168,6 +193,8 @@ class Placement:
 
     def schedule(self) -> None:
         """Place every Pending pod that fits somewhere."""
+        for index, zone, count in self._order.list_batches(self._waiting) if self._order else ():
+            self._place(index, zone, count)
         for index, waiting in enumerate(self._waiting):
             # A pod that is bound to one AZ can lift the skew limit for those in another.
             while waiting.total():
@@ -177,25 +204,29 @@ class Placement:
                 if not placed or len(waiting) == 1:
                     break
 
-    def _place(self, index: int, bound_to: str | None) -> int:
+    def _place(self, index: int, bound_to: str | None, limit: int | None = None) -> int:
         """Place a workload's pods that are bound to one AZ or to none, and return how many fit."""
         pods, on, waiting = self.pod_sets[index], self._on[index], self._waiting[index]
         requests, alone = pods.requests, needs_own_node(pods)
+        wanted = waiting[bound_to] if limit is None else limit
+        if not wanted:
+            return 0
         queue = NodeQueue(pods)
+        noise = self._order.random.random if self._order else float
 
         def offer(node: int) -> None:
             free, (template, zone) = self._free[node], self.nodes[node]
             if all(map(le, requests, free)):
                 score = score_resources(requests, free, template.allocatable)
-                queue.push(node, zone, on.get(node, 0), score)
+                queue.push(node, zone, on.get(node, 0), score + noise() * _SCORE_RESOLUTION)
 
         excluded = self._find_excluded_nodes(index)
-        for node in self._list_usable_nodes(pods, bound_to):
+        for node in self._list_usable_nodes(index, bound_to):
             if node not in excluded:
                 offer(node)
         spread = self._build_spread(index)
         placed = 0
-        while placed < waiting[bound_to]:
+        while placed < wanted:
             best = queue.pop(spread.list_open_zones(), spread.per_zone, spread.node_limit)
             if best is None:
                 break
@@ -208,12 +239,22 @@ class Placement:
         waiting[bound_to] -= placed
         return placed
 
-    def _list_usable_nodes(self, pods: PodSet, bound_to: str | None) -> list[int]:
-        zones = {
+    def _list_usable_nodes(self, index: int, bound_to: str | None) -> list[int]:
+        if index not in self._eligible_zones:
+            self._eligible_zones[index] = self._find_eligible_zones(self.pod_sets[index])
+        return self._filter_nodes(self._eligible_zones[index], bound_to)
+
+    def _find_eligible_zones(self, pods: PodSet) -> dict[str, Collection[str]]:
+        """Return the AZs in which the pods may use each node group."""
+        return {
             template.group: list_eligible_zones(pods.shape, template)
             for template in self._templates
             if template.host_ports.isdisjoint(pods.shape.host_ports)
         }
+
+    def _filter_nodes(
+        self, zones: Mapping[str, Collection[str]], bound_to: str | None
+    ) -> list[int]:
         return [
             index
             for index, (template, zone) in enumerate(self.nodes)
@@ -270,12 +311,31 @@ class Placement:
             return PendingCause.ZONE_ANTI_AFFINITY if exclusive else PendingCause.SPREAD, nowhere
         with_space = [
             node
-            for node in self._list_usable_nodes(pods, bound_to)
+            for node in self._list_usable_nodes(index, bound_to)
             if self.nodes[node].zone in open_zones and all(map(le, pods.requests, self._free[node]))
         ]
         excluded = with_space and self._find_excluded_nodes(index).issuperset(with_space)
         cause = PendingCause.NODE_ANTI_AFFINITY if excluded else PendingCause.CAPACITY
         return cause, frozenset(open_zones)
+
+
+class _RandomOrder(NamedTuple):
+    """Splits the Pending pods of each workload into up to ``batches`` parts, and shuffles them."""
+
+    random: Random
+    batches: int
+
+    def list_batches(
+        self, waiting: Sequence[Counter[str | None]]
+    ) -> list[tuple[int, str | None, int]]:
+        """Return the workload, the AZ that binds the pods and the pod count of each batch."""
+        batches = []
+        for index, by_zone in enumerate(waiting):
+            for zone, count in by_zone.items():
+                parts = min(count, self.batches)
+                batches += [(index, zone, (count + part) // parts) for part in range(parts)]
+        self.random.shuffle(batches)
+        return batches
 
 
 class _Spread:
