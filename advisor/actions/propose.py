@@ -1,4 +1,4 @@
-"""Propose designs for a workload, a budget and an availability target."""
+"""Propose designs for a workload, a budget and the failures that it must survive."""
 
 from __future__ import annotations
 
@@ -20,8 +20,9 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.infrastructure import Placement
 from advisor.model.text import printable
-from advisor.model.vocabulary import Environment, Purchase, Tool
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
 from advisor.plan.resources import HOURS_PER_WEEK
+from advisor.scenarios import get_scenario
 from advisor.store.designs import DesignStore, SavedDesignFile
 
 _DEFAULT_PODS: Final = 100
@@ -44,6 +45,12 @@ class ProposalResult:
             for proposal in self.proposals.fitting
             for title in proposal.titles
         }
+
+    @property
+    def recommended(self) -> Design | None:
+        """The one of ``designs`` to choose; None if none fits."""
+        proposal = self.proposals.recommended
+        return proposal.design if proposal else None
 
     @property
     def compromises(self) -> dict[str, Design]:
@@ -78,10 +85,11 @@ def propose(
     largest_pod: tuple[float, float] | None = None,
     spot: bool = True,
     graviton: bool = False,
+    required_scenarios: Sequence[str] = (),
     stdin: BinaryIO | None = None,
     progress: Callable[[int, int], None] | None = None,
 ) -> ProposalResult:
-    """Search for the cheapest, the most available and the lowest-maintenance design.
+    """Search for the cheapest, the most resilient and the lowest-maintenance design.
 
     Args:
         context: Prices, rules and date (default: ``Context.create()``).
@@ -104,6 +112,7 @@ def propose(
         largest_pod: The vCPUs and GiB that the largest of ``pods`` requests.
         spot: Allow Spot Instances for stateless pods.
         graviton: Run the pods that select no CPU architecture on arm64.
+        required_scenarios: Further failure scenarios to survive, such as "no-launches".
         stdin: The stream to read for a manifest named ``-``.
         progress: Called with the number of finished searches and their total.
 
@@ -124,6 +133,14 @@ def propose(
     _require_choice("tool", tool, list(Tool))
     _require_choice("commitment", commitment, list(Purchase))
     _require_choice("environment", environment, list(Environment))
+    scenarios = _resolve_scenarios(required_scenarios)
+    if ScenarioId.ZONE in scenarios:
+        if survive_zone is False:
+            raise AdvisorError(
+                'Cannot require the scenario "zone" and waive surviving an AZ outage.',
+                hint="Remove --no-survive-zone or --survive zone.",
+            )
+        survive_zone = True
     if not manifests:
         workload = workload_from_totals(pods or _DEFAULT_PODS, vcpus, memory_gib)
     elif {pods, vcpus, memory_gib} == {None} and largest_pod is None:
@@ -151,9 +168,17 @@ def propose(
         node_fee_usd=node_fee_usd,
         spot=spot,
         graviton=graviton,
+        required_scenarios=tuple(each for each in scenarios if each != ScenarioId.ZONE),
     )
     judgement = replace(context.judgement, progress=progress) if progress else context.judgement
     return ProposalResult(workload, requirements, proposals.propose(requirements, judgement))
+
+
+def _resolve_scenarios(names: Sequence[str]) -> tuple[ScenarioId, ...]:
+    """Return the named scenarios in display order. A name may also be a comma-separated list."""
+    names = [names] if isinstance(names, str) else names
+    named = {get_scenario(printable(part.strip())).id for name in names for part in name.split(",")}
+    return tuple(each for each in ScenarioId if each in named)
 
 
 def build_requirements(

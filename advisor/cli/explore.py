@@ -1,4 +1,4 @@
-"""``explore``: find cheaper or more available alternatives to a design."""
+"""``explore``: find cheaper or more resilient alternatives to a design."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from advisor.errors import ExitCode, NotFoundError
 from advisor.model.vocabulary import NodeAutoscaler
 
 
-@click.command("explore", short_help="Find cheaper or more available alternatives to a design.")
+@click.command("explore", short_help="Find cheaper or more resilient alternatives to a design.")
 @click.argument("design", type=DESIGN)
 @click.option(
     "--free",
@@ -79,11 +79,12 @@ def explore(
     output_format: str,
     common: CommonOptions,
 ) -> int:
-    """Find cheaper or more available alternatives to a design.
+    """Find cheaper or more resilient alternatives to a design.
 
-    DESIGN is a saved design, a preset or another tool's file. The output first lists savings that
-    add no downtime or self-managed components. It then lists the best trade-offs between cost,
-    downtime and self-managed components on each platform. No alternative adds an error or warning,
+    DESIGN is a saved design, a preset or another tool's file. The output first lists safe savings,
+    which make no failure scenario worse and add no self-managed component. It then lists the best
+    trade-offs on each platform, with the scenarios that change.
+    No alternative adds an error or warning,
     except for findings that come with another platform. With --load, each alternative is also
     simulated and leaves no more pods Pending than DESIGN does. Exits with 1 if pods stay Pending
     on DESIGN at its largest size.

@@ -99,7 +99,8 @@ _COMMITMENTS = (
     "--availability",
     type=click.FloatRange(90, 99.9999),
     metavar="PERCENT",
-    help="Workload availability target (default: 99.9, or 99 in development).",
+    help="Leave out designs whose estimated availability, at assumed failure rates, is lower "
+    "(default: 99.9, or 99 in development).",
 )
 @click.option(
     "--region", metavar="REGION", help="AWS Region (default: from your settings, or eu-central-1)."
@@ -112,6 +113,14 @@ _COMMITMENTS = (
     default=None,
     help="Require enough capacity for peak load when one AZ fails (default: required, except in "
     "development and with --hours-per-week).",
+)
+@click.option(
+    "--survive",
+    "scenarios",
+    multiple=True,
+    metavar="SCENARIO",
+    help="Also require that this failure scenario is survived, such as no-launches or "
+    "spot. Repeatable. `whatif` shows every scenario.",
 )
 @click.option(
     "--commitment",
@@ -156,6 +165,7 @@ def propose(
     region: str | None,
     tool: str | None,
     survive_zone: bool | None,
+    scenarios: tuple[str, ...],
     commitment: str,
     node_fee: float | None,
     save: str | None,
@@ -163,7 +173,10 @@ def propose(
     output_format: str,
     common: CommonOptions,
 ) -> int:
-    """Propose the cheapest, most available and lowest-maintenance designs for a workload.
+    """Recommend a design for a workload, beside the cheapest, most resilient and simplest ones.
+
+    Every proposal survives the required failure scenarios, apart from workloads that no choice of
+    nodes can protect, which are named.
 
     The search compares EKS with managed node groups, Karpenter and Auto Mode, and kops. Pods that
     need GPUs, Windows, arm64 or labeled nodes get their own node groups. The command exits with 1
@@ -183,7 +196,7 @@ def propose(
         make_progress_reporter,
         workload_data,
     )
-    from advisor.report.summary.search import summarize_proposals
+    from advisor.report.summary.proposals import summarize_proposals
     from advisor.store.designs import DesignStore
 
     # The proposals state their environment, so the rules need no override.
@@ -200,6 +213,7 @@ def propose(
             region=region,
             tool=tool,
             survive_zone=survive_zone,
+            required_scenarios=scenarios,
             commitment=commitment,
             node_fee_usd=node_fee,
             environment=common.environment,

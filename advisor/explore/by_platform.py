@@ -12,12 +12,17 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.explore.platforms import PLATFORMS, convert_to_other_platforms, get_platform_name
 from advisor.explore.scheduling_check import SchedulingCheck
-from advisor.explore.search import DesignSearch, SearchResult, list_error_and_warning_rules
-from advisor.explore.tables import compute_objectives
+from advisor.explore.search import (
+    DesignSearch,
+    SearchResult,
+    is_safe_saving,
+    list_error_and_warning_rules,
+)
 from advisor.explore.variable_settings import VariableSetting, list_variable_settings
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.rules import RuleBook
+from advisor.scenarios import list_regressions
 
 Progress = Callable[[int, int], None]
 """A callback for (platforms searched, total). Raising an exception cancels the search."""
@@ -165,15 +170,30 @@ def find_platform_fronts(
 def find_cheapest_without_regression(
     now: Evaluation, fronts: Iterable[PlatformFront]
 ) -> SearchResult | None:
-    """Return the cheapest design that saves money with no added downtime or overhead, or None."""
-    cents, tenths, parts = compute_objectives(now)
-    found = [
-        point
-        for front in fronts
-        for point in front.points
-        if point.figures[0] < cents and point.figures[1] <= tenths and point.figures[2] <= parts
-    ]
-    return min(found, key=lambda point: point.figures, default=None)
+    """Return the cheapest design that is a safe saving, or None. See ``is_safe_saving``."""
+    fronts = tuple(fronts)
+    variants = [*(p for f in fronts for p in f.points), *(s for f in fronts for s in f.savings)]
+    variants.sort(key=lambda variant: variant.figures)
+    return next((variant for variant in variants if is_safe_saving(now, variant)), None)
+
+
+def list_distinct_points(front: PlatformFront) -> list[SearchResult]:
+    """Return the points that beat every cheaper one in a scenario or in self-managed components.
+
+    The others differ only in estimated downtime.
+    """
+    distinct: list[SearchResult] = []
+    for point in front.points:
+        if all(_has_advantage(point, cheaper) for cheaper in distinct):
+            distinct.append(point)
+    return distinct
+
+
+def _has_advantage(point: SearchResult, other: SearchResult) -> bool:
+    fewer_components = point.figures[2] < other.figures[2]
+    return fewer_components or bool(
+        list_regressions(point.evaluation.scenarios, other.evaluation.scenarios)
+    )
 
 
 def _build_platform_front(platform: str, search: DesignSearch, *, savings: bool) -> PlatformFront:

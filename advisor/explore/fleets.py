@@ -16,6 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.explore.group_sizing import (
     MAX_CLUSTER_NODES,
     SAMPLE_PODS,
+    SCREENING_ORDERS,
     GroupSizer,
     PackingOverheads,
     SizedGroup,
@@ -48,6 +49,7 @@ from advisor.plan.facts import uses_prefix_delegation
 from advisor.plan.node_groups import follows_pods
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.scheduling import is_eligible
 
 Pools = tuple[NodePool, ...]
@@ -86,19 +88,22 @@ def plan_fleets(
     requirements: DesignRequirements,
     catalog: Catalog,
     overheads: PackingOverheads | None = None,
+    orders: int = SCREENING_ORDERS,
 ) -> Fleets:
     """Replace the node groups of a starting design with groups that run its workload.
+
+    Fixed node groups must pass up to ``orders`` random arrival orders.
 
     Raises:
         UnschedulableWorkloadError: This platform cannot run one of the workloads.
     """
     overheads = {} if overheads is None else overheads
-    planner = _FleetPlanner(design, requirements, catalog, overheads)
+    planner = _FleetPlanner(design, requirements, catalog, overheads, orders)
     if planner.needs_windows:  # the Pod Identity agent does not run on Windows
         design = paths.replace(design, {"identity.irsa": True})
     elif planner.can_use_prefixes():
         with_prefixes = paths.replace(design, {"network.prefix_delegation": True})
-        other = _FleetPlanner(with_prefixes, requirements, catalog, overheads)
+        other = _FleetPlanner(with_prefixes, requirements, catalog, overheads, orders)
         if other.estimate_cost() <= planner.estimate_cost() * _WORTHWHILE:
             design, planner = with_prefixes, other
     on_demand, with_spot = planner.list_fleets()
@@ -106,7 +111,9 @@ def plan_fleets(
     if changes := find_ip_capacity_changes(with_node_groups(design, largest), catalog):
         # IPv6 changes the pod limit of each node, and with it the cheapest instance type.
         design = paths.replace(design, changes)
-        on_demand, with_spot = _FleetPlanner(design, requirements, catalog, overheads).list_fleets()
+        on_demand, with_spot = _FleetPlanner(
+            design, requirements, catalog, overheads, orders
+        ).list_fleets()
     return Fleets(with_node_groups(design, on_demand[0]), on_demand, with_spot)
 
 
@@ -125,15 +132,20 @@ class _FleetPlanner:
         requirements: DesignRequirements,
         catalog: Catalog,
         overheads: PackingOverheads,
+        orders: int,
     ) -> None:
+        self._orders = orders
         self._design, self._requirements, self._catalog = design, requirements, catalog
         self._system_base, self._base = design.nodes.pools[0], design.nodes.pools[-1]
-        self._without_spare_nodes = paths.replace(design, {"goals.survive_zone_loss": False})
+        self._without_spare_nodes = paths.replace(
+            design, {"goals.survive_zone_loss": False, "goals.required_scenarios": []}
+        )
         self._sizer = GroupSizer(
             self._without_spare_nodes if follows_pods(self._base, design) else design,
             catalog,
             general_purpose=requirements.estimated_requests,
             overheads=overheads,
+            orders=orders,
         )
         self._zones = len(design.placement.zones)
         self._production = requirements.environment == Environment.PRODUCTION
@@ -267,7 +279,10 @@ class _FleetPlanner:
             names.update(pool.name for pool in built)
             pools += built
         grown = grow_node_groups(
-            with_node_groups(self._design, pools), self._catalog, simulate=not self._sampled
+            with_node_groups(self._design, pools),
+            self._catalog,
+            simulate=not self._sampled,
+            orders=self._orders,
         )
         limited = with_node_groups(grown, [self._set_limits(pool) for pool in grown.nodes.pools])
         return apply_launched_counts(limited, self._catalog).nodes.pools
@@ -318,7 +333,7 @@ class _FleetPlanner:
         if staying:
             group = replace(member.group, now=staying, peak=staying)
             on_demand = max(on_demand, self._sizer.count_nodes(group, sized.template) or 0)
-        if self._design.goals.survive_zone_loss and sized.pool.kind not in NODE_POOL_KINDS:
+        if must_survive_zone_outage(self._design) and sized.pool.kind not in NODE_POOL_KINDS:
             # Both groups start in the first AZ, so only whole rounds keep the AZs balanced.
             on_demand = math.ceil(on_demand / self._zones) * self._zones
         return max(0, sized.count - on_demand)

@@ -39,6 +39,7 @@ from advisor.model.vocabulary import (
 from advisor.plan.facts import max_pods_of_type, uses_prefix_delegation
 from advisor.plan.node_templates import build_node_template
 from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.required_sizes import must_hold_peak, must_survive_zone_outage
 from advisor.plan.simulation import SchedulingModel, simulate_model
 from advisor.scheduling import NodeTemplate, PodSet, count_nodes_at_least, count_pods_per_node
 
@@ -56,7 +57,7 @@ _MAX_SMALL_NODES: Final = 12
 MAX_CLUSTER_NODES: Final = 5_000
 _SAMPLE_MARGIN: Final = 1.02
 _MAX_SIMULATIONS: Final = 300
-_SCREENING_ORDERS: Final = 30
+SCREENING_ORDERS: Final = 30
 """Enough random arrival orders to let a larger type win over one that passes only by luck."""
 _GPU_ROOT_GIB: Final = 128
 _IMAGE_GIB: Final = 20
@@ -90,8 +91,13 @@ class GroupSizer:
         *,
         general_purpose: bool = False,
         overheads: PackingOverheads | None = None,
+        orders: int = SCREENING_ORDERS,
     ) -> None:
-        """``general_purpose`` rules out instance types with less than 4 GiB for each vCPU."""
+        """``general_purpose`` rules out instance types with less than 4 GiB for each vCPU.
+
+        A size must pass up to ``orders`` random arrival orders.
+        """
+        self._orders = orders
         self._design, self._catalog = design, catalog
         self._general_purpose = general_purpose
         self._overheads = {} if overheads is None else overheads
@@ -142,7 +148,7 @@ class GroupSizer:
             cheapest = heapq.heappop(queue)
             model = SchedulingModel((), pod_sets, (cheapest.template,), ())
             sizes = ((group.name, cheapest.count),)
-            orders = 0 if cheapest.pool.kind in NODE_POOL_KINDS else _SCREENING_ORDERS
+            orders = 0 if cheapest.pool.kind in NODE_POOL_KINDS else self._orders
             verdict = simulate_model(model, sizes, self._survives_zone(group), orders)
             if not (failures := verdict.failures):
                 return cheapest
@@ -210,11 +216,11 @@ class GroupSizer:
 
     def _survives_zone(self, group: PodGroup) -> bool:
         zones = group.needs.zones or self._design.placement.zones
-        return self._design.goals.survive_zone_loss and len(zones) > 1
+        return must_survive_zone_outage(self._design) and len(zones) > 1
 
     def _get_sized_pods(self, group: PodGroup) -> tuple[PodSet, ...]:
         """Return the pods that the desired size must hold. Otherwise, the autoscaler adds nodes."""
-        return group.peak if self._design.goals.survive_zone_loss else group.now
+        return group.peak if must_hold_peak(self._design) else group.now
 
     def _adapt_pool(self, base: NodePool, group: PodGroup) -> NodePool:
         needs = group.needs

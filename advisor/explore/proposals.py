@@ -1,48 +1,38 @@
-"""Proposes designs for a workload and constraints: cheapest, most available and simplest."""
+"""Proposes designs for a workload and its requirements, and recommends one of them."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
-from functools import cache, partial
+from functools import cache
 from itertools import combinations
 from typing import Any, Final
 
 from advisor import presets
-from advisor.availability import budget_minutes
 from advisor.catalog import Catalog
-from advisor.cost import Line
 from advisor.decisions import describe_region_change
 from advisor.errors import AdvisorError
 from advisor.explore.by_platform import SearchContext
-from advisor.explore.fleets import Fleets, Pools, plan_fleets, with_node_groups
-from advisor.explore.group_sizing import SAMPLE_PODS, PackingOverheads
-from advisor.explore.platforms import apply_automatic_fixes
-from advisor.explore.ranking import Proposal, select_proposals
-from advisor.explore.requirements import DesignRequirements, NetworkAccess, PodRequests
-from advisor.explore.resizing import grow_node_groups
-from advisor.explore.search import DesignSearch
+from advisor.explore.candidates import (
+    Candidates,
+    repeat_search_thoroughly,
+    search_all_platforms,
+    search_platform,
+)
+from advisor.explore.confirmation import confirm_proposal
+from advisor.explore.group_sizing import PackingOverheads
+from advisor.explore.ranking import NOT_CHECKED, Proposal, recommend_proposal, select_proposals
+from advisor.explore.requirements import DesignRequirements, PodRequests
 from advisor.explore.starting_designs import (
     find_closest_workload_profile,
     iter_starting_designs,
     name_proposal_platform,
-    needs_one_nat_gateway,
-)
-from advisor.explore.unschedulable import UnschedulableWorkloadError
-from advisor.explore.variable_settings import (
-    MACHINES,
-    SettingOption,
-    VariableSetting,
-    list_variable_settings,
 )
 from advisor.model import paths
-from advisor.model.design import Design
 from advisor.plan.addresses import compute_ip_headroom
 from advisor.plan.capacity import compute_cluster_capacity
-from advisor.plan.simulation import Method, Verdict, simulate_design
 from advisor.plan.workloads import get_default_pod_requests
-from advisor.rules import Severity
 
 __all__ = [
     "Compromise",
@@ -52,7 +42,7 @@ __all__ = [
     "propose",
 ]
 
-_POOLS: Final = "nodes.pools"
+_BUDGET: Final = "the budget"
 _NOTABLY_CHEAPER: Final = Decimal("0.99")
 
 
@@ -90,6 +80,18 @@ class Proposals:
     """The largest pod that fits on a node of every proposal."""
     graviton_saving_usd: Decimal | None = None
     """What the cheapest proposal would save per month on arm64, if that was not chosen."""
+    best_by_platform: tuple[Proposal, ...] = ()
+    """The design to choose on each platform, whatever the budget. Only set if it was asked for."""
+
+    @property
+    def recommended(self) -> Proposal | None:
+        """The one of ``fitting`` to choose, whose ``reason`` says why; None if none fits."""
+        return next((each for each in self.fitting if each.reason), None)
+
+    @property
+    def closest(self) -> Proposal | None:
+        """If only the budget is missed: the cheapest design that meets all other requirements."""
+        return next((c.proposal for c in self.compromises if c.wishes == (_BUDGET,)), None)
 
     @property
     def contradiction(self) -> tuple[str, ...]:
@@ -98,37 +100,16 @@ class Proposals:
         return tuple(alone) if len(alone) > 1 else ()
 
 
-@dataclass(slots=True)
-class _Candidates:
-    """The Pareto-optimal designs of the platforms, before the budget is applied."""
+def propose(
+    wishes: DesignRequirements,
+    by: SearchContext,
+    *,
+    compare_graviton: bool = True,
+    every_platform: bool = False,
+) -> Proposals:
+    """Return designs that fit the workload, survive the required scenarios and have no errors.
 
-    on_demand: list[Proposal] = field(default_factory=list)
-    with_spot: list[Proposal] = field(default_factory=list)
-    exact: bool = True
-    unpriced: dict[str, Line] = field(default_factory=dict)
-    """For each platform without a fully priced design, its first unpriced line."""
-    unschedulable: dict[str, UnschedulableWorkloadError] = field(default_factory=dict)
-    rejected: dict[str, str] = field(default_factory=dict)
-    """For each platform whose designs all have errors, the first error."""
-    overheads: PackingOverheads = field(default_factory=dict)
-
-    def list_cheapest_by_platform(self) -> tuple[Proposal, ...]:
-        """Return the cheapest design of each platform, cheapest first."""
-        cheapest: dict[str, Proposal] = {}
-        for each in sorted((*self.on_demand, *self.with_spot), key=lambda p: p.found.figures):
-            cheapest.setdefault(each.platform, each)
-        return tuple(cheapest.values())
-
-    def describe_skipped_platforms(self) -> Iterator[str]:
-        """Yield a sentence for each platform without a design."""
-        yield from (f"Skipped {name}: {line.reason}." for name, line in self.unpriced.items())
-        for name, error in self.unschedulable.items():
-            yield f"Skipped {name}, which cannot run {error.reason}."
-        yield from (f"Skipped {name} because of {error}." for name, error in self.rejected.items())
-
-
-def propose(wishes: DesignRequirements, by: SearchContext) -> Proposals:
-    """Return designs that fit the workload and constraints and have no errors.
+    ``compare_graviton`` costs one more search, and ``every_platform`` a simulation per platform.
 
     Raises:
         UnschedulableWorkloadError: No platform can run one of the workloads.
@@ -144,22 +125,18 @@ def propose(wishes: DesignRequirements, by: SearchContext) -> Proposals:
         )
 
     @cache
-    def search(unpaid: DesignRequirements) -> _Candidates:
-        return _search_all_platforms(unpaid, by)
+    def search(unpaid: DesignRequirements) -> Candidates:
+        return search_all_platforms(unpaid, by)
 
     def affordable(wanted: DesignRequirements) -> tuple[Proposal, ...]:
         """Filter the search results by budget, so that every budget can reuse one search."""
-        candidates, limit = search(replace(wanted, budget_usd=None)), wanted.budget_usd
-        on_demand, with_spot = (
-            [p for p in each if limit is None or p.found.evaluation.bill.fits_budget(limit)]
-            for each in (candidates.on_demand, candidates.with_spot)
-        )
-        selected = select_proposals(on_demand, with_spot, wanted)
-        return tuple(_record_budget(_check_scheduling(p, wanted, by), limit, by) for p in selected)
+        return _select_confirmed(search(replace(wanted, budget_usd=None)), wanted, by)
 
-    fitting = affordable(wishes)
     searched = search(replace(wishes, budget_usd=None))
-    compromises = () if fitting else tuple(_find_compromises(wishes, affordable))
+    unconfirmed = searched.list_cheapest_by_platform()
+    fitting = affordable(wishes)
+    relaxations = _list_constraint_relaxations(wishes, solvable=bool(unconfirmed))
+    compromises = () if fitting else tuple(_find_compromises(wishes, relaxations, affordable))
     rooms = [room.times for p in fitting if (room := compute_ip_headroom(p.design, by.catalog))]
     return Proposals(
         fitting=fitting,
@@ -172,36 +149,57 @@ def propose(wishes: DesignRequirements, by: SearchContext) -> Proposals:
             *_describe_region(fitting or [each.proposal for each in compromises]),
             *searched.describe_skipped_platforms(),
         ),
+        best_by_platform=_choose_for_each_platform(searched, wishes, by) if every_platform else (),
         by_platform=searched.list_cheapest_by_platform(),
         max_pod=_find_max_pod(fitting, by.catalog),
-        graviton_saving_usd=_compute_graviton_saving(fitting[0], wishes, by, searched.overheads)
-        if fitting
+        graviton_saving_usd=_compute_graviton_saving(unconfirmed[0], wishes, by, searched.overheads)
+        if fitting and compare_graviton
         else None,
     )
 
 
-def _check_scheduling(
-    proposal: Proposal, wishes: DesignRequirements, by: SearchContext
-) -> Proposal:
-    """Simulate a proposal, and add the nodes that sizing from a sample of the pods missed."""
-    design, survive = proposal.design, wishes.survive_zone
-    estimate = not proposal.has_fixed_nodes and wishes.pods > SAMPLE_PODS
-    if estimate or not design.workload.shapes:
-        return replace(proposal, scheduling=Verdict(Method.BOUND))
-    simulate = partial(simulate_design, catalog=by.catalog, peak=survive, lose_zone=survive)
-    if simulate(design).fits is False:
-        pools = design.nodes.pools
-        running = with_node_groups(design, [p.model_copy(update={"min": p.desired}) for p in pools])
-        grown = grow_node_groups(running, by.catalog).nodes.pools
-        design = with_node_groups(
-            design,
-            [
-                new if old.min else new.model_copy(update={"min": 0})
-                for old, new in zip(pools, grown, strict=True)
-            ],
+def _select_confirmed(
+    candidates: Candidates, wishes: DesignRequirements, by: SearchContext
+) -> tuple[Proposal, ...]:
+    """Select the proposals within the budget.
+
+    A confirmation can add nodes, after which another candidate may win.
+    """
+    limit = wishes.budget_usd
+    while True:
+        on_demand, with_spot = (
+            [p for p in each if limit is None or p.evaluation.bill.fits_budget(limit)]
+            for each in (candidates.on_demand, candidates.with_spot)
         )
-        proposal = replace(proposal, found=replace(proposal.found, evaluation=by.evaluate(design)))
-    return replace(proposal, scheduling=simulate(design))
+        selected = select_proposals(on_demand, with_spot, wishes)
+        confirmed = tuple(_confirm(each, candidates, by) for each in selected)
+        pairs = zip(selected, confirmed, strict=True)
+        grown = [new.platform for old, new in pairs if new.found is not old.found]
+        if not grown:
+            return tuple(_record_budget(each, limit, by) for each in confirmed)
+        for platform in grown:
+            repeat_search_thoroughly(platform, replace(wishes, budget_usd=None), by, candidates)
+
+
+def _confirm(proposal: Proposal, candidates: Candidates, by: SearchContext) -> Proposal:
+    if proposal.scheduling is not NOT_CHECKED:
+        return proposal
+    confirmed = confirm_proposal(proposal, by)
+    candidates.substitute(proposal, replace(confirmed, titles=(), reason=""))
+    return confirmed
+
+
+def _choose_for_each_platform(
+    candidates: Candidates, wishes: DesignRequirements, by: SearchContext
+) -> tuple[Proposal, ...]:
+    every = [*candidates.on_demand, *candidates.with_spot]
+    choices = (
+        recommend_proposal([each for each in every if each.platform == cheapest.platform]).proposal
+        for cheapest in candidates.list_cheapest_by_platform()
+    )
+    return tuple(
+        _record_budget(_confirm(each, candidates, by), wishes.budget_usd, by) for each in choices
+    )
 
 
 def _find_max_pod(proposals: Sequence[Proposal], catalog: Catalog) -> PodRequests | None:
@@ -223,10 +221,10 @@ def _compute_graviton_saving(
     """Return how much less the platform of ``cheapest`` costs with Graviton; None if no less."""
     if wishes.graviton:
         return None
-    on_arm, candidates = replace(wishes, graviton=True), _Candidates(overheads=overheads)
+    on_arm, candidates = replace(wishes, graviton=True), Candidates(overheads=overheads)
     for design in iter_starting_designs(on_arm, by.catalog):
         if name_proposal_platform(design) == cheapest.platform:
-            _search_platform(design, on_arm, by, candidates)
+            search_platform(design, on_arm, by, candidates)
             break
     totals = [each.found.evaluation.bill.total for each in candidates.list_cheapest_by_platform()]
     total = cheapest.found.evaluation.bill.total
@@ -254,100 +252,37 @@ def _record_budget(proposal: Proposal, budget_usd: int | None, by: SearchContext
 
 
 def _find_compromises(
-    wishes: DesignRequirements, affordable: Callable[[DesignRequirements], tuple[Proposal, ...]]
+    wishes: DesignRequirements,
+    relaxations: dict[str, dict[str, Any]],
+    affordable: Callable[[DesignRequirements], tuple[Proposal, ...]],
 ) -> Iterator[Compromise]:
     """Yield the designs that fit after relaxing one constraint, or two if one is not enough."""
-    stated = {
-        name: given_up
-        for name, given_up in _list_constraint_relaxations(wishes).items()
-        if given_up
-    }
+    stated = {name: given_up for name, given_up in relaxations.items() if given_up}
     for count in (1, 2):
         found = False
         for names in combinations(stated, count):
             less = replace(wishes, **{k: v for name in names for k, v in stated[name].items()})
             for proposal in affordable(less)[:1]:
                 found = True
-                yield Compromise(names, proposal)
+                yield Compromise(names, replace(proposal, reason=""))
         if found:
             return
 
 
-def _list_constraint_relaxations(wishes: DesignRequirements) -> dict[str, dict[str, Any]]:
-    """Return the changes that relax each constraint; empty for a constraint that is not active."""
-    budget, percent = wishes.budget_usd, wishes.availability_percent
+def _list_constraint_relaxations(
+    wishes: DesignRequirements, *, solvable: bool
+) -> dict[str, dict[str, Any]]:
+    """Return the changes that relax each constraint; empty for a constraint that is not active.
+
+    If designs exist without a budget, a default availability target is not worth another search.
+    """
+    limits_choice = wishes.has_availability_target or not solvable
     return {
-        "the budget": {"budget_usd": None} if budget is not None else {},
-        "the availability": {"availability_percent": 90} if percent > 90 else {},
+        _BUDGET: {"budget_usd": None} if wishes.budget_usd is not None else {},
+        "the availability": {"availability_percent": 90}
+        if limits_choice and wishes.availability_percent > 90
+        else {},
         "surviving the loss of a zone": {"survive_zone": False} if wishes.survive_zone else {},
+        "the required scenarios": {"required_scenarios": ()} if wishes.required_scenarios else {},
         "the tool": {"tool": None} if wishes.tool else {},
     }
-
-
-def _search_all_platforms(wishes: DesignRequirements, by: SearchContext) -> _Candidates:
-    """Return the Pareto-optimal designs of every platform."""
-    candidates = _Candidates()
-    starts = tuple(iter_starting_designs(wishes, by.catalog))
-    for done, design in enumerate(starts):
-        by.progress(done, len(starts))
-        _search_platform(design, wishes, by, candidates)
-    if len(candidates.unschedulable) == len(starts):
-        raise next(iter(candidates.unschedulable.values()))
-    if len(candidates.unpriced) + len(candidates.unschedulable) == len(starts):
-        line = next(iter(candidates.unpriced.values()))
-        raise AdvisorError(
-            f"Cannot compare designs in {wishes.region}: {line.reason}.",
-            hint=f"Load the missing prices from AWS: {line.command}",
-        )
-    return candidates
-
-
-def _search_platform(
-    design: Design, wishes: DesignRequirements, by: SearchContext, candidates: _Candidates
-) -> None:
-    """Add the designs of one platform to ``candidates``, or the reason why it has none."""
-    platform = name_proposal_platform(design)
-    try:
-        fleets = plan_fleets(design, wishes, by.catalog, candidates.overheads)
-    except UnschedulableWorkloadError as error:
-        candidates.unschedulable[platform] = error
-        return
-    search = _build_search(fleets, wishes, by)
-    count = len(fleets.on_demand)
-    found = False
-    for options, proposals in (
-        (range(count), candidates.on_demand),
-        (range(count, count + len(fleets.with_spot)), candidates.with_spot),
-    ):
-        limited = search.limiting(MACHINES, options)
-        for each in limited.front() if options else ():
-            if not each.evaluation.findings.count(Severity.ERROR):
-                proposals.append(Proposal((), platform, each))
-                found = True
-        candidates.exact &= limited.exact
-    errors = [each for each in search.now.findings.fired if each.severity == Severity.ERROR]
-    if not found and search.now.bill.is_lower_bound:
-        candidates.unpriced[platform] = search.now.bill.unpriced[0]
-    elif not found and errors:
-        candidates.rejected[platform] = f"{errors[0].rule} {errors[0].title}"
-
-
-def _build_search(fleets: Fleets, wishes: DesignRequirements, by: SearchContext) -> DesignSearch:
-    """Create a search over the usual settings, in which the node groups change as a whole."""
-    start = by.evaluate(fleets.design)
-    start = apply_automatic_fixes(start, (), by.evaluate, by.rules, keep=("workload.", _POOLS))
-    fixed_nat = needs_one_nat_gateway(wishes) or wishes.network is NetworkAccess.ISOLATED
-    hold = {MACHINES, "pool-spot", *(["nat"] if fixed_nat else [])}
-    options = tuple(map(_build_fleet_option, (*fleets.on_demand, *fleets.with_spot)))
-    settings = (
-        VariableSetting(MACHINES, "Node groups", options),
-        *list_variable_settings(start.design, by.catalog, hold=hold),
-    )
-    most = budget_minutes(wishes.availability_percent / 100)
-    return DesignSearch(start, by.evaluate, by.catalog, by.rules, by.parameters, settings, most)
-
-
-def _build_fleet_option(pools: Pools) -> SettingOption:
-    label = " + ".join(f"{pool.desired} x {pool.instance_types[0]}" for pool in pools)
-    plain = [pool.model_dump(mode="json") for pool in pools]
-    return SettingOption(label, {_POOLS: plain}, {_POOLS: pools})

@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.model.design import Application, Workload
 from advisor.model.shapes import PodShape
-from advisor.model.vocabulary import Environment, Purchase, Tool
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
 from advisor.plan.resources import HOURS_PER_WEEK
 
 LARGEST_POD: Final = "largest pod"
@@ -72,6 +72,14 @@ class DesignRequirements:
     graviton: bool = False
     """Whether pods that select no CPU architecture can run on arm64."""
     network: NetworkAccess = NetworkAccess.PUBLIC
+    required_scenarios: tuple[ScenarioId, ...] = ()
+    """The failure scenarios to survive, besides the AZ outage of ``survive_zone``."""
+
+    @property
+    def has_availability_target(self) -> bool:
+        """Whether the availability target is higher than the default of the environment."""
+        default = complete_goals(self.environment, None, self.survive_zone, self.hours_per_week)
+        return self.availability_percent > default.availability_percent
 
     @property
     def part_time(self) -> bool:

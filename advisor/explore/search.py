@@ -13,6 +13,7 @@ import math
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, replace
+from itertools import islice
 from typing import Any, Final, NamedTuple
 
 from pydantic import ValidationError
@@ -31,6 +32,7 @@ from advisor.explore.variable_settings import MACHINES, VariableSetting
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.rules import RuleBook, Severity
+from advisor.scenarios import list_regressions
 
 Evaluator = Callable[[Design], Evaluation]
 
@@ -39,6 +41,8 @@ _REJECTIONS_BEFORE_RECOMPUTE: Final = 4
 """Rejections before the front is recomputed. Later points usually fail for the same reasons."""
 _PENDING_PODS: Final = "Pending pods"
 """Stands for the scheduling check among the rules that reject a design."""
+_MISSED_SCENARIO: Final = "missed scenario"
+"""Stands for the required scenarios among the rules that reject a design."""
 _MAX_SUBSPACES: Final = 1_000
 """The limit on subspaces while designs are excluded individually."""
 
@@ -77,6 +81,18 @@ class SearchResult:
     def figures(self) -> tuple[int, int, int]:
         """Cents per month, tenths of a minute of downtime per year, and self-managed components."""
         return compute_objectives(self.evaluation)
+
+
+def is_safe_saving(now: Evaluation, variant: SearchResult) -> bool:
+    """Return whether ``variant`` costs less than ``now``, and nothing gets worse.
+
+    No failure scenario may get worse, and neither the estimated downtime nor the number of
+    self-managed components may rise.
+    """
+    (cents, tenths, parts), figures = compute_objectives(now), variant.figures
+    if figures[0] >= cents or figures[1] > tenths or figures[2] > parts:
+        return False
+    return not list_regressions(now.scenarios, variant.evaluation.scenarios)
 
 
 def list_error_and_warning_rules(evaluation: Evaluation) -> set[str]:
@@ -150,6 +166,7 @@ class DesignSearch:
         self._most_cents = budget * 100 if budget is not None and kept else math.inf
         self._known: dict[frozenset[tuple[int, int]], _CandidateResult] = {}
         self._space = DesignSubspace()
+        self._required = [result.scenario.id for result in now.scenarios.required if result.met]
 
     def holding(self, knobs: Collection[str]) -> DesignSearch:
         """Return a copy of the search with ``knobs`` locked at their current values."""
@@ -185,8 +202,8 @@ class DesignSearch:
     def front(self) -> tuple[SearchResult, ...]:
         """Return the Pareto-optimal designs for cost, downtime and overhead, cheapest first.
 
-        No result adds an error or warning, or exceeds a budget that the original design meets. All
-        are fully priced, because a lower bound cannot be ranked.
+        No result adds an error or warning, or misses a budget or a required scenario that the
+        original design meets. All are fully priced, because a lower bound cannot be ranked.
         """
         if not self._tables.can_price:
             return ()
@@ -240,11 +257,18 @@ class DesignSearch:
         every = frozenset(range(len(self.knobs)))
         if self._check is not None and _PENDING_PODS in rules:
             return self._tables.dials.read_by(self._check.read_inputs, choice)
+        if _MISSED_SCENARIO in rules:
+            culprits = (knob for knob in every if self._misses_scenario_alone(knob, choice[knob]))
+            return frozenset(islice(culprits, 1)) or every
         read = [self._tables.read_by(rule, choice) for rule in rules]
         return min((each for each in read if each is not None), key=len, default=every)
 
+    def _misses_scenario_alone(self, knob: int, option: int) -> bool:
+        """Return whether one option misses a required scenario with all other settings as now."""
+        return bool(option) and _MISSED_SCENARIO in self._judged({knob: option}).rules
+
     def savings(self) -> tuple[SearchResult, ...]:
-        """Return the best one-setting and two-setting savings that add no downtime or overhead.
+        """Return the best safe savings that change one and two settings. See ``is_safe_saving``.
 
         The two-setting change is included only if it saves more.
         """
@@ -262,7 +286,7 @@ class DesignSearch:
             tables = self.tables
             for choice in SmallSavingsFinder(tables, options, self.completed).cheaper(count):
                 evaluated = self._judged(choice)
-                if evaluated.found is not None:
+                if evaluated.found is not None and is_safe_saving(self.now, evaluated.found):
                     return evaluated.found
                 if len(self.tables) > len(tables):
                     break
@@ -300,6 +324,8 @@ class DesignSearch:
                 self._rules[rule] = self._tables.rule(rule)
             except SearchTooLargeError:
                 self._rules[rule] = None
+        if not all(evaluation.scenarios[each].met for each in self._required):
+            new |= {_MISSED_SCENARIO}
         if new:
             return _CandidateResult(rules=new)
         if self._check is not None and not self._check.accepts(evaluation.design):

@@ -15,6 +15,7 @@ from advisor.explore.requirements import DesignRequirements, NetworkAccess
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Environment, NodeAutoscaler, Tool
+from advisor.plan.required_sizes import add_placeholder_pods
 from advisor.plan.workloads import SIZES, apply_workload_profile
 
 KARPENTER: Final = "EKS with Karpenter"
@@ -88,7 +89,7 @@ def iter_starting_designs(requirements: DesignRequirements, catalog: Catalog) ->
         if needs_one_nat_gateway(requirements):
             design = apply_decision(design, "nat", "single")
         design = _restrict_network(design, requirements.network)
-        yield paths.replace(design, requirements.workload)
+        yield add_placeholder_pods(paths.replace(design, requirements.workload))
 
 
 def _restrict_network(design: Design, network: NetworkAccess) -> Design:
@@ -116,6 +117,10 @@ def _list_preset_changes(requirements: DesignRequirements, *, managed: bool) -> 
         "goals.environment": requirements.environment.value,
         "goals.availability_percent": requirements.availability_percent,
         "goals.survive_zone_loss": requirements.survive_zone,
+        "goals.required_scenarios": [each.value for each in requirements.required_scenarios],
+        # The presets differ in these, and designs with different goals cannot be compared.
+        "goals.rpo_minutes": 60,
+        "goals.rto_minutes": 240,
         "workload.hours_per_week": requirements.hours_per_week,
     }
     if not managed:

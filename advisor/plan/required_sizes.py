@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Any
+from typing import Any, Final
 
 from advisor.catalog import Catalog
+from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.vocabulary import NodeAutoscaler
+from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
 from advisor.plan.node_groups import follows_pods
 from advisor.plan.traffic import worker_zones
+
+_ZONE_SCENARIOS: Final = frozenset({ScenarioId.ZONE, ScenarioId.ZONE_DEGRADED})
+_NO_GROWTH_SCENARIOS: Final = frozenset({ScenarioId.NO_LAUNCHES, ScenarioId.IMAGE_PULLS})
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,8 +66,8 @@ def compute_required_sizes(
 
     The desired size must fit the requests, and the maximum must fit the peak. To survive an AZ
     outage, the minimum must fit the peak without any one AZ, because launches may fail during the
-    outage. Without an autoscaler, the desired size must fit the peak. If ``growing`` names node
-    groups, all others keep their sizes.
+    outage. To survive without new nodes, it must fit the peak. Without an autoscaler, the desired
+    size must fit the peak. If ``growing`` names node groups, all others keep their sizes.
     """
     room = compute_cluster_capacity(design, catalog)
     if room is None:
@@ -78,6 +82,9 @@ def compute_required_sizes(
     fleets = []
     if must_survive_zone_outage(design):
         fleets.append(room.size_for_zone_outage())
+        least = dict(fleets[-1].sizes)
+    if must_survive_without_launches(design):
+        fleets.append(room.grow_to_fit(least, peak=True))
         least = dict(fleets[-1].sizes)
     usual = {pool.name: max(pool.desired, least[pool.name]) for pool in room.pools}
     fleets.append(room.grow_to_fit(usual, peak=alone))
@@ -103,7 +110,31 @@ def compute_size_increases(design: Design, catalog: Catalog) -> dict[str, Any]:
 def must_survive_zone_outage(design: Design) -> bool:
     """Return whether sizes must allow for an AZ outage. An import's placeholder is no such goal."""
     stated = not is_assumed(design.origin.assumed, "goals.survive_zone_loss")
-    return stated and design.goals.survive_zone_loss and len(worker_zones(design)) > 1
+    required = stated and design.goals.survive_zone_loss
+    listed = not _ZONE_SCENARIOS.isdisjoint(design.goals.required_scenarios)
+    return (required or listed) and len(worker_zones(design)) > 1
+
+
+def must_survive_without_launches(design: Design) -> bool:
+    """Return whether a required scenario keeps new nodes from launching or from starting pods."""
+    return not _NO_GROWTH_SCENARIOS.isdisjoint(design.goals.required_scenarios)
+
+
+def must_hold_peak(design: Design) -> bool:
+    """Return whether the nodes that always run must hold the peak."""
+    return must_survive_zone_outage(design) or must_survive_without_launches(design)
+
+
+def add_placeholder_pods(design: Design) -> Design:
+    """Return ``design`` with placeholder pods in its NodePools, if a scenario needs spare nodes."""
+    if not must_survive_without_launches(design):
+        return design
+    changes = {
+        f"nodes.pools[{index}].placeholder_pods": True
+        for index, pool in enumerate(design.nodes.pools)
+        if follows_pods(pool, design)
+    }
+    return paths.replace(design, changes) if changes else design
 
 
 def is_workload_assumed(design: Design) -> bool:

@@ -12,7 +12,13 @@ from advisor.model.vocabulary import Environment
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
 from advisor.plan.node_pools import apply_launched_counts
-from advisor.plan.required_sizes import compute_required_sizes, is_workload_assumed, resize_pool
+from advisor.plan.required_sizes import (
+    add_placeholder_pods,
+    compute_required_sizes,
+    is_workload_assumed,
+    must_hold_peak,
+    resize_pool,
+)
 
 _FEWEST_NODES: Final = 2
 """With one node, every node replacement stops all pods."""
@@ -36,6 +42,7 @@ def compute_resize_changes(
     """
     if is_workload_assumed(design) or lacks_karpenter_node_pools(design):
         return {}
+    original, design = design, add_placeholder_pods(design)
     capacity = compute_cluster_capacity(design, catalog)
     floors = _choose_smallest_sizes(design, capacity, keep) if capacity else {}
     if not floors:
@@ -51,17 +58,17 @@ def compute_resize_changes(
     for pool in design.nodes.pools:
         if pool.name in floors:
             size = required.sizes[pool.name]
-            scales_to_zero = not pool.min and not design.goals.survive_zone_loss
+            scales_to_zero = not pool.min and not must_hold_peak(design)
             least, most = 0 if scales_to_zero else size.desired, max(size.most, 2 * size.desired)
             resized = resize_pool(
                 resized, pool.name, pool.instance_types, least, size.desired, most
             )
     resized = apply_launched_counts(resized, catalog)
-    pairs = zip(design.nodes.pools, resized.nodes.pools, strict=True)
+    pairs = zip(original.nodes.pools, resized.nodes.pools, strict=True)
     return {
         f"nodes.pools[{index}].{field}": getattr(new, field)
         for index, (old, new) in enumerate(pairs)
-        for field in ("min", "desired", "max")
+        for field in ("min", "desired", "max", "placeholder_pods")
         if old.name in floors and getattr(new, field) != getattr(old, field)
     }
 

@@ -26,7 +26,7 @@ from advisor.plan.node_groups import follows_pods
 from advisor.plan.node_labels import UNKNOWN
 from advisor.plan.node_templates import build_node_templates, fits_auto_mode_default
 from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import must_survive_zone_outage, resize_pool
+from advisor.plan.required_sizes import must_hold_peak, must_survive_zone_outage, resize_pool
 from advisor.scheduling import (
     Node,
     NodeTemplate,
@@ -218,10 +218,10 @@ def grow_until_scheduled(design: Design, catalog: Catalog, *, orders: int = 0) -
     """
     fixed = design.autoscaling.engine == NodeAutoscaler.NONE
     checks: list[tuple[Size, bool, bool]] = [("desired", fixed, False), ("max", True, False)]
-    if must_survive_zone_outage(design):
+    if must_hold_peak(design):
         # A NodePool keeps no spare nodes, so its limit must allow for the replacements.
         elastic = any(follows_pods(pool, design) for pool in design.nodes.pools)
-        checks.insert(0, ("max" if elastic else "min", True, True))
+        checks.insert(0, ("max" if elastic else "min", True, must_survive_zone_outage(design)))
     for size, peak, lose_zone in checks:
         model = build_scheduling_model(design, catalog, peak=peak)
         if isinstance(model, str):

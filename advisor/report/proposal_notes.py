@@ -10,7 +10,9 @@ from advisor.explore.proposals import DesignRequirements, Proposal, Proposals
 from advisor.explore.starting_designs import needs_one_nat_gateway
 from advisor.model.text import printable
 from advisor.model.vocabulary import Architecture, OperatingSystem
+from advisor.plan.required_sizes import must_hold_peak, must_survive_zone_outage
 from advisor.plan.simulation import Method
+from advisor.report.text import format_count
 from advisor.scheduling import PendingCause
 
 _MAX_NAMES: Final = 3
@@ -40,9 +42,17 @@ def list_assumptions(wishes: DesignRequirements, found: Proposals) -> list[Assum
         (_describe_largest_pod(wishes, found), "--largest-pod"),
         (_describe_memory_ratio(wishes), "--load" if wishes.shapes else "--memory"),
         (_describe_spot(wishes, found), "--no-spot" if wishes.spot else "--spot"),
+        (_describe_availability_filter(wishes), "--availability"),
         (_describe_architecture(wishes, found), "--graviton"),
     ]
     return [Assumption(text, option) for text, option in rows if text]
+
+
+def _describe_availability_filter(wishes: DesignRequirements) -> str:
+    if not wishes.has_availability_target:
+        return ""
+    percent = f"{wishes.availability_percent:g}%"
+    return f"Designs are left out if {percent} is out of reach at assumed failure rates"
 
 
 def _describe_largest_pod(wishes: DesignRequirements, found: Proposals) -> str:
@@ -86,7 +96,13 @@ def list_scheduling_notes(wishes: DesignRequirements, found: Proposals) -> list[
     notes = [_describe_verdict(wishes, shown)]
     if unmodeled := shown.scheduling.unmodeled:
         notes.append(f"Not modeled: {_join_some(unmodeled, '; ')}.")
-    if not all(each.has_fixed_nodes for each in found.fitting):
+    elastic = [each for each in found.fitting if not each.has_fixed_nodes]
+    if any(pool.placeholder_pods for each in elastic for pool in each.design.nodes.pools):
+        notes.append(
+            "Karpenter and Auto Mode choose their nodes, so those are estimates. They keep spare "
+            "nodes only if you deploy placeholder pods, which their prices include."
+        )
+    elif elastic:
         spare = " and keep no spare nodes" if wishes.survive_zone else ""
         notes.append(f"Karpenter and Auto Mode choose their nodes{spare}, so those are estimates.")
     stateful = [shape.name for shape in wishes.shapes if shape.stateful]
@@ -100,11 +116,14 @@ def list_scheduling_notes(wishes: DesignRequirements, found: Proposals) -> list[
 
 def _describe_verdict(wishes: DesignRequirements, proposal: Proposal) -> str:
     verdict = proposal.scheduling
-    when = "at peak with any one AZ down" if wishes.survive_zone else "at the current replica count"
+    at_peak = must_hold_peak(proposal.design)
+    when = "at peak" if at_peak else "at the current replica count"
+    if must_survive_zone_outage(proposal.design):
+        when += " with any one AZ down"
     if verdict.method == Method.NOT_EVALUATED:
         return "Scheduling (not evaluated): the nodes hold the total requests."
     if verdict.method == Method.BOUND:
-        when = when if wishes.survive_zone else "and scale out for the peak"
+        when = when if at_peak and proposal.has_fixed_nodes else "and scale out for the peak"
         pods = "the requests of the pods" if wishes.shapes else "pods of average size"
         return f"Scheduling (bound): the nodes hold {pods} {when}."
     tied = (PendingCause.VOLUME, PendingCause.ZONE_SELECTOR)
@@ -114,7 +133,10 @@ def _describe_verdict(wishes: DesignRequirements, proposal: Proposal) -> str:
     if ruled := [each.name for each in verdict.pending if each.cause not in tied]:
         exceptions.append(f"pods whose spread rules need that AZ ({_join_some(ruled)})")
     but = f", except {' and '.join(exceptions)}" if exceptions else ""
-    return f"Scheduling (simulated): every pod runs {when}{but}."
+    note = f"Scheduling (simulated): every pod runs {when}{but}."
+    if verdict.random_orders:
+        note += f" Confirmed in {format_count(verdict.random_orders, 'random arrival order')}."
+    return note
 
 
 def _iter_node_group_notes(wishes: DesignRequirements, proposal: Proposal) -> Iterator[str]:

@@ -8,16 +8,18 @@ from datetime import date
 from typing import Any, Final
 
 from advisor.explore.proposals import Compromise, DesignRequirements, Proposal, Proposals
-from advisor.explore.ranking import MIN_PLATFORM_SAVING
+from advisor.explore.ranking import RECOMMENDED
 from advisor.model.design import Design
 from advisor.model.document import write_design
 from advisor.model.infrastructure import NodePool
 from advisor.model.text import printable
-from advisor.model.vocabulary import IpFamily, PoolKind, Purchase
-from advisor.plan.node_groups import place_desired_nodes
+from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
+from advisor.plan.node_groups import follows_pods, place_desired_nodes
 from advisor.plan.simulation import Verdict
 from advisor.report import downtime
 from advisor.report.proposal_notes import list_assumptions, list_scheduling_notes
+from advisor.report.scenario_matrix import build_scenario_matrix
+from advisor.report.scenarios import describe_result, scenario_data
 from advisor.report.search_results import (
     FIGURE_HEADER,
     TABLE_LEGEND,
@@ -25,9 +27,11 @@ from advisor.report.search_results import (
     format_figures,
     format_results_table,
 )
+from advisor.report.summary.screen import format_dollars
 from advisor.report.text import capitalize_first, format_count, format_table, wrap_text
-from advisor.report.totals import describe_totals, format_total, total_data
+from advisor.report.totals import describe_totals, format_monthly_total, format_total, total_data
 from advisor.rules import Severity
+from advisor.scenarios import load_scenarios
 
 SEARCH_SPACE: Final = (
     "The search is exact over the network, load balancer, volume and control plane settings of a "
@@ -48,6 +52,7 @@ _REQUIREMENT_LABELS: Final = {
     "the budget": "the budget",
     "the availability": "the availability target",
     "surviving the loss of a zone": "AZ failure tolerance",
+    "the required scenarios": "the required scenarios",
     "the tool": "the tool choice",
 }
 """Display labels for the requirement names, which are fixed JSON values."""
@@ -61,7 +66,7 @@ def label_requirements(names: Iterable[str], conjunction: str = "and") -> str:
 
 def label_goal(title: str) -> str:
     """Return the display label for a proposal title, which is a fixed JSON value."""
-    return {"safest": "most available", "least work": "least maintenance"}.get(title, title)
+    return {"safest": "most resilient", "least work": "least maintenance"}.get(title, title)
 
 
 def proposals_text(
@@ -85,24 +90,10 @@ def proposals_text(
         f'Traffic, log volume and Services come from the "{found.profile}" workload profile.'
     )
     lines.append("")
-    if found.fitting:
-        lines += _format_proposal_table(
-            [(", ".join(map(label_goal, each.titles)), each) for each in found.fitting]
-        )
-        if all("balanced" not in each.titles for each in found.fitting):
-            lines += wrap_text(
-                "No balanced option is listed: no design between the cheapest and the most "
-                "available one stands out."
-            )
-    else:
-        lines += wrap_text(f"No design meets all requirements. {explain_why_no_design_fits(found)}")
-        if found.compromises:
-            lines += _format_proposal_table(
-                [
-                    (f"without {label_requirements(each.wishes, 'or')}", each.proposal)
-                    for each in found.compromises
-                ]
-            )
+    for sentence in describe_outcome(wishes, found):
+        lines += wrap_text(sentence)
+    if titled := list_titled_proposals(found):
+        lines += ["", *_format_proposal_table(titled), "", *_format_scenarios(titled)]
     lines += [*_format_node_groups(found), *_format_platform_costs(found)]
     lines += _format_assumptions(wishes, found)
     for note in (*list_scheduling_notes(wishes, found), *describe_proposal_prices(wishes, found)):
@@ -114,6 +105,39 @@ def proposals_text(
     if found.fitting and saved is None:
         lines += wrap_text("To open or compare these designs, save them with --save NAME.")
     return "\n".join(lines) + "\n"
+
+
+def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
+    """Return a headline with the recommended or the closest design, and what explains it."""
+    if recommended := found.recommended:
+        price = format_monthly_total(recommended.evaluation.bill, format_dollars)
+        return [
+            f"Recommended: {describe_proposal_nodes(recommended)}, for {price}.",
+            recommended.reason,
+        ]
+    if found.closest is None or wishes.budget_usd is None:
+        return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]
+    bill = found.closest.evaluation.bill
+    headline = (
+        f"No design fits the budget of ${wishes.budget_usd:,}/month. The closest costs "
+        f"{format_monthly_total(bill, format_dollars)}, or "
+        f"{format_dollars(bill.total - wishes.budget_usd)} more."
+    )
+    return [headline, explain_why_no_design_fits(found)]
+
+
+def list_titled_proposals(found: Proposals) -> list[tuple[str, Proposal]]:
+    """Return the proposals or, if none fits, the compromises, each with the title of its row."""
+    titled = []
+    for proposal in found.fitting:
+        titles = dict.fromkeys(
+            (RECOMMENDED, *proposal.titles) if proposal.reason else proposal.titles
+        )
+        titled.append((capitalize_first(", ".join(map(label_goal, titles))), proposal))
+    return titled or [
+        (f"Without {label_requirements(each.wishes, 'or')}", each.proposal)
+        for each in found.compromises
+    ]
 
 
 def describe_request_estimates(found: Proposals, guessed: Mapping[str, int]) -> str:
@@ -144,15 +168,17 @@ def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> li
 
 
 def describe_requirements(wishes: DesignRequirements) -> str:
-    """List the workload, Region, budget and availability target in one phrase."""
+    """List the workload, Region, budget and required scenarios in one phrase."""
     budget = f", budget ${wishes.budget_usd:,}/month" if wishes.budget_usd else ""
-    zone = ", tolerating the loss of any one AZ" if wishes.survive_zone else ""
+    required = {*wishes.required_scenarios, *([ScenarioId.ZONE] if wishes.survive_zone else [])}
+    titles = [each.short_title for each in load_scenarios().values() if each.id in required]
+    scenarios = f"; must survive: {', '.join(titles)}" if titles else ""
     volumes = f", {wishes.volumes_gib:,} GiB of volumes" if wishes.volumes_gib else ""
     return (
         f"{wishes.pods:,} pod{'' if wishes.pods == 1 else 's'} requesting "
         f"{wishes.vcpus:,g} vCPU{'' if wishes.vcpus == 1 else 's'} "
-        f"and {round(float(wishes.memory_gib), 2):,g} GiB{volumes} in {wishes.region}{budget}, "
-        f"{wishes.availability_percent:g}% availability{zone}"
+        f"and {round(float(wishes.memory_gib), 2):,g} GiB{volumes} in {wishes.region}{budget}"
+        f"{scenarios}"
     )
 
 
@@ -165,6 +191,8 @@ def explain_why_no_design_fits(found: Proposals) -> str:
         )
     if not found.compromises:
         return "Relaxing any one or two requirements does not help."
+    if found.compromises[0].wishes == ("the required scenarios",):
+        return "Only the required scenarios cannot be met:"
     if len(found.compromises[0].wishes) > 1:
         return "You need to relax two requirements:"
     return f"The only blocking requirement is {label_requirements(found.compromises[0].wishes)}:"
@@ -217,10 +245,21 @@ def _format_proposal_table(proposals: Sequence[tuple[str, Proposal]]) -> list[st
     """Return a table with one row for each titled proposal."""
     cells = format_figures([proposal.found for _, proposal in proposals])
     rows = [
-        (capitalize_first(title), *row, describe_proposal_nodes(proposal))
-        for (title, proposal), row in zip(proposals, cells, strict=True)
+        (f"{number}  {title}", *row, describe_proposal_nodes(proposal))
+        for number, ((title, proposal), row) in enumerate(zip(proposals, cells, strict=True), 1)
     ]
     return format_results_table([*FIGURE_HEADER, *rows], right=(1, 2, 3, 4))
+
+
+def _format_scenarios(proposals: Sequence[tuple[str, Proposal]]) -> list[str]:
+    """Return the result and cause of each scenario that is required or tells the designs apart."""
+    matrix = build_scenario_matrix([proposal.evaluation for _, proposal in proposals])
+    lines = []
+    for row in matrix.rows:
+        lines.append(f"{row.title}:")
+        for number, result in enumerate(row.results, 1):
+            lines += wrap_text(f"{number}  {describe_result(result)}", "  ", hanging="   ")
+    return lines + [line for note in matrix.notes for line in wrap_text(note.removeprefix("* "))]
 
 
 def describe_proposal_nodes(proposal: Proposal) -> str:
@@ -229,7 +268,7 @@ def describe_proposal_nodes(proposal: Proposal) -> str:
     counts: Counter[str] = Counter()
     for pool in design.nodes.pools:
         counts[pool.instance_types[0]] += pool.desired
-    nodes = " + ".join(f"{count:,} x {name}" for name, count in counts.most_common())
+    nodes = " + ".join(f"{count:,} x {name}" for name, count in (+counts).most_common())
     if len(counts) > _MAX_LISTED_TYPES:
         nodes = f"{counts.total():,} nodes in {len(design.nodes.pools)} groups"
     spot = sum(_count_spot_nodes(pool, design) for pool in design.nodes.pools)
@@ -241,13 +280,20 @@ def describe_node_group(pool: NodePool, design: Design) -> str:
     """Return a node group's size, instance types, capacity type and placement constraints."""
     first, *others = pool.instance_types
     spot = _count_spot_nodes(pool, design)
-    mix = "Spot" if spot == pool.desired else f"{spot:,} Spot" if spot else "On-Demand"
+    mix = (
+        "Spot"
+        if spot == pool.desired and pool.spot_percent
+        else f"{spot:,} Spot"
+        if spot
+        else "On-Demand"
+    )
     parts = [
         f"{pool.desired:,} x {first}",
         f"or {format_count(len(others), 'other type')}" if others else "",
         _KIND_LABELS.get(pool.kind, ""),
         mix,
-        f"scales from {pool.min:,} to {pool.max:,}",
+        f"scales from {0 if follows_pods(pool, design) else pool.min:,} to {pool.max:,}",
+        "kept running by placeholder pods" if pool.placeholder_pods else "",
         "always on" if pool.always_on else "",
         f"{pool.root.size_gib:,} GiB root volume" if pool.kind != PoolKind.AUTO_MODE else "",
         *pool.zones,
@@ -294,12 +340,8 @@ def _format_platform_costs(found: Proposals) -> list[str]:
         (format_total(each.found.evaluation.bill), describe_proposal_nodes(each))
         for each in found.by_platform
     ]
-    note = (
-        "Managed node groups are preferred, or Karpenter and Auto Mode for large and part-time "
-        f"clusters. Another platform is proposed if it saves at least {MIN_PLATFORM_SAVING:.0%}."
-    )
     table = format_table(rows, right=(0,), indent="  ")
-    return ["", "Lowest monthly cost on each platform:", *table, *wrap_text(note)]
+    return ["", "Lowest monthly cost on each platform:", *table]
 
 
 def proposals_data(
@@ -322,6 +364,7 @@ def proposals_data(
             "budget_usd": wishes.budget_usd,
             "availability_percent": wishes.availability_percent,
             "survive_zone": wishes.survive_zone,
+            "required_scenarios": [each.value for each in wishes.required_scenarios],
             "tool": wishes.tool.value if wishes.tool else None,
             "commitment": wishes.commitment.value,
             "node_fee_usd": wishes.node_fee_usd,
@@ -358,7 +401,10 @@ def _serialize_proposal(proposal: Proposal) -> dict[str, Any]:
     evaluation = proposal.found.evaluation
     return {
         "best_in": list(proposal.titles),
+        "recommended": bool(proposal.reason),
+        "reason": proposal.reason or None,
         "platform": proposal.platform,
+        "scenarios": [scenario_data(result) for result in evaluation.scenarios],
         **figures_data(proposal.found.figures),
         **total_data(evaluation.bill),
         "serving_minutes_per_year": round(evaluation.availability.serving.estimate.base, 1),
@@ -389,5 +435,6 @@ def _serialize_verdict(verdict: Verdict) -> dict[str, Any]:
             {"workload": each.name, "pods": each.pending, "cause": each.cause.value}
             for each in verdict.pending
         ],
+        "random_orders": verdict.random_orders,
         "unmodeled": list(verdict.unmodeled),
     }

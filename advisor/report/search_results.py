@@ -25,6 +25,8 @@ from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.required_sizes import is_workload_assumed
 from advisor.report import downtime
 from advisor.report.findings import format_design_header
+from advisor.report.scenario_matrix import describe_budget_fit, describe_scenario_changes
+from advisor.report.scenarios import scenario_data, summarize_scenarios
 from advisor.report.scheduling import loaded_workload_data
 from advisor.report.text import (
     DEFAULT_WIDTH,
@@ -45,6 +47,7 @@ from advisor.report.totals import (
     total_data,
 )
 from advisor.rules import Severity
+from advisor.scenarios import list_regressions
 
 _GAP: Final = 2
 _MIN_TEXT_COLUMN_WIDTH: Final = 20
@@ -52,9 +55,8 @@ INTERRUPTED: Final = (
     "Search interrupted. The results are partial and omit the remaining platforms and Regions."
 )
 TABLE_LEGEND: Final = (
-    "Downtime is total workload downtime, API is Kubernetes API downtime, and Self-managed "
-    "counts the components that your team operates. The search compares the design-dependent "
-    "downtime of workload, API and data combined."
+    "Downtime (of the workloads) and API (downtime of the Kubernetes API) are estimates that rest "
+    "on assumed failure rates. Self-managed counts the components that your team operates."
 )
 FIGURE_HEADER: Final = (
     ("", "Cost", "Downtime", "API", "Self-", ""),
@@ -75,6 +77,7 @@ def explore_result_text(
         *format_design_header(now, reference),
         "",
         *wrap_text(f"Cost: {format_total(now.bill)}/month"),
+        *wrap_text(summarize_scenarios(now.scenarios)),
         *wrap_text(downtime.format_labelled_headline(now.availability)),
         *wrap_text(downtime.format_api_downtime(now.availability)),
         f"Self-managed components: {len(now.own_work)}",
@@ -94,7 +97,7 @@ def explore_result_text(
         lines += ["", *_format_savings(now, fronts)]
     number = sum(len(front.savings) for front in fronts)
     for front in fronts:
-        lines += ["", *_format_pareto_front(front, number)]
+        lines += ["", *_format_pareto_front(now, front, number)]
         number += len(front.points)
     if left_out:
         remark = f"Regions skipped because they have no instance prices: {', '.join(left_out)}."
@@ -110,10 +113,10 @@ def _format_savings(now: Evaluation, fronts: Sequence[PlatformFront]) -> list[st
         return wrap_text("No saving can be confirmed while prices are missing.")
     if not found:
         return wrap_text(
-            "No combination of one or two changes lowers the cost without adding downtime or "
-            "self-managed components."
+            "No combination of one or two changes lowers the cost without making the design less "
+            "resilient or adding self-managed components."
         )
-    lines = wrap_text("Potential savings with no added downtime or self-managed components:")
+    lines = wrap_text("Safe savings (no failure scenario gets worse, no added components):")
     for number, (front, saving) in enumerate(found, 1):
         moved = front.region != now.design.placement.region
         there = f" in {front.region}" if moved else ""
@@ -133,11 +136,13 @@ def _list_search_notes(now: Evaluation, fronts: Sequence[PlatformFront]) -> Iter
     """Yield the notes that apply to the whole search."""
     if best := find_cheapest_without_regression(now, fronts):
         yield (
-            f"Design {list_designs_in_display_order(fronts).index(best) + 1} is the cheapest with "
-            f"no added downtime or "
-            f"self-managed components. It saves "
+            f"Design {list_designs_in_display_order(fronts).index(best) + 1} is the largest safe "
+            f"saving: "
             f"{format_cents(compute_objectives(now)[0] - best.figures[0])}/month."
         )
+    variants = [each.evaluation for each in list_designs_in_display_order(fronts)]
+    if budget := describe_budget_fit(now, variants):
+        yield budget
     yield from list_settings_not_varied(now.design)
     if untabled := sorted({rule for front in fronts for rule in front.untabled}):
         yield (
@@ -216,7 +221,7 @@ def list_designs_in_display_order(fronts: Sequence[PlatformFront]) -> list[Searc
     ]
 
 
-def _format_pareto_front(front: PlatformFront, before: int) -> list[str]:
+def _format_pareto_front(now: Evaluation, front: PlatformFront, before: int) -> list[str]:
     where = f"{front.platform} in {front.region}"
     if not front.points and front.now.bill.is_lower_bound:
         return wrap_text(f"{where}: no design can be ranked. {describe_unpriced(front.now.bill)}")
@@ -234,6 +239,8 @@ def _format_pareto_front(front: PlatformFront, before: int) -> list[str]:
         own = [turn.short for knob, turn in turns.items() if knob not in common]
         own += list_price_caveats(point.evaluation.bill)
         own += _list_data_change(front.now, point.evaluation)
+        if (changes := describe_scenario_changes(now, point.evaluation)) != "same":
+            own.append(changes)
         rows.append((str(before + 1 + position), *cells[position], ", ".join(own)))
     lines += format_results_table(rows, right=(0, 1, 2, 3, 4), indent="  ")
     if front.brings:
@@ -352,7 +359,10 @@ def explore_result_data(
         "as_of": now.today.isoformat(),
         "now": figures_data(compute_objectives(now))
         | total_data(now.bill)
-        | {"workload_downtime": downtime.headline_data(now.availability)},
+        | {
+            "workload_downtime": downtime.headline_data(now.availability),
+            "scenarios": [scenario_data(result) for result in now.scenarios],
+        },
         "behind_the_front_usd": str(Decimal(compute_objectives(now)[0] - best.figures[0]) / 100)
         if best
         else "0",
@@ -389,6 +399,11 @@ def serialize_alternative(found: SearchResult, now: Evaluation, number: int) -> 
             {"knob": t.knob, "question": t.title, "from": t.before, "to": t.after}
             for t in found.turned
         ],
+        "scenarios": {r.scenario.id.value: r.outcome.value for r in found.evaluation.scenarios},
+        "worse_scenarios": [
+            change.scenario.id.value
+            for change in list_regressions(now.scenarios, found.evaluation.scenarios)
+        ],
         "cautions": list(found.cautions),
         "findings": {s.value: found.evaluation.findings.count(s) for s in Severity},
     }
@@ -396,7 +411,18 @@ def serialize_alternative(found: SearchResult, now: Evaluation, number: int) -> 
 
 def describe_workload(load: WorkloadTotals) -> list[str]:
     """Describe a workload that was read from manifests; empty if it was given as numbers."""
-    return [*(_summarize_applications(load) if load.applications else ()), *describe_gaps(load)]
+    applications = _summarize_applications(load) if load.applications else ()
+    return [*applications, *_describe_unused_parts(load)]
+
+
+def _describe_unused_parts(load: WorkloadTotals) -> list[str]:
+    unused = describe_gaps(load)
+    if any(each["kind"] == "NodePool" for each in load.node_pools):
+        unused.append(
+            "The proposals do not use the NodePools in the manifests. To price the nodes that they "
+            "launch, run cost with the same --load options."
+        )
+    return unused
 
 
 def workload_data(load: WorkloadTotals) -> dict[str, Any]:
@@ -406,7 +432,7 @@ def workload_data(load: WorkloadTotals) -> dict[str, Any]:
     return {
         **loaded_workload_data(load),
         "peak_factor": load.peak_factor,
-        "not_used": describe_gaps(load),
+        "not_used": _describe_unused_parts(load),
         "applications": [
             {
                 "name": each.name,

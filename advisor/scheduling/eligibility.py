@@ -17,8 +17,17 @@ def is_eligible(shape: PodShape, template: NodeTemplate) -> bool:
 
 def list_eligible_zones(shape: PodShape, template: NodeTemplate) -> tuple[str, ...]:
     """Return the AZs in which the pods may use the nodes of a node group."""
-    if not tolerates(shape, template.taints):
+    if template.taints and not tolerates(shape, template.taints):
         return ()
+    if not shape.node_affinity:
+        # The usual case, which a search asks about thousands of times.
+        for requirement in shape.node_selector:
+            if requirement.key in ZONE_LABELS:
+                break
+            if not meets(requirement, template, ""):
+                return ()
+        else:
+            return template.zones
     return tuple(zone for zone in template.zones if selects(shape, template, zone))
 
 

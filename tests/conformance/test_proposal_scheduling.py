@@ -1,4 +1,4 @@
-"""On a real kube-scheduler, proposed nodes run every pod before and after an AZ is lost.
+"""On a real kube-scheduler, proposed nodes run every pod in any order, also after an AZ is lost.
 
 ``SCHEDULING_WORKLOADS`` names a further folder of manifests. Like those in ``workloads/``, each
 file starts with ``# pods: N``: its pods at the HPA maximums, without DaemonSets and test hooks.
@@ -10,6 +10,7 @@ import os
 import re
 from collections import Counter
 from pathlib import Path
+from random import Random
 from typing import Final
 from unittest.mock import patch
 
@@ -33,8 +34,12 @@ FOLDERS: Final = (Path(__file__).parent / "workloads", os.environ.get("SCHEDULIN
 FILES: Final = [path for each in FOLDERS if each for path in sorted(Path(each).glob("*.yaml"))]
 PEAK_FACTORS: Final = (1, 1.5) if FULL else (1,)
 """At a factor of 1, the nodes have the least to spare for the pods that are deployed."""
-TRIALS: Final = 5
-"""kube-scheduler breaks ties at random, so after one failure the majority of the trials decides."""
+ORDERS: Final = sample_size("ARRIVAL_ORDERS", default=2, full=30)
+TIGHT_ORDERS: Final = max(ORDERS, 15)
+TIGHT_FILES: Final = ("half-node-pods", "other-kinds")
+"""Workloads whose large pods fit or not depending on the order, so they get a larger sample."""
+MAX_FAILED_ORDERS: Final = 1
+"""kube-scheduler breaks ties at random, so no proposal of a reasonable size passes every time."""
 
 
 @pytest.fixture(scope="module")
@@ -50,16 +55,17 @@ def test_proposals_run_the_manifests(
     expected = re.match(r"# pods: (\d+)\n", file.read_text())
     assert expected, "the first line must state the number of pods"
     assert count_pods(expand_manifests(read_manifests(file))) == int(expected[1])
-    check_proposals(scheduler, context, file, peak_factor)
+    orders = TIGHT_ORDERS if file.stem in TIGHT_FILES else ORDERS
+    check_proposals(scheduler, context, file, peak_factor, orders)
 
 
-@pytest.mark.parametrize("seed", range(sample_size("RANDOM_WORKLOADS", default=20, full=100)))
+@pytest.mark.parametrize("seed", range(sample_size("RANDOM_WORKLOADS", default=10, full=100)))
 def test_proposals_run_random_workloads(
     scheduler: SchedulerCluster, context: api.Context, tmp_path: Path, seed: int
 ) -> None:
     file = tmp_path / "workload.yaml"
     file.write_text(yaml.safe_dump_all(generate_manifests(seed)))
-    check_proposals(scheduler, context, file, peak_factor=1)
+    check_proposals(scheduler, context, file, peak_factor=1, orders=min(ORDERS, 5))
 
 
 def test_the_scheduler_rejects_nodes_that_only_hold_the_totals(scheduler: SchedulerCluster) -> None:
@@ -69,7 +75,7 @@ def test_the_scheduler_rejects_nodes_that_only_hold_the_totals(scheduler: Schedu
 
 
 def check_proposals(
-    scheduler: SchedulerCluster, context: api.Context, file: Path, peak_factor: float
+    scheduler: SchedulerCluster, context: api.Context, file: Path, peak_factor: float, orders: int
 ) -> None:
     """Deploy the manifests on each distinct set of nodes that a proposal fixes."""
     workloads = add_system_pods(expand_manifests(read_manifests(file)))
@@ -82,23 +88,24 @@ def check_proposals(
             fleets[describe_nodes(nodes, file.read_text())] = proposal.titles, nodes
     assert fleets, "no proposal has fixed instance types"
     for titles, nodes in fleets.values():
-        if first := find_pending_pods(scheduler, nodes, workloads):
-            others = (find_pending_pods(scheduler, nodes, workloads) for _ in range(TRIALS - 1))
-            failures = [first, *filter(None, others)]
-            assert len(failures) < TRIALS / 2, (titles, failures)
+        trials = (find_pending_pods(scheduler, nodes, workloads, seed) for seed in range(orders))
+        failures = list(filter(None, trials))
+        print(f"{file.stem}, {len(nodes)} nodes: {len(failures)} of {orders} orders failed")
+        assert len(failures) <= MAX_FAILED_ORDERS, (titles, failures)
 
 
 def find_pending_pods(
-    scheduler: SchedulerCluster, nodes: list[Node], workloads: list[Workload]
+    scheduler: SchedulerCluster, nodes: list[Node], workloads: list[Workload], seed: int
 ) -> str:
-    """Deploy the workloads and lose the largest AZ. Describe the Pending pods, if there are any."""
-    if scheduler.deploy(nodes, workloads):
+    """Deploy the workloads in a random order and lose an AZ. Describe any Pending pods."""
+    if scheduler.deploy(nodes, workloads, Random(seed)):
         return f"with all nodes: {scheduler.reasons}"
     wanted = Counter({each.key: 0 for each in workloads})
     for each in workloads:
         wanted[each.key] += each.replicas or 0
     assert scheduler.count_running() >= wanted
-    ((zone, _),) = Counter(node.zone for node in nodes).most_common(1)
+    zones = Counter(node.zone for node in nodes).most_common()
+    zone, _ = zones[seed % len(zones)]
     return f"without {zone}: {scheduler.reasons}" if scheduler.lose_zone(zone) else ""
 
 

@@ -74,7 +74,8 @@ async def test_a_variant_is_looked_at_and_taken(
         await pilot.press("v")
         text = await until(pilot, lambda text: "best trade-offs among 2 designs" in text)
         assert "one per zone → one for all" in text
-        assert "◉ Current design" in text
+        assert "Current design: $2,351/month" in text
+        assert "worse: AZ down (required)" in text
         await pilot.press("h")
         assert "Settings that variants may change" in await settled(pilot)
         await pilot.press("tab")
@@ -97,7 +98,7 @@ async def test_a_line_of_the_bill_sets_the_answer_behind_it_free(
 
     def fronts(now: Evaluation, free: object, hold: object) -> list[PlatformFront]:
         freed.append(free)
-        points = (replace(found, evaluation=now), found)
+        points = (found, replace(found, evaluation=now, turned=()))
         return [PlatformFront("kops", "eu-central-1", now, points, (), ("nat",), 2, True)]
 
     explore_by(monkeypatch, fronts)
@@ -112,7 +113,9 @@ async def test_a_line_of_the_bill_sets_the_answer_behind_it_free(
         text = await until(pilot, lambda text: "best trade-offs among 2 designs" in text)
         assert freed == [("nat",)]
         assert "also varying: NAT gateways" in text
-        assert "/month" in text.splitlines()[7], "the scatter is there on a small terminal, too"
+        assert "min/yr" not in "".join(text.splitlines()[:8])
+        await pilot.press("right")
+        assert "one per zone → one for all" not in await settled(pilot)
         await pilot.press("left")
         assert "one per zone → one for all" in await settled(pilot), "the cheaper one"
 

@@ -1,4 +1,4 @@
-"""Summarize the results of ``explore`` and ``propose``."""
+"""Summarize the results of ``explore``."""
 
 from __future__ import annotations
 
@@ -7,27 +7,15 @@ from typing import Final
 
 from advisor.actions.explore import ExplorationResult
 from advisor.actions.load import Cluster
-from advisor.actions.propose import ProposalResult
 from advisor.evaluate import Evaluation
 from advisor.explore import PlatformFront, SearchResult, find_cheapest_without_regression
-from advisor.explore.proposals import Proposal
+from advisor.explore.by_platform import list_distinct_points
 from advisor.model.text import printable
-from advisor.report import downtime
-from advisor.report.proposal_notes import list_assumptions, list_scheduling_notes
-from advisor.report.proposals import (
-    describe_proposal_nodes,
-    describe_proposal_prices,
-    describe_request_estimates,
-    describe_requirements,
-    explain_why_no_design_fits,
-    label_goal,
-    label_requirements,
-    list_proposal_warnings,
-)
+from advisor.report.scenario_matrix import describe_budget_fit, describe_scenario_changes
+from advisor.report.scenarios import summarize_scenarios
 from advisor.report.search_results import (
     INTERRUPTED,
     describe_scheduling_check,
-    describe_workload,
     list_designs_in_display_order,
     list_price_caveats,
 )
@@ -40,8 +28,8 @@ from advisor.report.summary.screen import (
     format_dollars,
     join_blocks,
 )
-from advisor.report.text import capitalize_first, format_count, join_words
-from advisor.report.totals import describe_total, format_monthly_total, format_total
+from advisor.report.text import format_count, join_words
+from advisor.report.totals import describe_total, format_total
 
 _MAX_SAVINGS: Final = 4
 _MAX_TRADE_OFFS: Final = 6
@@ -59,8 +47,8 @@ def summarize_exploration(cluster: Cluster, result: ExplorationResult, screen: S
     header = [
         *screen.wrap(_describe_best_saving(now, best, numbers, result), Style.BOLD),
         *screen.wrap(
-            f"{printable(cluster.name)} now: {format_total(now.bill, format_dollars)}/month, "
-            f"workload downtime {downtime.format_headline(now.availability)}."
+            f"{printable(cluster.name)} now: {format_total(now.bill, format_dollars)}/month. "
+            f"{summarize_scenarios(now.scenarios)}"
         ),
         *screen.wrap_each(describe_total(now.bill)),
     ]
@@ -79,6 +67,7 @@ def summarize_exploration(cluster: Cluster, result: ExplorationResult, screen: S
     hidden = len(designs) - len(savings) - len(trade_offs)
     advised = {numbers[id(each)]: each for each in (best, *(s for _, s in savings)) if each}
     notes = [
+        describe_budget_fit(now, [each.evaluation for each in designs]),
         *_describe_cautions(advised),
         describe_scheduling_check(now.design),
         *_list_exploration_notes(result, [front for front, _ in trade_offs]),
@@ -87,11 +76,13 @@ def summarize_exploration(cluster: Cluster, result: ExplorationResult, screen: S
     hints = [f"Add -v for {more}the changes in each design.", "To save one, add --take N -o NAME."]
     return join_blocks(
         header,
-        screen.format_table(("N", "Saves", "Change with no added downtime"), saving_rows, (0, 1))
+        screen.format_table(
+            ("N", "Saves", "Change that makes no scenario worse"), saving_rows, (0, 1)
+        )
         if savings
         else [],
         screen.format_table(
-            ("N", "Per month", "Downtime", "Self-managed", "Platform"), trade_off_rows, (0, 1, 2, 3)
+            ("N", "Per month", "Scenarios", "Self-managed", "Platform"), trade_off_rows, (0, 1, 3)
         )
         if trade_offs
         else [],
@@ -105,14 +96,14 @@ def _describe_best_saving(
     if best is not None:
         saved = format_dollars(now.bill.total - best.evaluation.bill.total)
         return (
-            f"Design {numbers[id(best)]} saves {saved}/month with no added downtime or "
-            "self-managed components."
+            f"Design {numbers[id(best)]} saves {saved}/month. No failure scenario gets worse, and "
+            "it adds no self-managed component."
         )
     if now.bill.is_lower_bound:
         return "No saving can be confirmed while prices are missing."
     if not result.complete:
         return "No saving was found before the interruption."
-    return "No alternative costs less without adding downtime or self-managed components."
+    return "No saving is safe: every cheaper alternative is less resilient or more work to operate."
 
 
 def _describe_cautions(designs: Mapping[str, SearchResult]) -> Iterator[str]:
@@ -131,11 +122,11 @@ def _describe_cautions(designs: Mapping[str, SearchResult]) -> Iterator[str]:
 def _select_trade_offs(
     fronts: Sequence[PlatformFront], best: SearchResult | None
 ) -> list[tuple[PlatformFront, SearchResult]]:
-    """Select ``best``, then each platform's cheapest and most available design, up to a limit."""
+    """Select ``best``, then each platform's cheapest and most resilient design, up to a limit."""
     ranked = sorted((each for each in fronts if each.points), key=_get_lowest_cost)
     candidates = [point for front in ranked for point in front.points if point is best]
     candidates += [min(front.points, key=lambda each: each.figures[0]) for front in ranked]
-    candidates += [min(front.points, key=lambda each: each.figures[1]) for front in ranked]
+    candidates += [list_distinct_points(front)[-1] for front in ranked]
     chosen = list(dict.fromkeys(map(id, candidates)))[:_MAX_TRADE_OFFS]
     return [(front, point) for front in fronts for point in front.points if id(point) in chosen]
 
@@ -161,11 +152,12 @@ def _build_trade_off_row(
     front: PlatformFront, point: SearchResult, number: str, now: Evaluation
 ) -> Row:
     found = point.evaluation
+    changes = describe_scenario_changes(now, found)
     moved = [front.region] if front.region != now.design.placement.region else []
     return (
         number,
         format_total(found.bill, format_dollars),
-        downtime.format_short_headline(found.availability),
+        Cell(changes, Style.WARNING if changes.startswith("worse") else Style.PLAIN),
         str(len(found.own_work)),
         ", ".join([front.platform, *moved, *list_price_caveats(found.bill)]),
     )
@@ -183,56 +175,3 @@ def _list_exploration_notes(result: ExplorationResult, shown: Sequence[PlatformF
     if not all(front.exact for front in result.fronts):
         notes.append(_INCOMPLETE)
     return notes
-
-
-def summarize_proposals(result: ProposalResult, screen: Screen, *, saved: bool) -> str:
-    """Render the proposals or, if none fits, the result of relaxing each requirement."""
-    found, requirements = result.proposals, result.requirements
-    if found.fitting:
-        cheapest = min(
-            (each.found.evaluation.bill for each in found.fitting), key=lambda b: b.total
-        )
-        verb = "meets" if len(found.fitting) == 1 else "meet"
-        headline = (
-            f"{format_count(len(found.fitting), 'design')} {verb} the requirements, from "
-            f"{format_monthly_total(cheapest, format_dollars)}."
-        )
-        rows = [
-            _build_proposal_row(", ".join(map(label_goal, each.titles)), each)
-            for each in found.fitting
-        ]
-    else:
-        headline = f"No design meets all requirements. {explain_why_no_design_fits(found)}"
-        rows = [
-            _build_proposal_row(f"without {label_requirements(each.wishes, 'or')}", each.proposal)
-            for each in found.compromises
-        ]
-    header = ("", "Platform and nodes", "Per month", "Downtime")
-    notes = [
-        f"Requirements: {describe_requirements(requirements)}.",
-        describe_request_estimates(found, result.estimated_pods),
-        *describe_workload(result.workload),
-        *found.notes,
-        *list_scheduling_notes(requirements, found),
-        *describe_proposal_prices(requirements, found),
-        *(list_proposal_warnings(found) if found.fitting else ()),
-        "" if found.exact else _INCOMPLETE,
-    ]
-    save = " To save the designs, add -o NAME." if found.fitting and not saved else ""
-    assumptions = [(each.text, each.option) for each in list_assumptions(requirements, found)]
-    return join_blocks(
-        screen.wrap(headline, Style.BOLD),
-        screen.format_table(header, rows, (2, 3)) if rows else [],
-        screen.format_table(("Assumption", "Option"), assumptions, ()),
-        screen.wrap_each(notes) + screen.wrap(f"Add -v for details.{save}", Style.DIM),
-    )
-
-
-def _build_proposal_row(title: str, proposal: Proposal) -> Row:
-    evaluation = proposal.found.evaluation
-    return (
-        capitalize_first(title),
-        describe_proposal_nodes(proposal),
-        format_total(evaluation.bill, format_dollars),
-        downtime.format_headline(evaluation.availability),
-    )

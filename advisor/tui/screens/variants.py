@@ -1,10 +1,9 @@
-"""The screen that lists Pareto-optimal variants by cost, downtime and operational overhead."""
+"""The screen that lists variants by cost, failure scenarios and operational overhead."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from decimal import Decimal
 from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual import work
@@ -15,19 +14,21 @@ from textual.screen import Screen
 from textual.widgets import OptionList, Static
 
 from advisor.explore import Exploration, PlatformFront, SearchResult
-from advisor.report.downtime import format_downtime, format_headline
+from advisor.explore.by_platform import list_distinct_points
 from advisor.report.effects import describe_effect
+from advisor.report.scenario_matrix import describe_budget_fit, describe_scenario_changes
+from advisor.report.scenarios import describe_result, summarize_scenarios
 from advisor.report.search_results import list_price_caveats, make_progress_reporter
+from advisor.scenarios import list_regressions
 from advisor.session import compute_effect
 from advisor.tui.background import BackgroundSearch, Finished, Progressed, Result
 from advisor.tui.base_app import TooSmall, update_focus_after_resize
 from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.dialogs import Picker, PickerItem
-from advisor.tui.theme import render_finding_counts
+from advisor.tui.theme import SUCCESS, WARNING, render_finding_counts
 from advisor.tui.widgets.detail_list import (
     Detailed,
     DetailRow,
-    Fluid,
     build_heading_row,
     truncate_text,
 )
@@ -40,13 +41,12 @@ if TYPE_CHECKING:
     from advisor.rules import RuleBook
 
 _MUTED: Final = "$foreground-muted"
-_PLOT_MARKERS: Final = "●◆▲■"
-"""The plot marker for each platform, in the order the platforms are searched."""
-_HEADINGS: Final = ("Monthly", "Downtime", "API downtime", "Self-managed")
-_API_COLUMN_WIDTH: Final = 90
-"""Below this width, the API downtime column is omitted to leave space for the changes."""
-_SCATTER_SHARE: Final = 3
-"""The scatter plot uses the terminal height divided by this number."""
+_COST_WIDTH: Final = 8
+_BUDGET_WIDTH: Final = 12
+_COMPONENTS_WIDTH: Final = 12
+_COMPONENTS_MIN_WIDTH: Final = 100
+"""Below this width, the number of self-managed components is only in the details."""
+_SCENARIOS_SHARE: Final = 0.35
 
 
 class VariantsScreen(Screen[SearchResult | None]):
@@ -85,13 +85,13 @@ class VariantsScreen(Screen[SearchResult | None]):
         self._held: frozenset[str] = frozenset()
         self._now, self._by, self._rules = now, by, rules
         self._fronts: list[PlatformFront] = []
-        self._found: dict[str, tuple[str, SearchResult]] = {}
-        """The plot marker and variant for each row ID."""
+        self._found: dict[str, SearchResult] = {}
+        """The variant for each row ID."""
         self._state = "Searching for better designs... (Esc to stop)"
         self._search: BackgroundSearch | None = None
 
     def compose(self) -> ComposeResult:
-        """Create the banner, scatter plot, list and footer."""
+        """Create the banner, list and footer."""
         title = Content.assemble(
             (" k8s-advisor ", "bold $text-primary"),
             ("│ ", "$foreground-disabled"),
@@ -99,7 +99,6 @@ class VariantsScreen(Screen[SearchResult | None]):
             (f"   also varying: {self._free.title}" if self._free else "", _MUTED),
         )
         yield Static(title, id="banner")
-        yield Fluid(id="scatter")
         yield VariantList(id="comparison")
         yield Footer()
         yield TooSmall()
@@ -122,8 +121,7 @@ class VariantsScreen(Screen[SearchResult | None]):
             self._search.stop()
 
     def on_resize(self) -> None:
-        """Resize the scatter plot and update the focus."""
-        self.draw_scatter()
+        """Update the focus when the terminal crosses the minimum size."""
         self.call_after_refresh(
             update_focus_after_resize, self, self.query_one(VariantList).take_focus
         )
@@ -150,71 +148,76 @@ class VariantsScreen(Screen[SearchResult | None]):
     def _show(self) -> None:
         rows: list[DetailRow] = []
         self._found.clear()
-        savings = [(_PLOT_MARKERS[0], each) for front in self._fronts for each in front.savings]
-        if savings:
-            rows.append(
-                build_heading_row("savings", "Lower cost, no added downtime or maintenance")
-            )
-            rows += [self._build_variant_row(sign, found) for sign, found in savings]
-        for sign, front in zip(_PLOT_MARKERS, self._fronts, strict=False):
-            title = f"{sign} {front.platform}: best trade-offs among {front.designs:,} designs"
+        if savings := [each for front in self._fronts for each in front.savings]:
+            rows.append(build_heading_row("savings", "Safe savings: no scenario gets worse"))
+            rows += map(self._build_variant_row, savings)
+        for front in self._fronts:
+            title = f"{front.platform}: best trade-offs among {front.designs:,} designs"
             if not front.points and front.now.bill.is_lower_bound:
-                title = f"{sign} {front.platform}: not ranked, because prices are missing"
+                title = f"{front.platform}: not ranked, because prices are missing"
             rows.append(build_heading_row(front.platform, title))
-            rows += [self._build_variant_row(sign, found) for found in front.points]
-        view = self.query_one(VariantList)
-        view.show(self._render_header, rows)
-        self.draw_scatter()
+            rows += map(self._build_variant_row, list_distinct_points(front))
+        self.query_one(VariantList).show(self._render_header, rows)
 
     def _render_header(self, width: int) -> Content:
-        usd, headline, _, _ = _format_variant_figures(self._now)
-        now = f"◉ Current design: {usd}/month, downtime {headline}"
-        state = self._state or ", ".join(list_price_caveats(self._now.bill))
-        columns = _format_columns(_HEADINGS, width) + "Changes"
+        now = self._now
+        current = f"Current design: {_format_cost(now)}/month. {summarize_scenarios(now.scenarios)}"
+        variants = [found.evaluation for found in self._found.values()]
+        budget = "" if self._state else describe_budget_fit(now, variants)
+        state = self._state or budget or ", ".join(list_price_caveats(now.bill))
+        headings = map(Content, ("Monthly", "Budget", "Scenarios", "Self-managed", "Changes"))
         return Content.assemble(
-            (truncate_text(now, width), "bold"),
+            (truncate_text(current, width), "bold"),
             "\n",
-            (truncate_text(state, width), _MUTED),
+            (truncate_text(state, width), WARNING if budget.startswith("No ") else _MUTED),
             "\n",
-            columns,
+            self._align_columns([*headings], width),
         )
 
-    def _build_variant_row(self, sign: str, found: SearchResult) -> DetailRow:
+    def _build_variant_row(self, found: SearchResult) -> DetailRow:
         row_id = f"variant-{len(self._found)}"
-        self._found[row_id] = (sign, found)
-        cells = _format_variant_figures(found.evaluation)
+        self._found[row_id] = found
+        now, variant = self._now, found.evaluation
+        worse = list_regressions(now.scenarios, variant.scenarios)
         words = ", ".join(turn.short for turn in found.turned) or "no other changes"
+        cells = [
+            Content(_format_cost(variant)),
+            _render_budget_fit(variant, now.design.goals.monthly_budget_usd),
+            Content.styled(describe_scenario_changes(now, variant), WARNING if worse else ""),
+            Content(str(len(variant.own_work))),
+            Content.styled(words, _MUTED),
+        ]
+        lines = [
+            ", ".join(list_price_caveats(variant.bill)),
+            *(f"{turn.title}: {turn.before} → {turn.after}" for turn in found.turned),
+            *(f"{c.scenario.short_title}: {describe_result(c.after)}" for c in worse),
+            f"Capacity: {', '.join(found.cautions)}" if found.cautions else "",
+        ]
+        effect = describe_effect(compute_effect(now, variant))
+        findings = render_finding_counts(variant.findings.fired) or Content("no findings")
+        text = "\n".join(filter(None, lines))
+        detail = Content.assemble((effect, "bold"), "   ", findings, "\n", text)
+        return DetailRow(row_id, lambda width: self._align_columns(cells, width), detail)
 
-        def draw(width: int) -> Content:
-            figures = _format_columns(cells, width)
-            return Content.assemble(figures, (truncate_text(words, width - len(figures)), _MUTED))
-
-        lines = [f"{turn.title}: {turn.before} → {turn.after}" for turn in found.turned]
-        if caveats := list_price_caveats(found.evaluation.bill):
-            lines.insert(0, ", ".join(caveats))
-        told = describe_effect(compute_effect(self._now, found.evaluation))
-        findings = render_finding_counts(found.evaluation.findings.fired) or Content("no findings")
-        detail = Content.assemble((told, "bold"), "   ", findings, "\n", "\n".join(lines))
-        return DetailRow(row_id, draw, detail)
+    def _align_columns(self, cells: Sequence[Content], width: int) -> Content:
+        """Align the cells of a row, or their headings."""
+        cost, budget, scenarios, components, changes = cells
+        columns = [cost.right(_COST_WIDTH)]
+        if self._now.design.goals.monthly_budget_usd is not None:
+            columns.append(budget.truncate(_BUDGET_WIDTH, pad=True))
+        columns.append(scenarios.truncate(int(width * _SCENARIOS_SHARE), ellipsis=True, pad=True))
+        if width >= _COMPONENTS_MIN_WIDTH:
+            columns.append(components.right(_COMPONENTS_WIDTH))
+        return Content("  ").join([*columns, changes]).truncate(width, ellipsis=True)
 
     @property
     def _current(self) -> SearchResult | None:
         row = self.query_one(VariantList).current_row
-        return self._found[row.id][1] if row and row.id in self._found else None
-
-    def draw_scatter(self) -> None:
-        """Redraw the plot of downtime against cost, marking the highlighted variant."""
-        here = self._current
-        marks = [(sign, each.evaluation, each is here) for sign, each in self._found.values()]
-        marks.append(("◉", self._now, False))
-        height = self.size.height // _SCATTER_SHARE - 2
-        self.query_one("#scatter", Fluid).show(
-            lambda width: render_scatter_plot(marks, width, height if len(marks) > 1 else 1)
-        )
+        return self._found.get(row.id) if row else None
 
     def action_along(self, direction: int) -> None:
         """Move to the next cheaper or more expensive variant on any platform."""
-        rows = sorted(self._found, key=lambda row: self._found[row][1].figures)
+        rows = sorted(self._found, key=lambda row: self._found[row].figures)
         view = self.query_one(VariantList)
         here = view.current_row
         position = rows.index(here.id) + direction if here else 0
@@ -250,70 +253,22 @@ class VariantsScreen(Screen[SearchResult | None]):
 
 
 class VariantList(Detailed):
-    """The list of variants, which keeps the scatter plot in sync with its cursor."""
+    """The list of variants."""
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
         """Apply the variant when its highlighted row is clicked."""
         if isinstance(self.screen, VariantsScreen):
             self.screen.action_take()
 
-    def row_changed(self) -> None:
-        """Mark the highlighted variant in the scatter plot."""
-        if isinstance(self.screen, VariantsScreen):
-            self.screen.draw_scatter()
+
+def _format_cost(evaluation: Evaluation) -> str:
+    return f"{'≥' if evaluation.bill.is_lower_bound else ''}${evaluation.bill.total:,.0f}"
 
 
-def _format_variant_figures(evaluation: Evaluation) -> tuple[str, str, str, str]:
-    from advisor.explore import compute_objectives
-
-    cents, _, components = compute_objectives(evaluation)
-    sign = "≥" if evaluation.bill.is_lower_bound else ""
-    return (
-        f"{sign}${Decimal(cents) / 100:,.0f}",
-        format_headline(evaluation.availability),
-        format_downtime(evaluation.availability.api.estimate.base),
-        str(components),
-    )
-
-
-def _format_columns(cells: tuple[str, str, str, str], width: int) -> str:
-    """Align the figures of a row, or their headings, in columns."""
-    usd, downtime, api_downtime, components = cells
-    api = f" {api_downtime:>12}" if width >= _API_COLUMN_WIDTH else ""
-    return f"{usd:>8} {downtime:>21}{api} {components:>12}  "
-
-
-def render_scatter_plot(
-    marks: Sequence[tuple[str, Evaluation, bool]], width: int, height: int
-) -> Content:
-    """Plot cost (x) against design-dependent downtime (y), highlighting flagged points."""
-    from advisor.explore import compute_objectives
-
-    if height < 2 or width < 30:
-        return Content("")
-    places = [(sign, *compute_objectives(each)[:2], chosen) for sign, each, chosen in marks]
-    cents = [place[1] for place in places]
-    minutes = [place[2] for place in places]
-    room = width - 12
-    cells: dict[tuple[int, int], tuple[str, bool]] = {}
-    for sign, usd, tenths, chosen in sorted(places, key=lambda place: (place[3], place[0] == "◉")):
-        column = (usd - min(cents)) * (room - 1) // max(1, max(cents) - min(cents))
-        line = (tenths - min(minutes)) * (height - 1) // max(1, max(minutes) - min(minutes))
-        cells[height - 1 - line, column] = (sign, chosen)
-    lines = []
-    for line in range(height):
-        edge = {0: f"{max(minutes) / 10:.0f} min", height - 1: f"{min(minutes) / 10:.0f} min"}
-        parts: list[str | tuple[str, str]] = [(f"{edge.get(line, ''):>9} │", _MUTED)]
-        for column in range(room):
-            sign, chosen = cells.get((line, column), (" ", False))
-            parts.append((sign, "reverse bold $text-warning" if chosen else "$text-primary"))
-        lines.append(Content.assemble(*parts))
-    low, high = f"${min(cents) // 100:,}", f"${max(cents) // 100:,}/month"
-    gap = max(1, room - len(low) - len(high))
-    legend = "↑ design-dependent downtime per year (workload + API + data)"
-    if len(legend) + 2 > gap:
-        legend = legend.partition(" (")[0]
-    lines.append(
-        Content.styled(f"{'':>11}{low}{truncate_text(legend, gap).center(gap)}{high}", _MUTED)
-    )
-    return Content("\n").join(lines)
+def _render_budget_fit(evaluation: Evaluation, budget_usd: int | None) -> Content:
+    bill = evaluation.bill
+    if budget_usd is None:
+        return Content()
+    if bill.total > budget_usd:
+        return Content.styled(f"${max(1, bill.total - budget_usd):,.0f} over", WARNING)
+    return Content.styled("fits", SUCCESS) if bill.fits_budget(budget_usd) else Content("unknown")

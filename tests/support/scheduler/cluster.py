@@ -6,7 +6,8 @@ import time
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from itertools import count
+from itertools import chain, count
+from random import Random
 from typing import Any, Final
 
 from tests.support.control_plane import ControlPlane, run_control_plane
@@ -26,18 +27,23 @@ class SchedulerCluster:
         self._api = control_plane
         self._serial = count()
         self._prefix = ""
+        self._order: Random | None = None
         self._nodes: dict[str, Node] = {}
         self._pods: dict[str, tuple[Workload, Manifest]] = {}
         self._bound: dict[str, str] = {}
         self.reasons: dict[str, str] = {}
         """The scheduler's message for each workload with Pending pods."""
 
-    def deploy(self, nodes: Iterable[Node], workloads: Sequence[Workload]) -> Counter[str]:
+    def deploy(
+        self, nodes: Iterable[Node], workloads: Sequence[Workload], order: Random | None = None
+    ) -> Counter[str]:
         """Replace the scenario and return the Pending pods by workload.
 
-        DaemonSet pods arrive first, then the other workloads in the given order.
+        DaemonSet pods arrive first, then the other workloads in the given order. With ``order``,
+        the workloads are shuffled, as a whole or pod by pod, and so are the pods of a lost zone.
         """
         self._clear()
+        self._order = order
         for namespace in {self._get_namespace(each) for each in workloads}:
             self._api.request("POST", "/api/v1/namespaces", {"metadata": {"name": namespace}})
         owners = [self._create_owner(each) for each in workloads if each.replicas]
@@ -47,13 +53,19 @@ class SchedulerCluster:
                 if each.replicas is None and _runs_on(each.spec, node):
                     self._create_pod(each, _build_daemon_pod(each, name))
         self._settle()
+        batches = []
         for each, owner in zip((each for each in workloads if each.replicas), owners, strict=True):
             pod = {
                 "metadata": {"labels": each.labels, "ownerReferences": [owner]},
                 "spec": each.spec,
             }
-            for _ in range(each.replicas or 0):
-                self._create_pod(each, pod)
+            batches.append([(each, pod)] * (each.replicas or 0))
+        if order:
+            if order.random() < 0.5:
+                batches = [[pod] for batch in batches for pod in batch]
+            order.shuffle(batches)
+        for workload, pod in chain.from_iterable(batches):
+            self._create_pod(workload, pod)
         return self._settle()
 
     def lose_zone(self, zone: str) -> Counter[str]:
@@ -67,6 +79,8 @@ class SchedulerCluster:
             del self._nodes[name]
         # The scheduler can bind to a node before it sees the deletion, hence the loop.
         while evicted := [pod for pod, node in self._bound.items() if node in lost]:
+            if self._order:
+                self._order.shuffle(evicted)
             for workload, pod in [self._delete_pod(name) for name in evicted]:
                 elsewhere = any(_selects(workload.spec, node) for node in self._nodes.values())
                 needs_zone = not elsewhere and _mentions(workload.spec, zone)
