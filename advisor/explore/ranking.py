@@ -78,12 +78,12 @@ def select_proposals(
     if not candidates:
         return ()
     cheapest = min(candidates, key=lambda each: each.found.figures)
-    safest = _find_safest(on_demand, requirements) if on_demand else None
+    safest = _find_safest(_prefer_managed(on_demand), requirements) if on_demand else None
     winners = {
         CHEAPEST: cheapest,
         SAFEST: safest,
         "least work": min(candidates, key=lambda p: (p.found.figures[2], p.found.figures)),
-        "balanced": safest and _find_balanced(candidates, cheapest, safest),
+        "balanced": safest and _find_balanced(_prefer_managed(candidates), cheapest, safest),
     }
     chosen = {title: each for title, each in winners.items() if each is not None}
     recommended, reason = recommend_proposal(candidates, safest)
@@ -126,15 +126,15 @@ def _name_candidate(proposal: Proposal) -> str:
     return f"{proposal.platform} on Spot" if spot else proposal.platform
 
 
-def _rank_platform(proposal: Proposal, requirements: DesignRequirements) -> int:
-    """Return 0 for the platforms that suit the workload best, and 2 for a self-managed one.
+def _prefer_managed(candidates: Sequence[Proposal]) -> Sequence[Proposal]:
+    """Leave out self-managed control planes if possible: no scenario covers operator mistakes."""
+    return [each for each in candidates if each.design.control_plane.managed] or candidates
 
-    Large and part-time clusters gain from nodes that are launched for the Pending pods.
-    """
-    if not proposal.design.control_plane.managed:
-        return 2
+
+def _is_less_suitable(proposal: Proposal, requirements: DesignRequirements) -> bool:
+    """Large and part-time clusters gain from nodes that are launched for the Pending pods."""
     elastic = requirements.part_time or requirements.vcpus >= _KARPENTER_FROM_VCPUS
-    return int(proposal.has_fixed_nodes == elastic)
+    return proposal.has_fixed_nodes == elastic
 
 
 def _count_exposures(proposal: Proposal) -> tuple[int, int]:
@@ -156,7 +156,7 @@ def _find_safest(candidates: Sequence[Proposal], requirements: DesignRequirement
         few_large = requirements.vcpus >= _FEW_NODES_UP_TO_VCPUS and nodes <= len(
             design.placement.zones
         )
-        platform, cents = _rank_platform(proposal, requirements), proposal.found.figures[0]
+        platform, cents = _is_less_suitable(proposal, requirements), proposal.found.figures[0]
         return *_count_exposures(proposal), warnings, no_spare, few_large, platform, cents
 
     return min(candidates, key=rank)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -14,7 +13,6 @@ from advisor.catalog import bundled
 from advisor.errors import ExitCode
 from advisor.explore import find_platform_fronts
 from advisor.explore.fleets import Fleets, plan_fleets, with_node_groups
-from advisor.explore.ranking import Proposal, select_proposals
 from advisor.explore.requirements import DesignRequirements
 from advisor.explore.scheduling_check import SchedulingCheck
 from advisor.explore.starting_designs import iter_starting_designs
@@ -157,16 +155,6 @@ def test_a_smaller_fleet_says_what_it_gives_up() -> None:
     smaller = paths.replace(design, {f"nodes.pools[0].{key}": v for key, v in sizes.items()})
     cautions = SchedulingCheck(design, bundled()).list_cautions(smaller)
     assert cautions == ("96 GiB of memory instead of 192", "one node in each AZ")
-
-
-@pytest.mark.parametrize(("kops_cents", "winner"), [(9_600, "eks-standard"), (9_400, "ha-kops")])
-def test_a_self_managed_control_plane_must_save_five_percent(kops_cents: int, winner: str) -> None:
-    def offer(preset: str, cents: int) -> Proposal:
-        evaluation = by().evaluate(presets.load(preset))
-        return Proposal((), preset, SimpleNamespace(figures=(cents, 10, 5), evaluation=evaluation))
-
-    offers = [offer("eks-standard", 10_000), offer("ha-kops", kops_cents)]
-    assert select_proposals(offers, [], require(WEB))[0].platform == winner
 
 
 def test_pods_on_tainted_nodes_are_not_demand_on_the_other_nodes() -> None:

@@ -49,6 +49,10 @@ def get_groups(request: str) -> dict[str, NodePool]:
     return {pool.name: pool for pool in get_cheapest(request).design.nodes.pools}
 
 
+def get_recommended_groups(request: str) -> dict[str, NodePool]:
+    return {pool.name: pool for pool in answer(request).recommended.nodes.pools}
+
+
 def get_assumptions(request: str) -> dict[str, str]:
     result = answer(request)
     return {a.option: a.text for a in list_assumptions(result.requirements, result.proposals)}
@@ -74,7 +78,8 @@ def test_a_small_development_cluster_gets_one_nat_gateway() -> None:
 
 
 def test_a_startup_gets_managed_node_groups_and_sees_the_graviton_saving() -> None:
-    assert {pool.kind for pool in get_groups("startup").values()} == {PoolKind.MANAGED_NODE_GROUP}
+    groups = get_recommended_groups("startup").values()
+    assert {(pool.kind, pool.spot_percent) for pool in groups} == {(PoolKind.MANAGED_NODE_GROUP, 0)}
     on_arm = api.propose(get_context(), **REQUESTS["startup"], graviton=True).proposals.fitting[0]
     assert {pool.architecture for pool in on_arm.design.nodes.pools} == {"arm64"}
     assert {pool.architecture for pool in get_groups("startup").values()} == {"amd64"}
