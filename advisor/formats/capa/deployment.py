@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import Final
+from typing import Final, cast
 
 from advisor.addons.addon import Addon, Installation
 from advisor.addons.target import Distribution
@@ -17,6 +18,7 @@ from advisor.formats.capa.draft import (
     CONTROL_PLANE_ROLE,
     NODE_ROLE,
     CapaDraft,
+    autoscales_node_groups_directly,
     choose_pod_cidr,
     cni_replaces_kube_proxy,
     is_eks,
@@ -39,6 +41,11 @@ from advisor.model.vocabulary import Interruption
 AUTOSCALER: Final = "cluster-autoscaler"
 
 _MANAGED_NODE_ROLE: Final = "eks-nodegroup.cluster-api-provider-aws.sigs.k8s.io"
+_READ_INFRASTRUCTURE: Final = {
+    "apiGroups": ["infrastructure.cluster.x-k8s.io"],
+    "resources": ["awsmachinetemplates", "awsmachinepools", "awsmanagedmachinepools"],
+    "verbs": ["get", "list", "watch"],
+}
 _GRANTED: Final = frozenset({"aws-cloud-controller-manager", "aws-ebs-csi-driver"})
 """The add-ons whose permissions clusterawsadm gives to the self-managed control plane nodes."""
 
@@ -54,7 +61,7 @@ def get_secrets_key_alias(draft: CapaDraft) -> str:
 
 
 def resolve_capa_installation(draft: CapaDraft) -> Installation:
-    """Return the add-ons, with Cluster Autoscaler configured for the management cluster."""
+    """Return the add-ons, with Cluster Autoscaler configured for where it runs."""
     design, target = draft.design, KUBEADM_TARGET
     if is_eks(design):
         target = build_eks_target(design)
@@ -67,6 +74,8 @@ def resolve_capa_installation(draft: CapaDraft) -> Installation:
             interruption_queue=_needs_karpenter_queue(draft),
         )
     installation = resolve_installation(draft, target._replace(pod_cidr=choose_pod_cidr(design)))
+    if autoscales_node_groups_directly(design):
+        return installation
     addons = (
         _scale_cluster_api(each, draft) if each.name == AUTOSCALER else each
         for each in installation.addons
@@ -89,7 +98,14 @@ def _scale_cluster_api(autoscaler: Addon, draft: CapaDraft) -> Addon:
             for key, value in autoscaler.values.items()
             if key in ("autoDiscovery", "extraArgs", "image")
         },
+        # To scale a group from zero, it reads the node size from the AWSMachineTemplate.
+        "rbac": {"additionalRules": [_READ_INFRASTRUCTURE]},
     }
+    if is_eks(draft.design):
+        # The token in the default kubeconfig expires after 15 minutes. This one names a token
+        # file that CAPA refreshes (CAPA book, "Creating a EKS cluster").
+        arguments = cast("Mapping[str, object]", values.get("extraArgs", {}))
+        values["extraArgs"] = {**arguments, "kubeconfig": "/etc/kubernetes/relative"}
     return replace(autoscaler, values=values, placeholders=frozenset(), before=(), gitops=())
 
 
@@ -112,7 +128,9 @@ def describe_deployment(draft: CapaDraft) -> Deployment:
         granted=_GRANTED,
         manifests=tuple(draft.file(part) for part in ("storage", "etcd-backup") if part in parts),
         manifests_after={"karpenter": draft.file("karpenter")} if "karpenter" in parts else {},
-        installed_elsewhere=frozenset({AUTOSCALER}),
+        installed_elsewhere=frozenset(
+            () if autoscales_node_groups_directly(design) else (AUTOSCALER,)
+        ),
     )
     if not is_eks(design):
         location = self_managed.get_oidc_s3_location(draft) or ""

@@ -149,6 +149,15 @@ def filter_pools_by_export_kind(
     return tuple(pool for pool in design.nodes.pools if get_export_kind(pool, design) in forms)
 
 
+def autoscales_node_groups_directly(design: Design) -> bool:
+    """Whether Cluster Autoscaler uses its AWS provider instead of scaling Cluster API objects.
+
+    Its Cluster API provider removes a node by its Machine, and managed node groups have none.
+    """
+    others = (NodeGroupExportKind.POOL, NodeGroupExportKind.DEPLOYMENT)
+    return is_eks(design) and not filter_pools_by_export_kind(design, *others)
+
+
 def is_eks(design: Design) -> bool:
     """Return whether the control plane is EKS."""
     return design.control_plane.managed

@@ -14,6 +14,7 @@ from advisor.formats.capa.draft import (
     NODE_ROLE,
     CapaDraft,
     NodeGroupExportKind,
+    autoscales_node_groups_directly,
     filter_pools_by_export_kind,
     is_eks,
 )
@@ -23,6 +24,7 @@ from advisor.formats.capa.eks_control_plane import (
     list_addon_names,
     supports_eks_addons,
 )
+from advisor.formats.capa.instances import UBUNTU
 from advisor.formats.capa.network import get_ssh_key_name
 from advisor.formats.deployment.addon_files import get_values_file, list_chart_arguments
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
@@ -40,7 +42,9 @@ from advisor.formats.eks.installation import format_kubeconfig_command, list_unp
 from advisor.formats.eks.vpc import format_endpoint_deletion
 from advisor.formats.export_draft import (
     has_private_nodes,
+    uses_cluster_autoscaler,
 )
+from advisor.formats.export_versions import resolve_kubernetes_patch_version
 from advisor.formats.shell import format_command, quote_shell_word
 from advisor.formats.writing import Command
 from advisor.model.vocabulary import EksAuthMode, Scheme
@@ -67,7 +71,7 @@ def build_vpc_id_expression(draft: CapaDraft) -> str:
 def _list_autoscaler_steps(draft: CapaDraft, deployment: Deployment) -> Iterator[str]:
     """Yield the command that installs Cluster Autoscaler in the management cluster."""
     addon = deployment.installation.get(AUTOSCALER)
-    if addon is None or addon.chart is None:
+    if addon is None or addon.chart is None or AUTOSCALER not in deployment.installed_elsewhere:
         return
     yield "Cluster Autoscaler scales Cluster API objects, so it runs in the management cluster:"
     yield Command(
@@ -89,6 +93,13 @@ def list_delete_steps(draft: CapaDraft, deployment: Deployment) -> Iterator[str]
     if any(_list_autoscaler_steps(draft, deployment)):
         yield Command(format_command("helm", "uninstall", draft.name("autoscaler")))
     yield Command(format_command("kubectl", "delete", "cluster", draft.cluster))
+    if key_pair := get_ssh_key_name(draft):
+        delete = ("aws", "ec2", "delete-key-pair", "--region", design.placement.region)
+        yield Command(format_command(*delete, "--key-name", key_pair))
+    if design.security.secrets_encryption and not is_eks(design):
+        yield "Secrets in the etcd backups cannot be read without this key. To delete it, run:"
+        secret = self_managed.get_encryption_secret_name(draft)
+        yield Command(format_command("kubectl", "delete", "secret", secret, "--ignore-not-found"))
 
 
 # The commands, in order.
@@ -108,7 +119,8 @@ def build_prerequisite_commands(draft: CapaDraft) -> list[str]:
     init = (
         f"clusterctl init --core cluster-api:{CLUSTER_API_VERSION} --bootstrap "
         f"kubeadm:{CLUSTER_API_VERSION} "
-        f"--control-plane kubeadm:{CLUSTER_API_VERSION} --infrastructure aws:{CAPA_VERSION}"
+        f"--control-plane kubeadm:{CLUSTER_API_VERSION} --infrastructure aws:{CAPA_VERSION} "
+        f"--wait-providers"  # until their webhooks run, kubectl apply fails
     )
     flags = (
         ["EXP_MACHINE_POOL=true"]
@@ -117,6 +129,10 @@ def build_prerequisite_commands(draft: CapaDraft) -> list[str]:
         )
         else []
     )
+    if uses_cluster_autoscaler(draft.design) and filter_pools_by_export_kind(
+        draft.design, NodeGroupExportKind.POOL
+    ):
+        flags.append("EXP_MACHINE_POOL_MACHINES=true")  # it removes a node by its Machine
     if filter_pools_by_export_kind(draft.design, NodeGroupExportKind.FARGATE) and is_eks(
         draft.design
     ):
@@ -140,13 +156,12 @@ def _build_cluster_setup_commands(draft: CapaDraft) -> list[str]:
         name = quote_shell_word(get_ssh_key_name(draft))
         found.append(
             f"aws ec2 create-key-pair --key-name {name} --query KeyMaterial --output text "
-            f"> {name}.pem"
+            f"> {name}.pem && chmod 600 {name}.pem"
         )
     return [
         *found,
         *_build_secrets_encryption_commands(draft),
         *_build_kms_alias_command(draft),
-        *_build_addon_version_command(draft),
     ]
 
 
@@ -185,11 +200,13 @@ def build_encryption_key_commands(secret: str, cluster: str) -> Iterator[str]:
     yield f"kubectl label secret {name} cluster.x-k8s.io/cluster-name={quote_shell_word(cluster)}"
 
 
-def _build_addon_version_command(draft: CapaDraft) -> Iterator[str]:
-    """Yield the command that replaces placeholder add-on versions with the EKS defaults."""
+def _build_manifest_commands(draft: CapaDraft) -> Iterator[str]:
+    """Yield the commands that apply the manifest, with the EKS defaults for add-on versions."""
+    file = quote_shell_word(draft.file())
     names = list_addon_names(draft) if is_eks(draft.design) else []
     names = [name for name in names if not get_default_addon_version(draft, name)]
     if not names:
+        yield f"kubectl apply -f {file}"
         return
     minor = get_kubernetes_minor(draft.design)
     asked = (
@@ -197,18 +214,19 @@ def _build_addon_version_command(draft: CapaDraft) -> Iterator[str]:
         "'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' "
         "--output text"
     )
+    # The exported file stays as it is, so that a later export can replace it.
     yield (
-        f"for addon in {' '.join(names)}; do sed -i.bak "
-        f'"s/{ADDON_VERSION_PLACEHOLDER}$addon\\$/$({asked})/" '
-        f"{quote_shell_word(draft.file())}; done"
+        f"versions=$(for addon in {' '.join(names)}; do "
+        f'echo "s/{ADDON_VERSION_PLACEHOLDER}$addon\\$/$({asked})/"; done)'
     )
+    yield f'sed "$versions" {file} | kubectl apply -f -'
 
 
 def build_apply_commands(draft: CapaDraft) -> list[str]:
     """Return the commands that create the cluster and write its kubeconfig."""
     cluster, kubeconfig = map(quote_shell_word, (draft.cluster, get_kubeconfig_file(draft)))
     found = [
-        f"kubectl apply -f {quote_shell_word(draft.file())}",
+        *_build_manifest_commands(draft),
         *_build_encryption_patch_command(draft),
         f"kubectl wait cluster {cluster} --for=condition=ControlPlaneInitialized --timeout=40m",
     ]
@@ -314,6 +332,32 @@ _SETUP_HEADING: Final = (
     "Run once per AWS account and management cluster (the current kubectl context, for example a "
     "kind cluster):"
 )
+_SHARED_IAM_STACK: Final = (
+    "All Cluster API clusters in an account share the clusterawsadm stack, and each run replaces "
+    "its settings. With several clusters, pass it one file that merges their IAM files."
+)
+_AMI_OWNER: Final = "819546954734"
+"""The account of CAPA's public AMIs (DefaultMachineAMIOwnerID in pkg/cloud/services/ec2/ami.go)."""
+
+
+def _list_ami_check_steps(draft: CapaDraft) -> Iterator[str]:
+    """Yield the check for a public AMI, without which CAPA launches no instance."""
+    if is_eks(draft.design):
+        return
+    version = resolve_kubernetes_patch_version(draft.design.kubernetes.version, draft.catalog)
+    yield (
+        f"CAPA needs a public AMI for exactly Kubernetes {version}, and publishes them for only "
+        f"some patch versions and Regions. If this command prints no name, set kubernetes.version "
+        f"to a version from clusterawsadm ami list, and export again:"
+    )
+    yield Command(
+        format_command(
+            *("aws", "ec2", "describe-images", "--region", draft.design.placement.region),
+            *("--owners", _AMI_OWNER, "--filters"),
+            f"Name=name,Values=capa-ami-{UBUNTU}-?{version}-*",
+            *("--query", "Images[].Name", "--output", "text"),
+        )
+    )
 
 
 def build_header(draft: CapaDraft, deployment: Deployment) -> list[str]:
@@ -323,6 +367,8 @@ def build_header(draft: CapaDraft, deployment: Deployment) -> list[str]:
         *_warn_if_kubernetes_untested(draft),
         _SETUP_HEADING,
         *map(Command, build_prerequisite_commands(draft)),
+        _SHARED_IAM_STACK,
+        *_list_ami_check_steps(draft),
         "Then run these commands. They write the kubeconfig that the scripts use:",
         *map(Command, _build_cluster_setup_commands(draft)),
         *map(Command, build_apply_commands(draft)),
@@ -364,6 +410,15 @@ def _build_closing_notes(draft: CapaDraft) -> Iterator[str]:
         "An AWSMachineTemplate is immutable once applied. To change one, create a copy with a "
         "new name and update the references to it."
     )
+    if (
+        uses_cluster_autoscaler(draft.design)
+        and filter_pools_by_export_kind(draft.design, NodeGroupExportKind.MANAGED)
+        and not autoscales_node_groups_directly(draft.design)
+    ):
+        yield (
+            "Cluster Autoscaler cannot remove nodes from the managed node groups of this cluster. "
+            "It can if all node groups are managed."
+        )
     if is_eks(draft.design) and not supports_eks_addons(draft):
         yield "The export has no EKS add-ons because this Kubernetes version does not support them."
     if is_eks(draft.design) and draft.design.identity.eks_auth_mode == EksAuthMode.API:

@@ -13,6 +13,7 @@ from advisor.formats.capa.draft import (
     NODE_ROLE,
     CapaDraft,
     NodeGroupExportKind,
+    autoscales_node_groups_directly,
     build_object,
     build_object_reference,
     filter_pools_by_export_kind,
@@ -158,9 +159,11 @@ def build_autoscaler_annotations(
     least = annotate_first_group_only(
         draft, share, str(share.min), f"nodes.pools[{pool.name}].min", reason
     )
-    return {
-        "annotations": {f"{_AUTOSCALER}-min-size": least, f"{_AUTOSCALER}-max-size": str(share.max)}
-    }
+    annotations = {f"{_AUTOSCALER}-min-size": least, f"{_AUTOSCALER}-max-size": str(share.max)}
+    if autoscales_node_groups_directly(draft.design):
+        # Without this, CAPA would undo every change to the node group's size.
+        annotations["cluster.x-k8s.io/replicas-managed-by"] = "external-autoscaler"
+    return {"annotations": annotations}
 
 
 # One MachineDeployment per AZ, because a MachineDeployment cannot span AZs.

@@ -27,11 +27,13 @@
 #   $ export AWS_REGION=eu-central-1
 #   $ clusterawsadm bootstrap iam create-cloudformation-stack --config eks-standard-iam.yaml
 #   $ export AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)
-#   $ EXP_MACHINE_POOL=true clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0
+#   $ EXP_MACHINE_POOL=true clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0 --wait-providers
+# All Cluster API clusters in an account share the clusterawsadm stack, and each run replaces
+#   its settings. With several clusters, pass it one file that merges their IAM files.
 # Then run these commands. They write the kubeconfig that the scripts use:
 #   $ export AWS_REGION=eu-central-1
-#   $ for addon in vpc-cni coredns kube-proxy eks-pod-identity-agent metrics-server eks-node-monitoring-agent aws-ebs-csi-driver snapshot-controller cert-manager; do sed -i.bak "s/VERSION-OF-$addon\$/$(aws eks describe-addon-versions --kubernetes-version 1.36 --addon-name $addon --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' --output text)/" eks-standard.yaml; done
-#   $ kubectl apply -f eks-standard.yaml
+#   $ versions=$(for addon in vpc-cni coredns kube-proxy eks-pod-identity-agent metrics-server eks-node-monitoring-agent aws-ebs-csi-driver snapshot-controller cert-manager; do echo "s/VERSION-OF-$addon\$/$(aws eks describe-addon-versions --kubernetes-version 1.36 --addon-name $addon --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' --output text)/"; done)
+#   $ sed "$versions" eks-standard.yaml | kubectl apply -f -
 #   $ key=$(aws kms describe-key --region eu-central-1 --key-id alias/cluster-api-provider-aws-eks-standard --query KeyMetadata.Arn --output text) && kubectl patch awsmanagedcontrolplane eks-standard-control-plane --type merge --patch '{"spec":{"encryptionConfig":{"resources":["secrets"],"provider":"'"$key"'"}}}'
 #   $ kubectl wait cluster eks-standard --for=condition=ControlPlaneInitialized --timeout=40m
 #   $ aws eks update-kubeconfig --region eu-central-1 --name eks-standard --kubeconfig eks-standard.kubeconfig
@@ -41,15 +43,13 @@
 #   $ aws ec2 create-vpc-endpoint --vpc-id $(aws ec2 describe-vpcs --region eu-central-1 --filters Name=tag:sigs.k8s.io/cluster-api-provider-aws/cluster/eks-standard,Values=owned --query 'Vpcs[0].VpcId' --output text) --service-name com.amazonaws.eu-central-1.s3 --route-table-ids $(aws ec2 describe-route-tables --region eu-central-1 --filters Name=tag:sigs.k8s.io/cluster-api-provider-aws/cluster/eks-standard,Values=owned --query 'RouteTables[].RouteTableId' --output text)
 #
 # Step 3: Install the add-ons:
-# This sets up Gateway API CRDs, Argo CD, CSI snapshot controller, AWS Load Balancer Controller,
-#   external-dns, Gateway with an Application Load Balancer, External Secrets Operator, Fluent
-#   Bit, Prometheus, Pod Security labels and Velero. If a step fails, fix the cause and run the
-#   script again.
+# This sets up Gateway API CRDs, Cluster Autoscaler, Argo CD, CSI snapshot controller, AWS Load
+#   Balancer Controller, external-dns, Gateway with an Application Load Balancer, External Secrets
+#   Operator, Fluent Bit, Prometheus, Pod Security labels and Velero. If a step fails, fix the
+#   cause and run the script again.
 # Alerts go to the SNS topic eks-standard-alerts. Put ALERT_EMAIL=ADDRESS before this command,
 #   or subscribe your paging service afterwards.
 #   $ ./addons/install.sh
-# Cluster Autoscaler scales Cluster API objects, so it runs in the management cluster:
-#   $ helm upgrade --install eks-standard-autoscaler cluster-autoscaler --repo https://kubernetes.github.io/autoscaler --version 9.59.0 --values addons/values/cluster-autoscaler.yaml --wait
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -246,6 +246,7 @@ metadata:
     # Cluster Autoscaler scales the group between these limits.
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "2"
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "4"
+    cluster.x-k8s.io/replicas-managed-by: external-autoscaler
 spec:
   clusterName: eks-standard
   # The node group's desired size (6) is distributed across its AZs.
@@ -311,6 +312,7 @@ metadata:
   annotations:
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "2"
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "4"
+    cluster.x-k8s.io/replicas-managed-by: external-autoscaler
 spec:
   clusterName: eks-standard
   replicas: 2
@@ -373,6 +375,7 @@ metadata:
   annotations:
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "2"
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "4"
+    cluster.x-k8s.io/replicas-managed-by: external-autoscaler
 spec:
   clusterName: eks-standard
   replicas: 2

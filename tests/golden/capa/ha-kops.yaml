@@ -29,7 +29,13 @@
 #   $ export AWS_REGION=eu-central-1
 #   $ clusterawsadm bootstrap iam create-cloudformation-stack --config ha-kops-iam.yaml
 #   $ export AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)
-#   $ clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0
+#   $ clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0 --wait-providers
+# All Cluster API clusters in an account share the clusterawsadm stack, and each run replaces
+#   its settings. With several clusters, pass it one file that merges their IAM files.
+# CAPA needs a public AMI for exactly Kubernetes 1.36.8, and publishes them for only some patch
+#   versions and Regions. If this command prints no name, set kubernetes.version to a version from
+#   clusterawsadm ami list, and export again:
+#   $ aws ec2 describe-images --region eu-central-1 --owners 819546954734 --filters 'Name=name,Values=capa-ami-ubuntu-24.04-?1.36.8-*' --query 'Images[].Name' --output text
 # Then run these commands. They write the kubeconfig that the scripts use:
 #   $ export AWS_REGION=eu-central-1
 #   $ printf '{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, {identity: {}}]}]}' $(head -c 32 /dev/urandom | base64) | kubectl create secret generic ha-kops-encryption --from-file=encryption.yaml=/dev/stdin

@@ -27,11 +27,13 @@
 #   $ export AWS_REGION=eu-central-1
 #   $ clusterawsadm bootstrap iam create-cloudformation-stack --config spot-saver-iam.yaml
 #   $ export AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)
-#   $ EXP_MACHINE_POOL=true clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0
+#   $ EXP_MACHINE_POOL=true clusterctl init --core cluster-api:v1.13.6 --bootstrap kubeadm:v1.13.6 --control-plane kubeadm:v1.13.6 --infrastructure aws:v2.13.0 --wait-providers
+# All Cluster API clusters in an account share the clusterawsadm stack, and each run replaces
+#   its settings. With several clusters, pass it one file that merges their IAM files.
 # Then run these commands. They write the kubeconfig that the scripts use:
 #   $ export AWS_REGION=eu-central-1
-#   $ for addon in vpc-cni coredns kube-proxy eks-pod-identity-agent metrics-server eks-node-monitoring-agent aws-ebs-csi-driver snapshot-controller cert-manager; do sed -i.bak "s/VERSION-OF-$addon\$/$(aws eks describe-addon-versions --kubernetes-version 1.36 --addon-name $addon --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' --output text)/" spot-saver.yaml; done
-#   $ kubectl apply -f spot-saver.yaml
+#   $ versions=$(for addon in vpc-cni coredns kube-proxy eks-pod-identity-agent metrics-server eks-node-monitoring-agent aws-ebs-csi-driver snapshot-controller cert-manager; do echo "s/VERSION-OF-$addon\$/$(aws eks describe-addon-versions --kubernetes-version 1.36 --addon-name $addon --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' --output text)/"; done)
+#   $ sed "$versions" spot-saver.yaml | kubectl apply -f -
 #   $ key=$(aws kms describe-key --region eu-central-1 --key-id alias/cluster-api-provider-aws-spot-saver --query KeyMetadata.Arn --output text) && kubectl patch awsmanagedcontrolplane spot-saver-control-plane --type merge --patch '{"spec":{"encryptionConfig":{"resources":["secrets"],"provider":"'"$key"'"}}}'
 #   $ kubectl wait cluster spot-saver --for=condition=ControlPlaneInitialized --timeout=40m
 #   $ aws eks update-kubeconfig --region eu-central-1 --name spot-saver --kubeconfig spot-saver.kubeconfig

@@ -69,8 +69,8 @@ def _check_addon_version_placeholders(plane: DocumentView) -> Iterator[Diagnosti
             found[0].get("version").place,
             f"The version is still a placeholder for {names}; CAPA requires an exact add-on "
             f"version.",
-            "Look up each version with aws eks describe-addon-versions, as shown in the export's "
-            "header. Alternatively, run k8s-advisor prices refresh and export again.",
+            "Apply the file with the commands in the export's README, which look up each version. "
+            "Alternatively, run k8s-advisor prices refresh and export again.",
             refused="any",
             title="EKS add-on version is a placeholder",
         )

@@ -408,8 +408,8 @@ def test_versions_of_addons_are_asked_for_before_the_manifests_are_applied() -> 
     addons = eks_plane()["addons"]
     assert all(each["version"] == f"VERSION-OF-{each['name']}" for each in addons)
     lines = commands("eks-standard")
-    asked = next(i for i, line in enumerate(lines) if line.startswith("for addon in"))
-    applied = next(i for i, line in enumerate(lines) if line.startswith("kubectl apply"))
+    asked = next(i for i, line in enumerate(lines) if line.startswith("versions=$(for addon in"))
+    applied = next(i for i, line in enumerate(lines) if "kubectl apply" in line)
     assert asked < applied
     names = lines[asked].partition("in ")[2].partition(";")[0].split()
     assert names == [each["name"] for each in addons]
@@ -426,6 +426,7 @@ def test_what_calls_aws_gets_a_role() -> None:
     assert taken == {
         "alertmanager",
         "aws-load-balancer-controller",
+        "cluster-autoscaler",
         "ebs-csi-controller-sa",
         "external-dns",
         "external-secrets",
