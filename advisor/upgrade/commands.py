@@ -18,6 +18,8 @@ class Host(StrEnum):
     OTHER_CONTROL_PLANE_NODES = "other-control-plane-nodes"
     CONTROL_PLANE_NODES = "control-plane-nodes"
     WORKER_NODES = "worker-nodes"
+    EACH_ETCD_INSTANCE = "workstation-for-each-etcd-instance"
+    EACH_WORKER = "workstation-for-each-worker-node"
 
 
 @dataclass(frozen=True, slots=True)

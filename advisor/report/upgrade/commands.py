@@ -9,14 +9,16 @@ from typing import Final
 from advisor.upgrade.commands import Host, UpgradeCommand
 
 _COMMENT_COLUMN: Final = 60
-_EACH_NODE: Final = "one at a time. Set NODE to its name; kubectl needs an admin kubeconfig"
+_EACH_NODE: Final = "one at a time. Set NODE to its name"
 _HOST_HEADINGS: Final = {
     Host.WORKSTATION: "On your workstation",
     Host.MANAGEMENT_CLUSTER: "With the kubeconfig of the management cluster",
     Host.FIRST_CONTROL_PLANE_NODE: "On the first control plane node",
     Host.OTHER_CONTROL_PLANE_NODES: "On each other control plane node, one at a time",
     Host.CONTROL_PLANE_NODES: f"On each control plane node, {_EACH_NODE}",
-    Host.WORKER_NODES: f"On each worker node, {_EACH_NODE}",
+    Host.WORKER_NODES: f"On each worker node, {_EACH_NODE}; kubectl needs an admin kubeconfig",
+    Host.EACH_ETCD_INSTANCE: "On your workstation, for each etcd instance, one at a time",
+    Host.EACH_WORKER: f"On your workstation, for each worker node, {_EACH_NODE}",
 }
 
 

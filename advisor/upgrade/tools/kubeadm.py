@@ -8,17 +8,21 @@ from pathlib import PurePath
 from typing import Any, Final
 
 from advisor.catalog.support import parse_major_minor
+from advisor.formats.kubeadm.nodes import PATCHES
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.model.shell import quote_shell_word
-from advisor.model.vocabulary import EtcdTopology, Tool
+from advisor.model.vocabulary import EtcdTopology
 from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.planning import Step
 from advisor.upgrade.tools.base import StepChange, ToolUpgrade, set_value
 
-_NODE: Final = '"${NODE:?set NODE to the node name}"'
-_APT_SOURCE: Final = "/etc/apt/sources.list.d/kubernetes.list"
+NODE: Final = '"${NODE:?set NODE to the node name}"'
+DRAIN: Final = f"kubectl drain {NODE} --ignore-daemonsets --delete-emptydir-data"
+_ADMIN: Final = "sudo {} --kubeconfig /etc/kubernetes/admin.conf"
+_APT_SOURCES: Final = "/etc/apt/sources.list.d/*"
+"""The file name of the repository depends on who set up the node."""
 _UPLOAD_PHASES: Final = {"ClusterConfiguration": "kubeadm", "KubeletConfiguration": "kubelet"}
 """``kubeadm upgrade`` reads these kinds from ConfigMaps, which the phases of that name write."""
 
@@ -31,8 +35,7 @@ class KubeadmUpgrade(ToolUpgrade):
         design = deployment.design
         how = "Each step upgrades the Debian packages on each node. Adapt the commands for dnf."
         yield Component(ComponentKind.NODE_GROUP, "all nodes", how)
-        for name in ("coredns", "kube-proxy"):
-            yield Component(ComponentKind.ADDON, name, "kubeadm upgrades it if it is installed.")
+        yield from self.list_bundled_addons()
         if design.etcd.topology == EtcdTopology.STACKED:
             how = "kubeadm upgrades it with the control plane. Save a snapshot before each step."
             yield Component(ComponentKind.CONTROL_PLANE, "etcd", how)
@@ -42,12 +45,6 @@ class KubeadmUpgrade(ToolUpgrade):
                 "kubeadm config images list shows."
             )
             yield Component(ComponentKind.CONTROL_PLANE, "etcd", how, manual=True)
-        if design.provisioner.tool == Tool.CLOUDFORMATION:
-            how = (
-                "New instances install the version in their launch template. After each step, "
-                "update the stack with a template for the new version."
-            )
-            yield Component(ComponentKind.CONFIGURATION, "launch templates", how, manual=True)
         for _, api in find_path_in_documents(
             deployment.documents, "ClusterConfiguration.apiVersion"
         ):
@@ -60,6 +57,11 @@ class KubeadmUpgrade(ToolUpgrade):
                 )
                 yield Component(ComponentKind.CONFIGURATION, str(api), how, manual=True)
 
+    def list_bundled_addons(self) -> Iterator[Component]:
+        """Yield the add-ons that ``kubeadm upgrade`` manages."""
+        for name in ("coredns", "kube-proxy"):
+            yield Component(ComponentKind.ADDON, name, "kubeadm upgrades it if it is installed.")
+
     def build_edits(
         self, documents: Documents, step: Step, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
@@ -67,23 +69,19 @@ class KubeadmUpgrade(ToolUpgrade):
             yield set_value(place, f"v{step.version}")
 
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        yield from self.build_control_plane_commands(change)
+        commands = [
+            *_build_kubeadm_install_commands(change.step),
+            *self._build_worker_upgrade_commands(),
+            *_build_kubelet_commands(change.step.version, "{}"),
+        ]
+        yield from (replace(command, where=Host.WORKER_NODES) for command in commands)
+        yield CHECK_NODES
+
+    def build_control_plane_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        """Yield the commands that upgrade the control plane nodes in place."""
         version = change.step.version
-        install_kubeadm = [
-            UpgradeCommand(
-                f"sudo sed -i -E 's|/v1\\.[0-9]+/|/v{change.step.rung.end}/|' {_APT_SOURCE}",
-                "each minor version has its own repository",
-            ),
-            UpgradeCommand("sudo apt-get update"),
-            *_build_install_commands(version, "kubeadm"),
-        ]
-        upgrade_node = [*install_kubeadm, UpgradeCommand("sudo kubeadm upgrade node")]
-        upgrade_kubelet = [
-            UpgradeCommand(f"kubectl drain {_NODE} --ignore-daemonsets --delete-emptydir-data"),
-            *_build_install_commands(version, "kubelet", "kubectl"),
-            UpgradeCommand("sudo systemctl daemon-reload"),
-            UpgradeCommand("sudo systemctl restart kubelet"),
-            UpgradeCommand(f"kubectl uncordon {_NODE}"),
-        ]
+        install_kubeadm = [*_build_kubeadm_install_commands(change.step)]
         stages = {
             Host.FIRST_CONTROL_PLANE_NODE: [
                 *install_kubeadm,
@@ -91,13 +89,40 @@ class KubeadmUpgrade(ToolUpgrade):
                 UpgradeCommand(f"sudo kubeadm upgrade plan v{version}"),
                 UpgradeCommand(f"sudo kubeadm upgrade apply v{version}"),
             ],
-            Host.OTHER_CONTROL_PLANE_NODES: upgrade_node,
-            Host.CONTROL_PLANE_NODES: upgrade_kubelet,
-            Host.WORKER_NODES: [*upgrade_node, *upgrade_kubelet],
+            Host.OTHER_CONTROL_PLANE_NODES: [
+                *install_kubeadm,
+                UpgradeCommand("sudo kubeadm upgrade node"),
+            ],
+            Host.CONTROL_PLANE_NODES: [*_build_kubelet_commands(version, _ADMIN)],
         }
         for where, commands in stages.items():
-            yield from (replace(each, where=where) for each in commands)
-        yield CHECK_NODES
+            yield from (replace(command, where=where) for command in commands)
+
+    def _build_worker_upgrade_commands(self) -> Iterator[UpgradeCommand]:
+        if all(pool.max_pods is None for pool in self.deployment.design.nodes.pools):
+            yield UpgradeCommand("sudo kubeadm upgrade node")
+            return
+        yield UpgradeCommand(f"sudo mkdir -p {PATCHES}")
+        yield UpgradeCommand(
+            f"sudo kubeadm upgrade node --patches {PATCHES}", "keeps the node group's maxPods"
+        )
+
+
+def _build_kubeadm_install_commands(step: Step) -> Iterator[UpgradeCommand]:
+    yield UpgradeCommand(
+        f"sudo sed -i -E 's|:/v1\\.[0-9]+/deb|:/v{step.rung.end}/deb|' {_APT_SOURCES}",
+        "each minor version has its own repository",
+    )
+    yield UpgradeCommand("sudo apt-get update")
+    yield from _build_install_commands(step.version, "kubeadm")
+
+
+def _build_kubelet_commands(version: str, kubectl_format: str) -> Iterator[UpgradeCommand]:
+    yield UpgradeCommand(kubectl_format.format(DRAIN))
+    yield from _build_install_commands(version, "kubelet", "kubectl")
+    yield UpgradeCommand("sudo systemctl daemon-reload")
+    yield UpgradeCommand("sudo systemctl restart kubelet")
+    yield UpgradeCommand(kubectl_format.format(f"kubectl uncordon {NODE}"))
 
 
 def _build_install_commands(version: str, *packages: str) -> Iterator[UpgradeCommand]:

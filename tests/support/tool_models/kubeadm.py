@@ -61,7 +61,7 @@ class Kubeadm:
     def execute(self, words: list[str]) -> None:
         node = self._nodes[self.host]
         match words[words[0] == "sudo" :]:
-            case ["sed", "-i", "-E", script, "/etc/apt/sources.list.d/kubernetes.list"]:
+            case ["sed", "-i", "-E", script, "/etc/apt/sources.list.d/*"]:
                 node.repository = parse_minor(script)
             case ["apt-get", "update"]:
                 node.index = node.repository
@@ -70,6 +70,8 @@ class Kubeadm:
                 require(not node.held or "--allow-change-held-packages" in flags, "held packages")
                 self._install(node, flags[""].split())
             case ["apt-mark", "hold", *_] | ["systemctl", "daemon-reload"] | ["kubectl", "get", *_]:
+                pass
+            case ["mkdir", "-p", _]:
                 pass
             case ["kubeadm", *rest]:
                 self._run_kubeadm(node, rest)
@@ -93,7 +95,7 @@ class Kubeadm:
                 require(parse_minor(version) - self._applied <= 1, "one minor version at a time")
                 self._applied = parse_minor(version)
                 self._upgrade_node(node)
-            case ["upgrade", "node"]:
+            case ["upgrade", "node"] | ["upgrade", "node", "--patches", _]:
                 self._upgrade_node(node)
             case _:
                 raise CommandError(f"unknown command: {words}")

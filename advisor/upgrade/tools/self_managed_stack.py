@@ -1,0 +1,78 @@
+"""Upgrade a cluster that the self-managed CloudFormation export created."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from advisor.formats.stack_template import to_stack_name
+from advisor.model.shell import quote_shell_word
+from advisor.model.vocabulary import EtcdTopology
+from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand
+from advisor.upgrade.inventory import Component, ComponentKind
+from advisor.upgrade.tools.base import StepChange
+from advisor.upgrade.tools.kubeadm import DRAIN, NODE, KubeadmUpgrade
+
+_TERMINATE: Final = (
+    "aws autoscaling terminate-instance-in-auto-scaling-group "
+    "--no-should-decrement-desired-capacity"
+)
+
+
+class SelfManagedStackUpgrade(KubeadmUpgrade):
+    """Upgrades the control plane in place, updates the stack, and replaces the other instances.
+
+    New instances install the version in their launch template. Without the stack update, the next
+    replacement would bring back the old version.
+    """
+
+    def list_components(self) -> Iterator[Component]:
+        how = "Each step updates their launch templates and replaces them one at a time."
+        yield Component(ComponentKind.NODE_GROUP, "worker nodes", how)
+        yield from self.list_bundled_addons()
+        if self._has_external_etcd():
+            how = "Each step replaces its instances one at a time. They keep their volumes."
+        else:
+            how = "kubeadm upgrades it with the control plane."
+        yield Component(ComponentKind.CONTROL_PLANE, "etcd", how)
+
+    def _has_external_etcd(self) -> bool:
+        return self.deployment.design.etcd.topology == EtcdTopology.DEDICATED
+
+    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        yield from self.build_control_plane_commands(change)
+        yield from self._build_stack_update(change)
+        if self._has_external_etcd():
+            yield from (replace(c, where=Host.EACH_ETCD_INSTANCE) for c in self._replace_etcd())
+        yield from (replace(c, where=Host.EACH_WORKER) for c in self._replace_worker())
+        yield CHECK_NODES
+
+    def _build_stack_update(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        name = self.deployment.design.name
+        folder = '"${FOLDER:?set FOLDER to the exported folder}"'
+        design = f'"${{DESIGN:?set DESIGN to the design, at Kubernetes {change.step.rung.end}}}"'
+        yield UpgradeCommand(f"k8s-advisor export cloudformation {design} -o {folder}")
+        yield UpgradeCommand(
+            f"aws cloudformation deploy --stack-name {quote_shell_word(to_stack_name(name))} "
+            f'--template-file "$FOLDER"/{quote_shell_word(name)}.yaml '
+            f'--s3-bucket "${{BUCKET:?set BUCKET to an S3 bucket for the template}}" '
+            f"--capabilities CAPABILITY_NAMED_IAM{self.deployment.aws_options}",
+            "updates the launch templates and replaces no instance",
+        )
+
+    def _replace_etcd(self) -> Iterator[UpgradeCommand]:
+        yield UpgradeCommand(
+            f'{_TERMINATE} --instance-id "${{INSTANCE:?set INSTANCE to the instance ID}}"'
+            f"{self.deployment.aws_options}",
+            "continue when sudo k8s-machine wait-until-ready succeeds on its replacement",
+        )
+
+    def _replace_worker(self) -> Iterator[UpgradeCommand]:
+        provider_id = f"kubectl get node {NODE} --output 'jsonpath={{.spec.providerID}}'"
+        yield UpgradeCommand(DRAIN)
+        yield UpgradeCommand(
+            f'{_TERMINATE} --instance-id "$(basename "$({provider_id})")"'
+            f"{self.deployment.aws_options}",
+            "continue when its replacement is Ready",
+        )
