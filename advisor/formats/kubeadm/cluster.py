@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from advisor.formats.export_draft import drop_none_values, is_kube_proxy_disabled, uses_irsa
@@ -10,6 +10,7 @@ from advisor.formats.kubeadm.draft import (
     API_PORT,
     API_VERSION,
     KubeadmDraft,
+    StaticNode,
     build_extra_args,
     choose_cluster_cidrs,
     get_api_dns_name,
@@ -17,6 +18,7 @@ from advisor.formats.kubeadm.draft import (
     list_etcd_nodes,
     pods_use_vpc_addresses,
 )
+from advisor.model.design import Design
 from advisor.model.vocabulary import KubeProxy, UserAuthentication
 
 # etcd, either stacked or on dedicated nodes set up with kubeadm phases.
@@ -59,24 +61,32 @@ def build_etcd_config(draft: KubeadmDraft) -> dict[str, Any]:
     }
 
 
+def format_initial_cluster(members: Sequence[StaticNode]) -> str:
+    """Return the value of etcd's ``--initial-cluster`` flag."""
+    return ",".join(f"{member.name}=https://{member.host}:{ETCD_PEER_PORT}" for member in members)
+
+
 def build_etcd_member_documents(
-    draft: KubeadmDraft, name: str, host: str, address: str
+    draft: KubeadmDraft,
+    name: str,
+    host: str,
+    address: str,
+    overrides: Mapping[str, str] | None = None,
 ) -> list[dict[str, Any]]:
     """Build the input of ``kubeadm init phase certs`` and ``phase etcd local`` for one member.
 
     ``host`` is the member's advertised name or address, and ``address`` is where it listens.
+    ``overrides`` replaces etcd flags.
     """
-    peers = list_etcd_nodes(draft.design)
     flags = {
         "name": name,
-        "initial-cluster": ",".join(
-            f"{each.name}=https://{each.host}:{ETCD_PEER_PORT}" for each in peers
-        ),
+        "initial-cluster": format_initial_cluster(list_etcd_nodes(draft.design)),
         "initial-cluster-state": "new",
         "listen-peer-urls": f"https://{address}:{ETCD_PEER_PORT}",
         "listen-client-urls": f"https://127.0.0.1:{ETCD_CLIENT_PORT},https://{address}:{ETCD_CLIENT_PORT}",
         "advertise-client-urls": f"https://{host}:{ETCD_CLIENT_PORT}",
         "initial-advertise-peer-urls": f"https://{host}:{ETCD_PEER_PORT}",
+        **(overrides or {}),
     }
     sans = list(dict.fromkeys((address, host)))
     local = _build_local_etcd_config(draft, flags) | {"serverCertSANs": sans, "peerCertSANs": sans}
@@ -174,7 +184,7 @@ KEY_PLACEHOLDER: Final = "${ENCRYPTION_KEY}"
 """Placeholder for the key, which is generated on the first node and never exported."""
 
 _AUDIT_LOGS: Final = "/var/log/kubernetes/audit"
-_OIDC_ISSUER_PLACEHOLDER: Final = "https://issuer.invalid"
+OIDC_ISSUER_PLACEHOLDER: Final = "https://issuer.invalid"
 """Placeholder for the user's identity provider. The ``.invalid`` domain never resolves."""
 
 
@@ -267,13 +277,18 @@ def _build_encryption_flags(draft: KubeadmDraft) -> Mapping[str, Any]:
     return {"encryption-provider-config": draft.with_comment(ENCRYPTION, path, reason)}
 
 
+def uses_oidc_login(design: Design) -> bool:
+    """Whether users log in through an OIDC provider, whose URL the design does not have."""
+    return design.identity.authentication == UserAuthentication.OIDC
+
+
 def _build_oidc_login_flags(draft: KubeadmDraft) -> Mapping[str, Any]:
-    if draft.design.identity.authentication != UserAuthentication.OIDC:
+    if not uses_oidc_login(draft.design):
         return {}
-    reason = "Replace with your identity provider's URL, and set oidc-client-id to your client ID."
+    reason = "Your identity provider's URL is filled in at deployment."
     return {
         "oidc-issuer-url": draft.with_comment(
-            _OIDC_ISSUER_PLACEHOLDER, "identity.authentication", reason
+            OIDC_ISSUER_PLACEHOLDER, "identity.authentication", reason
         ),
         "oidc-client-id": "kubernetes",
         "oidc-username-claim": "email",

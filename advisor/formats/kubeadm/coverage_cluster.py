@@ -340,8 +340,8 @@ def _assess_user_authentication(field: Field) -> Verdict:
         case UserAuthentication.OIDC:
             return approximated(
                 f"{_CLUSTER}.apiServer.extraArgs[oidc-issuer-url]",
-                "the design has no OIDC issuer URL; replace the placeholder in the export with "
-                "your issuer URL",
+                "the design has no OIDC issuer URL, so the instructions ask for it; register the "
+                "client ID kubernetes with your provider",
             )
         case UserAuthentication.IAM:
             return not_expressible(

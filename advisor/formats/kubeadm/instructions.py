@@ -10,7 +10,12 @@ from advisor.formats import export_header
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.kubeadm import cluster as etcd
-from advisor.formats.kubeadm.cluster import AUDIT_POLICY, ENCRYPTION
+from advisor.formats.kubeadm.cluster import (
+    AUDIT_POLICY,
+    ENCRYPTION,
+    OIDC_ISSUER_PLACEHOLDER,
+    uses_oidc_login,
+)
 from advisor.formats.kubeadm.deployment import (
     describe_kubeadm_deployment,
 )
@@ -79,8 +84,14 @@ def _describe_prerequisites(draft: KubeadmDraft) -> Iterator[str]:
         f"First, on every node, install containerd 2 with the systemd cgroup driver, and kubelet, "
         f"kubeadm and kubectl {draft.kubernetes} from "
         f"https://pkgs.k8s.io/core:/stable:/v{draft.minor}/. Set each hostname to the instance's "
-        f"private DNS name, which the cloud controller manager expects."
+        f"private DNS name, which the cloud controller manager expects. Copy the YAML and .conf "
+        f"files of this folder to each node, and run the commands for nodes there as root. "
+        f"Begin with these, without which kubeadm or the kubelet stops:"
     )
+    yield Command("swapoff -a && modprobe -a overlay br_netfilter")
+    yield Command("printf 'overlay\\nbr_netfilter\\n' > /etc/modules-load.d/k8s.conf")
+    forwarding = "net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1"
+    yield Command(f"printf '%s\\n' {forwarding} > /etc/sysctl.d/90-k8s.conf && sysctl --system")
     yield (
         f"Give each instance an instance profile and the tag "
         f"kubernetes.io/cluster/{draft.design.name}=owned. The cloud controller manager exits "
@@ -89,6 +100,7 @@ def _describe_prerequisites(draft: KubeadmDraft) -> Iterator[str]:
         f"plane's role, so set the IMDS hop limit to {count_pod_hops_to_imds(draft.design)} on "
         f"those nodes."
     )
+    yield from _describe_network_requirements(draft)
     plane = draft.design.control_plane
     balancer = plane.api_load_balancer
     named = plane.dns in (ApiDns.PUBLIC, ApiDns.PRIVATE)
@@ -103,6 +115,27 @@ def _describe_prerequisites(draft: KubeadmDraft) -> Iterator[str]:
         f"{target}, "
         f"which must accept connections on port {API_PORT}."
     )
+    if balancer == ApiLoadBalancer.NLB:
+        yield (
+            "Register the nodes by IP address, without client IP preservation. Otherwise a node "
+            "cannot reach itself through an internal load balancer, and kubeadm init times out."
+        )
+
+
+def _describe_network_requirements(draft: KubeadmDraft) -> Iterator[str]:
+    etcd_ports = f"{etcd.ETCD_CLIENT_PORT} and {etcd.ETCD_PEER_PORT}"
+    external = f", and TCP ports {etcd_ports} to the etcd nodes from them and the control plane"
+    yield (
+        f"Allow all traffic between the control plane and worker nodes"
+        f"{external if has_dedicated_etcd(draft.design) else ''}. Load balancers for Services and "
+        f"ingress need these tags:"
+    )
+    yield Detail(
+        f"kubernetes.io/cluster/{draft.design.name}=owned on exactly one security group of each "
+        f"worker"
+    )
+    yield Detail("kubernetes.io/role/elb=1 on a public subnet in each AZ")
+    yield Detail("kubernetes.io/role/internal-elb=1 on a private subnet in each AZ")
 
 
 def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
@@ -116,7 +149,8 @@ def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
     members = list_etcd_nodes(draft.design)
     addresses = ", ".join(f"{each.name} ({each.host})" for each in members)
     yield (
-        f"Dedicated etcd nodes: {addresses}. On each one, mount the etcd volume at "
+        f"The etcd nodes must have these private IP addresses or DNS names: {addresses}. "
+        f"On each one, mount the etcd volume at "
         f"{etcd.ETCD_MOUNT_POINT}."
     )
     yield (
@@ -133,7 +167,14 @@ def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
         f"install -D -m 0644 {quote_shell_word(draft.file('etcd-kubelet'))} {unit}/kubelet.conf"
     )
     yield Command("systemctl daemon-reload && systemctl restart kubelet")
-    config = f"--config {quote_shell_word(draft.design.name)}-MEMBER.yaml"
+    member = f"{quote_shell_word(draft.design.name)}-MEMBER.yaml"
+    if all(each.address for each in members):
+        yield Command(f"cp {member} {_CONFIG}")
+    else:
+        yield Command(
+            f"ADDRESS=$(hostname -I | cut -d' ' -f1) envsubst '$ADDRESS' < {member} > {_CONFIG}"
+        )
+    config = f"--config {_CONFIG}"
     for certificate in ("etcd-server", "etcd-peer", "etcd-healthcheck-client"):
         yield Command(f"kubeadm init phase certs {certificate} {config}")
     yield Command(f"kubeadm init phase etcd local {config}")
@@ -141,10 +182,7 @@ def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
         f"On {members[0].name}, run this command, then copy the three files listed below to the "
         f"first control plane node:"
     )
-    first = draft.file(members[0].name)
-    yield Command(
-        f"kubeadm init phase certs apiserver-etcd-client --config {quote_shell_word(first)}"
-    )
+    yield Command(f"kubeadm init phase certs apiserver-etcd-client {config}")
     yield Detail(
         "/etc/kubernetes/pki/etcd/ca.crt, /etc/kubernetes/pki/apiserver-etcd-client.crt and .key"
     )
@@ -159,8 +197,13 @@ def _build_first_control_plane_steps(draft: KubeadmDraft) -> Iterator[str]:
             f"envsubst '$ENCRYPTION_KEY' < {quote_shell_word(draft.file('encryption'))} | "
             f"install -D -m 0600 /dev/stdin {ENCRYPTION}"
         )
-    yield Command(f"kubeadm config validate --config {quote_shell_word(draft.file())}")
-    yield Command(f"kubeadm init --config {quote_shell_word(draft.file())} --upload-certs")
+    main = quote_shell_word(draft.file())
+    if uses_oidc_login(draft.design):
+        url = "${OIDC_ISSUER_URL:?set it to the URL of your identity provider}"
+        yield Command(f'sed "s|{OIDC_ISSUER_PLACEHOLDER}|{url}|" {main} > {_CONFIG}')
+        main = _CONFIG
+    yield Command(f"kubeadm config validate --config {main}")
+    yield Command(f"kubeadm init --config {main} --upload-certs")
 
 
 def _build_audit_policy_install_command(draft: KubeadmDraft) -> Iterator[str]:
@@ -217,12 +260,27 @@ def _build_worker_join_steps(draft: KubeadmDraft) -> Iterator[str]:
         yield Command(f"kubeadm join --config {_CONFIG}")
 
 
+def _describe_certificate_renewal(draft: KubeadmDraft) -> Iterator[str]:
+    yield (
+        "Certificates expire after one year, and the cluster then stops. kubeadm upgrade renews "
+        "them. Otherwise, run kubeadm certs renew all on each control plane node, and restart its "
+        "static pods."
+    )
+    if has_dedicated_etcd(draft.design):
+        yield (
+            f"Neither command renews the certificates of external etcd. Every year, run kubeadm "
+            f"certs renew all --config {_CONFIG} on each etcd node. Then copy "
+            f"apiserver-etcd-client.crt and .key from {list_etcd_nodes(draft.design)[0].name} to "
+            f"every control plane node."
+        )
+
+
 def build_header(draft: KubeadmDraft, deployment: Deployment) -> list[str]:
     """Return the header lines: the title, the steps in order and notes."""
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[_NO_INFRASTRUCTURE, *list_creation_steps(draft)],
-        notes=[_VALIDATION_SCOPE],
+        notes=[*_describe_certificate_renewal(draft), _VALIDATION_SCOPE],
     )
     return build_instructions(deployment, own)
 

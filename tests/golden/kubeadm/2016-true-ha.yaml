@@ -18,16 +18,28 @@
 #   kubeadm.
 # First, on every node, install containerd 2 with the systemd cgroup driver, and kubelet,
 #   kubeadm and kubectl 1.36.8 from https://pkgs.k8s.io/core:/stable:/v1.36/. Set each hostname to
-#   the instance's private DNS name, which the cloud controller manager expects.
+#   the instance's private DNS name, which the cloud controller manager expects. Copy the YAML and
+#   .conf files of this folder to each node, and run the commands for nodes there as root. Begin
+#   with these, without which kubeadm or the kubelet stops:
+#   $ swapoff -a && modprobe -a overlay br_netfilter
+#   $ printf 'overlay\nbr_netfilter\n' > /etc/modules-load.d/k8s.conf
+#   $ printf '%s\n' net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 > /etc/sysctl.d/90-k8s.conf && sysctl --system
 # Give each instance an instance profile and the tag kubernetes.io/cluster/2016-true-ha=owned.
 #   The cloud controller manager exits without this tag. Use one IAM role for the control plane
 #   nodes and another for the workers; the install script adds permissions to them. Controllers
 #   use the control plane's role, so set the IMDS hop limit to 2 on those nodes.
+# Allow all traffic between the control plane and worker nodes, and TCP ports 2379 and 2380 to
+#   the etcd nodes from them and the control plane. Load balancers for Services and ingress need
+#   these tags:
+#   kubernetes.io/cluster/2016-true-ha=owned on exactly one security group of each worker
+#   kubernetes.io/role/elb=1 on a public subnet in each AZ
+#   kubernetes.io/role/internal-elb=1 on a private subnet in each AZ
 # Before you run the first command, point api.2016-true-ha.example.com (a record in your public
 #   hosted zone) to the load balancer (CLB), which must accept connections on port 6443.
-# Dedicated etcd nodes: etcd-eu-central-1a-1 (10.0.32.11), etcd-eu-central-1b-1 (10.0.64.11),
-#   etcd-eu-central-1c (10.0.96.11), etcd-eu-central-1a-2 (10.0.32.12), etcd-eu-central-1b-2
-#   (10.0.64.12). On each one, mount the etcd volume at /var/lib/etcd.
+# The etcd nodes must have these private IP addresses or DNS names: etcd-eu-central-1a-1
+#   (10.0.32.11), etcd-eu-central-1b-1 (10.0.64.11), etcd-eu-central-1c (10.0.96.11), etcd-eu-
+#   central-1a-2 (10.0.32.12), etcd-eu-central-1b-2 (10.0.64.12). On each one, mount the etcd
+#   volume at /var/lib/etcd.
 # On etcd-eu-central-1a-1, run this command, then copy /etc/kubernetes/pki/etcd/ca.{crt,key} to
 #   the other etcd nodes:
 #   $ kubeadm init phase certs etcd-ca
@@ -35,13 +47,14 @@
 #   $ install -D -m 0644 2016-true-ha-20-etcd.conf /etc/systemd/system/kubelet.service.d/20-etcd.conf
 #   $ install -D -m 0644 2016-true-ha-etcd-kubelet.yaml /etc/systemd/system/kubelet.service.d/kubelet.conf
 #   $ systemctl daemon-reload && systemctl restart kubelet
-#   $ kubeadm init phase certs etcd-server --config 2016-true-ha-MEMBER.yaml
-#   $ kubeadm init phase certs etcd-peer --config 2016-true-ha-MEMBER.yaml
-#   $ kubeadm init phase certs etcd-healthcheck-client --config 2016-true-ha-MEMBER.yaml
-#   $ kubeadm init phase etcd local --config 2016-true-ha-MEMBER.yaml
+#   $ cp 2016-true-ha-MEMBER.yaml /etc/kubernetes/kubeadm.yaml
+#   $ kubeadm init phase certs etcd-server --config /etc/kubernetes/kubeadm.yaml
+#   $ kubeadm init phase certs etcd-peer --config /etc/kubernetes/kubeadm.yaml
+#   $ kubeadm init phase certs etcd-healthcheck-client --config /etc/kubernetes/kubeadm.yaml
+#   $ kubeadm init phase etcd local --config /etc/kubernetes/kubeadm.yaml
 # On etcd-eu-central-1a-1, run this command, then copy the three files listed below to the first
 #   control plane node:
-#   $ kubeadm init phase certs apiserver-etcd-client --config 2016-true-ha-etcd-eu-central-1a-1.yaml
+#   $ kubeadm init phase certs apiserver-etcd-client --config /etc/kubernetes/kubeadm.yaml
 #   /etc/kubernetes/pki/etcd/ca.crt, /etc/kubernetes/pki/apiserver-etcd-client.crt and .key
 # On the first control plane node (control-plane-eu-central-1a):
 #   $ kubeadm config validate --config 2016-true-ha.yaml
@@ -79,6 +92,12 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
+# Certificates expire after one year, and the cluster then stops. kubeadm upgrade renews them.
+#   Otherwise, run kubeadm certs renew all on each control plane node, and restart its static
+#   pods.
+# Neither command renews the certificates of external etcd. Every year, run kubeadm certs renew
+#   all --config /etc/kubernetes/kubeadm.yaml on each etcd node. Then copy apiserver-etcd-
+#   client.crt and .key from etcd-eu-central-1a-1 to every control plane node.
 # Checked offline: every field exists in the kubeadm v1beta4 API. CIDRs, labels and taints are
 #   valid for kubeadm, the kubelet and the API server. Run kubeadm config validate to confirm.
 #

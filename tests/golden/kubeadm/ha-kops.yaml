@@ -25,13 +25,25 @@
 #   kubeadm.
 # First, on every node, install containerd 2 with the systemd cgroup driver, and kubelet,
 #   kubeadm and kubectl 1.36.8 from https://pkgs.k8s.io/core:/stable:/v1.36/. Set each hostname to
-#   the instance's private DNS name, which the cloud controller manager expects.
+#   the instance's private DNS name, which the cloud controller manager expects. Copy the YAML and
+#   .conf files of this folder to each node, and run the commands for nodes there as root. Begin
+#   with these, without which kubeadm or the kubelet stops:
+#   $ swapoff -a && modprobe -a overlay br_netfilter
+#   $ printf 'overlay\nbr_netfilter\n' > /etc/modules-load.d/k8s.conf
+#   $ printf '%s\n' net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 > /etc/sysctl.d/90-k8s.conf && sysctl --system
 # Give each instance an instance profile and the tag kubernetes.io/cluster/ha-kops=owned. The
 #   cloud controller manager exits without this tag. Use one IAM role for the control plane nodes
 #   and another for the workers; the install script adds permissions to them. Controllers use the
 #   control plane's role, so set the IMDS hop limit to 3 on those nodes.
+# Allow all traffic between the control plane and worker nodes. Load balancers for Services and
+#   ingress need these tags:
+#   kubernetes.io/cluster/ha-kops=owned on exactly one security group of each worker
+#   kubernetes.io/role/elb=1 on a public subnet in each AZ
+#   kubernetes.io/role/internal-elb=1 on a private subnet in each AZ
 # Before you run the first command, point api.ha-kops.internal to the load balancer (NLB), which
 #   must accept connections on port 6443.
+# Register the nodes by IP address, without client IP preservation. Otherwise a node cannot
+#   reach itself through an internal load balancer, and kubeadm init times out.
 # On each control plane node, mount the etcd volume at /var/lib/etcd before you run kubeadm.
 # On the first control plane node (control-plane-eu-central-1a):
 #   $ install -D -m 0600 ha-kops-audit-policy.yaml /etc/kubernetes/audit/policy.yaml
@@ -81,6 +93,9 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
+# Certificates expire after one year, and the cluster then stops. kubeadm upgrade renews them.
+#   Otherwise, run kubeadm certs renew all on each control plane node, and restart its static
+#   pods.
 # Checked offline: every field exists in the kubeadm v1beta4 API. CIDRs, labels and taints are
 #   valid for kubeadm, the kubelet and the API server. Run kubeadm config validate to confirm.
 #
