@@ -27,6 +27,7 @@ from advisor.model.vocabulary import (
     PoolKind,
     PrivatePath,
     SecretsDelivery,
+    Tool,
     Tracing,
 )
 from advisor.plan.provisioning import (
@@ -167,6 +168,9 @@ def _iter_addon_charges(design: Design) -> Iterator[tuple[str, str]]:
     if cluster.sends_alerts_to_sns:
         external = wanted.alerting == Alerting.EXTERNAL
         yield f"SNS alert notifications{' and the heartbeat alarm' if external else ''}", ""
+    if design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+        backups = " and etcd backups" if design.etcd.backup.enabled else ""
+        yield f"the CloudWatch alarms and metrics that watch certificates{backups}", ""
     if cluster.needs_subnet_alarm:
         yield "the metric, alarm and Lambda function that watch free subnet IP addresses", ""
 

@@ -22,6 +22,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.errors import ExportError
 from advisor.formats.cloudformation import self_managed
+from advisor.formats.cloudformation.self_managed.restore_script import render_restore_script
 from advisor.formats.writing import export
 from advisor.formats.yaml.comments import strip_comments
 from advisor.model import paths
@@ -30,7 +31,7 @@ from tests.conformance.sample_sizes import sample_size
 from tests.conformance.test_kubeadm import oracle, random_designs, verdicts_of
 from tests.support.oracles import cfn_lint
 from tests.support.programs import require_program
-from tests.support.self_managed_stacks import Document, kubeadm_files, scripts
+from tests.support.self_managed_stacks import Document, kubeadm_files, whole_scripts
 from tests.unit.formats.cloudformation.test_export_self_managed import VARIANTS
 
 __all__ = ["oracle"]
@@ -105,10 +106,18 @@ def released(text: str) -> str:
 @pytest.mark.needs("shellcheck")
 @pytest.mark.parametrize("name", [name.replace(" ", "-") for name in VARIANTS])
 def test_shellcheck_has_nothing_to_say(name: str) -> None:
-    for script in scripts(tree(chosen()[name])).values():
+    for script in whole_scripts(tree(chosen()[name])).values():
         command = [require_program("shellcheck"), "--shell=bash", "-"]
         done = subprocess.run(command, input=script, text=True, capture_output=True, check=False)
         assert done.stdout == ""
+
+
+@pytest.mark.needs("shellcheck")
+def test_shellcheck_accepts_the_restore_script() -> None:
+    script = render_restore_script(presets.load("ha-kops")).text
+    command = [require_program("shellcheck"), "-"]
+    done = subprocess.run(command, input=script, text=True, capture_output=True, check=False)
+    assert done.stdout == ""
 
 
 @pytest.fixture(scope="module")
@@ -123,11 +132,13 @@ def account() -> Iterator[Any]:
         session = boto3.Session(region_name="eu-central-1")
         session.client("ec2").create_key_pair(KeyName="k")
         known = tree(presets.load("2016-true-ha"))
-        # moto's load balancers speak HTTP alone.
+        # moto's load balancers speak HTTP alone, and it cannot create alarms.
         known["Resources"] = {
             name: each
             for name, each in known["Resources"].items()
-            if not each["Type"].startswith(("AWS::ElasticLoadBalancingV2", "AWS::Route53"))
+            if not each["Type"].startswith(
+                ("AWS::ElasticLoadBalancingV2", "AWS::Route53", "AWS::CloudWatch")
+            )
         }
         image = session.client("ec2").describe_images(Owners=["amazon"])["Images"][0]["ImageId"]
         known["Parameters"] = {
@@ -176,4 +187,5 @@ def test_moto_starts_machines_with_their_script(account: Any) -> None:
     for each in templates:
         script = base64.b64decode(each["LaunchTemplateData"]["UserData"]).decode()
         assert script.startswith("#!/bin/bash\nset -euo pipefail\nSTACK=talk\n")
-        assert "\nbegin\n" in script
+        assert "\nSTACK_ID=arn:aws:cloudformation:" in script
+        assert script.endswith('source "$FILES/node.sh"\n')

@@ -36,6 +36,7 @@ def _list_kubeadm_version_flags() -> list[str]:
 
 _BUILD_COMMANDS: Final = {
     "kubeadm": ("build",),
+    "etcd": ("build",),
     "capa": ("build",),
     "eksctl": ("build",),
     **{
@@ -80,5 +81,5 @@ def build_oracle(name: str) -> Path:
 
 
 if __name__ == "__main__":
-    for oracle in ("kubeadm", "capa", "eksctl", "kops-1.36"):
+    for oracle in ("kubeadm", "etcd", "capa", "eksctl", "kops-1.36"):
         build_oracle(oracle)

@@ -19,42 +19,76 @@ FILLED = {
     "API_HOST": "api-0123456789.elb.eu-central-1.amazonaws.com",
     "NODE_NAME": "ip-10-0-0-5.eu-central-1.compute.internal",
     "MEMBER": "etcd-eu-central-1a",
+    "INITIAL_CLUSTER": "etcd-eu-central-1a=https://10.0.0.10:2380",
+    "INITIAL_CLUSTER_STATE": "new",
 }
 """What a running machine puts in."""
 
 
-def scripts(tree: Document) -> dict[str, str]:
-    """The user data of each launch template, as its machines get it."""
+def scripts(tree: Document, stack_id: str = "stack-id") -> dict[str, str]:
+    """The user data of each launch template, as its instances get it."""
     tree = strip_comments(tree)
     return {
-        name: text(each["Properties"]["LaunchTemplateData"]["UserData"]["Fn::Base64"], tree)
-        for name, each in tree["Resources"].items()
-        if each["Type"] == "AWS::EC2::LaunchTemplate"
+        name: resolve(resource["Properties"]["LaunchTemplateData"]["UserData"], tree, stack_id)
+        for name, resource in tree["Resources"].items()
+        if resource["Type"] == "AWS::EC2::LaunchTemplate"
     }
 
 
-def text(value: Any, tree: Document) -> str:
-    """``value`` with what CloudFormation puts in; what AWS alone knows becomes a name for it."""
-    match value:
-        case str():
-            return value
-        case {"Fn::Join": [separator, parts]}:
-            return str(separator).join(text(part, tree) for part in parts)
-        case {"Fn::FindInMap": [mapping, first, second]}:
-            return str(tree["Mappings"][mapping][first][second])
-        case {"Ref": name}:
-            return "value-of-" + re.sub(r"\W", "", name)
-        case {"Fn::GetAtt": [name, attribute]}:
-            return f"{name}-{attribute}.example.com"
-    raise AssertionError(f"nothing of user data: {value}")
+def whole_scripts(tree: Document) -> dict[str, str]:
+    """The user data of each launch template, followed by the script that it fetches."""
+    fetched = files(tree)
+    return {name: script + fetched[name]["node.sh"] for name, script in scripts(tree).items()}
+
+
+def resolve(value: Any, tree: Document, stack_id: str = "stack-id") -> Any:  # noqa: C901
+    """Evaluate the functions in ``value``. What only AWS knows is named after its logical ID."""
+    known = {
+        "AWS::StackName": "stack",
+        "AWS::StackId": f"arn:aws:cloudformation:eu-central-1:123456789012:stack/stack/{stack_id}",
+        "AWS::Partition": "aws",
+        "AWS::Region": "eu-central-1",
+        "AWS::AccountId": "123456789012",
+        "BackupBucket.Arn": "arn:aws:s3:::backupbucket",
+    }
+
+    def evaluate(part: Any) -> Any:  # noqa: C901 (one case for each function)
+        match part:
+            case {"Fn::Base64": text}:
+                return evaluate(text)
+            case {"Fn::Join": [separator, parts]}:
+                return separator.join(evaluate(parts))
+            case {"Fn::Split": [separator, text]}:
+                return evaluate(text).split(separator)
+            case {"Fn::Select": [index, items]}:
+                return evaluate(items)[index]
+            case {"Fn::FindInMap": [mapping, first, second]}:
+                return tree["Mappings"][mapping][first][second]
+            case {"Fn::Sub": str(text)}:
+                return evaluate({"Fn::Sub": [text, {}]})
+            case {"Fn::Sub": [text, variables]}:
+                values = known | evaluate(variables)
+                return re.sub(r"\$\{([^!}]+)}", lambda match: values[match[1]], text)
+            case {"Ref": name}:
+                return known.get(name, name.lower())
+            case {"Fn::GetAtt": [name, attribute]}:
+                return f"{name}-{attribute}.example.com"
+            case dict():
+                return {key: evaluate(item) for key, item in part.items()}
+            case list():
+                return [evaluate(item) for item in part]
+        return part
+
+    return evaluate(value)
 
 
 def files(tree: Document) -> dict[str, dict[str, str]]:
-    """The files that the machines of each launch template fetch, by name."""
+    """The files that the instances of each launch template fetch, by name."""
+    tree = strip_comments(tree)
     return {
-        name: each["Metadata"]["Files"]
-        for name, each in strip_comments(tree)["Resources"].items()
-        if each["Type"] == "AWS::EC2::LaunchTemplate"
+        name: resolve(resource["Metadata"]["Files"], tree)
+        for name, resource in tree["Resources"].items()
+        if resource["Type"] == "AWS::EC2::LaunchTemplate"
     }
 
 

@@ -20,6 +20,8 @@
 #
 # Step 2: Create the cluster:
 #   $ aws cloudformation deploy --region eu-central-1 --stack-name k8s-2016-true-ha --template-file 2016-true-ha.yaml --capabilities CAPABILITY_IAM --s3-bucket BUCKET --parameter-overrides KeyName=...
+# If the deployment fails, delete the stack as under Tear down, and deploy again. Add --disable-
+#   rollback to keep the instances, and run journalctl -u k8s-machine on them to find the cause.
 # Get the admin kubeconfig from the first control plane node with Session Manager:
 #   $ aws ssm start-session --region eu-central-1 --target $(aws autoscaling describe-auto-scaling-groups --region eu-central-1 --auto-scaling-group-names $(aws cloudformation describe-stacks --region eu-central-1 --stack-name k8s-2016-true-ha --query "Stacks[0].Outputs[?OutputKey=='FirstMember'].OutputValue" --output text) --query 'AutoScalingGroups[0].Instances[0].InstanceId' --output text)
 # In that session, run sudo cat /etc/kubernetes/admin.conf. Save the output as admin.conf in
@@ -39,10 +41,18 @@
 #
 # Operating notes:
 # SSH is allowed from the CIDRs in security.ssh_cidrs, using the key pair you specify.
-# A failed control plane or etcd instance is replaced automatically and reattaches its IP
-#   address and volume. After changing a launch template, terminate these instances one at a time,
-#   and wait for each replacement to become healthy. If a member's volume is lost, remove the
-#   member from etcd first.
+# CloudWatch alarms fire if a certificate is about to expire. To be notified, subscribe to the
+#   SNS topic in the stack output AlarmTopic.
+# The nodes renew their certificates 90 days before they expire. Your copy of admin.conf is not
+#   renewed and lasts at most a year, so copy it again when kubectl is rejected.
+# Failed control plane and etcd instances are replaced automatically, even all at once, and
+#   reattach their IP addresses and volumes. After changing a launch template, terminate these
+#   instances one at a time, and wait for each replacement to become healthy.
+# If an etcd volume is lost, create an empty one in the same AZ, with the tags
+#   kubernetes.io/cluster/2016-true-ha=owned and k8s-advisor/member as on the instance. Then
+#   terminate the instance. Its replacement copies the data from the other members. The stack does
+#   not delete that volume.
+# etcd has no backups (etcd.backup.enabled), so losing its volumes loses the cluster.
 # Checked offline: resource types and properties match the CloudFormation schemas, and the
 #   kubeadm files match v1beta4. Names, AZs, CIDRs and sizes match the design.
 # Not checked (requires AWS): quotas, free IP addresses, instance type availability per AZ,
@@ -106,27 +116,66 @@ Parameters:
     Description: EC2 key pair for SSH access to the instances
 Mappings:
   Scripts:
-    common:
+    Boot:
       Text: |
-        say() { printf '%s %s\n' "$(date -u +%FT%TZ)" "$*"; }
+        shopt -s inherit_errexit
+        say() { printf '%s\n' "$*" >&2; }
         fail() {
           say "$*"
           exit 1
-        }
-        retry() {
-          local tries=$1 pause=$2 try
-          shift 2
-          for ((try = 1; try <= tries; try++)); do
-            if "$@"; then return 0; fi
-            say "try $try of $tries: $1"
-            sleep "$pause"
-          done
-          return 1
         }
         metadata() {
           local token base=http://169.254.169.254/latest
           token=$(curl -sSf -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 300' "$base/api/token")
           curl -sSf -H "X-aws-ec2-metadata-token: $token" "$base/meta-data/$1"
+        }
+        install_service() {
+          install -m 0700 "$0" /usr/local/sbin/k8s-machine
+          printf '%s\n' '[Unit]' 'After=network-online.target snapd.seeded.service containerd.service' \
+            'Wants=network-online.target' '[Service]' 'ExecStart=/usr/local/sbin/k8s-machine start' \
+            'Restart=on-failure' 'RestartSec=15' 'StandardOutput=journal+console' \
+            '[Install]' 'WantedBy=multi-user.target' >/etc/systemd/system/k8s-machine.service
+          systemctl daemon-reload
+          systemctl enable k8s-machine.service
+          systemctl start --no-block k8s-machine.service
+        }
+        fetch_files() {
+          local metadata
+          metadata=$(aws cloudformation describe-stack-resource --stack-name "$STACK_ID" --output text \
+            --logical-resource-id "$TEMPLATE" --query StackResourceDetail.Metadata)
+          install -d -m 0700 "$FILES.new"
+          python3 -c 'import json, pathlib, sys
+        for name, text in json.load(sys.stdin)["Files"].items():
+            pathlib.Path(sys.argv[1], name).write_text(text, "utf-8")' "$FILES.new" <<<"$metadata"
+          mv -T "$FILES.new" "$FILES"
+        }
+        if (($# == 0)); then
+          [[ $0 != /usr/local/sbin/k8s-machine ]] || fail "Name a command, such as start, backup or renew."
+          install_service
+          exit
+        fi
+        export PATH=$PATH:/snap/bin HOME=${HOME:-/root} AWS_RETRY_MODE=standard AWS_MAX_ATTEMPTS=8
+        AWS_DEFAULT_REGION=$(metadata placement/region)
+        export AWS_DEFAULT_REGION
+        command -v aws >/dev/null || snap install aws-cli --classic
+        [[ -d $FILES ]] || fetch_files
+        # shellcheck disable=SC1091
+        source "$FILES/node.sh"
+    Common:
+      Text: |
+        PARAMETERS=/k8s/$CLUSTER/${STACK_ID##*/}
+        CONFIGURED=$FILES/configured
+        READY=$FILES/ready
+        API_HOST=${API_HOST,,}
+        retry() {
+          local tries=$1 pause=$2 try
+          shift 2
+          for ((try = 1; try <= tries; try++)); do
+            if "$@"; then return 0; fi
+            say "Attempt $try of $tries failed: $1"
+            sleep "$pause"
+          done
+          return 1
         }
         fill() {
           local text name
@@ -138,107 +187,95 @@ Mappings:
           printf '%s\n' "$text"
         }
         read_parameter() {
-          aws ssm get-parameter --name "/k8s/$CLUSTER/$1" --with-decryption \
-            --query Parameter.Value --output text 2>/dev/null
+          aws ssm get-parameters --names "$PARAMETERS/$1" --with-decryption \
+            --query 'Parameters[].Value' --output text
         }
         write_parameter() {
-          local name=$1
-          shift
-          aws ssm put-parameter --name "/k8s/$CLUSTER/$name" --type SecureString \
-            --value file:///dev/stdin "$@" >/dev/null
+          local file=$FILES/parameter.$BASHPID status=0
+          printf '%s' "$2" >"$file"
+          aws ssm put-parameter --name "$PARAMETERS/$1" --type SecureString --value "file://$file" \
+            "${@:3}" >/dev/null || status=$?
+          rm "$file"
+          return "$status"
         }
-        tag() {
-          aws ec2 describe-tags --output text --query 'Tags[0].Value' \
-            --filters "Name=resource-id,Values=$INSTANCE" "Name=key,Values=$1"
+        read_tag() {
+          local value
+          value=$(aws ec2 describe-tags --output text --query 'Tags[0].Value' \
+            --filters "Name=resource-id,Values=$INSTANCE" "Name=key,Values=$1")
+          [[ $value != None ]] || fail "Waiting for the instance tag $1."
+          echo "$value"
         }
-        signal() {
-          aws cloudformation signal-resource --stack-name "$STACK" --unique-id "$INSTANCE" \
-            --logical-resource-id "$(tag k8s-advisor/group)" --status SUCCESS || true
+        report_ready() {
+          local group
+          group=$(read_tag k8s-advisor/group)
+          aws cloudformation signal-resource --stack-name "$STACK_ID" --unique-id "$INSTANCE" \
+            --logical-resource-id "$group" --status SUCCESS || true
+          touch "$READY"
         }
-        install_aws_cli() { snap install aws-cli --classic; }
+        add_repository() {
+          install -d /etc/apt/keyrings
+          curl -fsSL "$2" -o "/etc/apt/keyrings/$1.asc"
+          echo "deb [signed-by=/etc/apt/keyrings/$1.asc] $3" >"/etc/apt/sources.list.d/$1.list"
+        }
         install_packages() {
-          local keys=/etc/apt/keyrings docker=https://download.docker.com/linux/ubuntu
+          local docker=https://download.docker.com/linux/ubuntu
           local kubernetes=https://pkgs.k8s.io/core:/stable:/v${KUBERNETES%.*}/deb
-          install -d "$keys"
-          curl -fsSL "$docker/gpg" -o "$keys/docker.asc" || return 1
-          curl -fsSL "$kubernetes/Release.key" -o "$keys/kubernetes.asc" || return 1
-          printf 'deb [signed-by=%s] %s %s\n' "$keys/docker.asc" "$docker" "$(lsb_release -cs) stable" \
-            "$keys/kubernetes.asc" "$kubernetes/" / >/etc/apt/sources.list.d/k8s-machine.list
-          apt-get update -q || return 1
-          DEBIAN_FRONTEND=noninteractive apt-get install -q -y containerd.io openssl \
-            "kubelet=$KUBERNETES-*" "kubeadm=$KUBERNETES-*" "kubectl=$KUBERNETES-*" || return 1
+          add_repository docker "$docker/gpg" "$docker $(lsb_release -cs) stable"
+          add_repository kubernetes "$kubernetes/Release.key" "$kubernetes/ /"
+          apt-get update -q
+          DEBIAN_FRONTEND=noninteractive apt-get install -q -y containerd.io cri-tools \
+            "kubelet=$KUBERNETES-*" "kubeadm=$KUBERNETES-*" "kubectl=$KUBERNETES-*"
           apt-mark hold kubelet kubeadm kubectl
         }
-        prepare_machine() {
+        configure_system() {
           swapoff -a
           printf 'overlay\nbr_netfilter\n' >/etc/modules-load.d/k8s.conf
           modprobe -a overlay br_netfilter
           printf 'net.ipv4.ip_forward = 1\nnet.ipv6.conf.all.forwarding = 1\n' >/etc/sysctl.d/90-k8s.conf
           sysctl -q --system
-          install -d /etc/containerd
+          install -d /etc/systemd/networkd.conf.d /etc/containerd
+          printf '%s\n' '[Network]' ManageForeignRoutes=no ManageForeignRoutingPolicyRules=no \
+            >/etc/systemd/networkd.conf.d/k8s.conf
+          systemctl restart systemd-networkd
           containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' \
             >/etc/containerd/config.toml
+          echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' >/etc/crictl.yaml
           systemctl restart containerd
         }
-        run_at_every_start() {
-          [[ $0 == /usr/local/sbin/k8s-machine ]] || install -m 0700 "$0" /usr/local/sbin/k8s-machine
-          printf '%s\n' '[Unit]' 'After=network-online.target snapd.service containerd.service' \
-            'Wants=network-online.target' '[Service]' 'Type=oneshot' \
-            'ExecStart=/usr/local/sbin/k8s-machine' '[Install]' 'WantedBy=multi-user.target' \
-            >/etc/systemd/system/k8s-machine.service
-          systemctl enable k8s-machine.service
+        prepare_node() {
+          INSTANCE=$(metadata instance-id)
+          NODE_NAME=$(metadata local-hostname)
+          hostnamectl set-hostname "$NODE_NAME"
+          if [[ ! -f $FILES/installed ]]; then
+            if ! command -v kubeadm >/dev/null || [[ -f $FILES/installing ]]; then
+              touch "$FILES/installing"
+              install_packages
+              configure_system
+            fi
+            touch "$FILES/installed"
+          fi
         }
-        timer() {
-          printf '%s\n' '[Service]' 'Type=oneshot' "ExecStart=/usr/local/sbin/k8s-machine $1" \
-            >"/etc/systemd/system/k8s-$1.service"
-          printf '%s\n' '[Timer]' OnActiveSec=1min "OnUnitActiveSec=$2min" '[Install]' \
-            'WantedBy=timers.target' >"/etc/systemd/system/k8s-$1.timer"
-          systemctl daemon-reload
-          systemctl enable --now "k8s-$1.timer"
-        }
-        know_api() {
+        pin_api_addresses() {
           local address
           sed -i '/ # k8s-api$/d' /etc/hosts
           for address in "$@"; do
             echo "$address $API_HOST # k8s-api" >>/etc/hosts
           done
         }
-        fetch_files() {
-          local found
-          found=$(aws cloudformation describe-stack-resource --stack-name "$STACK" --output text \
-            --logical-resource-id "$TEMPLATE" --query StackResourceDetail.Metadata) || return 1
-          install -d -m 0700 "$FILES"
-          FOLDER=$FILES python3 -c 'import json, os, sys
-        for name, text in json.load(sys.stdin)["Files"].items():
-            with open(os.path.join(os.environ["FOLDER"], name), "w", encoding="utf-8") as file:
-                file.write(text)' <<<"$found"
+        run_command() {
+          [[ " $1 " == *" $2 "* ]] || fail "Unknown command $2. This node has: $1."
+          "${2//-/_}" "${@:3}"
         }
-        begin() {
-          export PATH=$PATH:/snap/bin HOME=${HOME:-/root}
-          AWS_DEFAULT_REGION=$(metadata placement/region)
-          export AWS_DEFAULT_REGION
-          INSTANCE=$(metadata instance-id)
-          NODE_NAME=$(metadata local-hostname)
-          API_HOST=${API_HOST,,}
-          command -v aws >/dev/null || retry 10 15 install_aws_cli
-          if ! command -v kubeadm >/dev/null; then
-            retry 10 15 install_packages
-            prepare_machine
-          fi
-          retry 10 10 fetch_files || fail "no files"
-          hostnamectl set-hostname "$NODE_NAME"
-          run_at_every_start
-        }
-    member:
+    Member:
       Text: |
-        owned() {
+        list_member_filters() {
           echo "Name=tag:k8s-advisor/member,Values=$MEMBER Name=tag:kubernetes.io/cluster/$CLUSTER,Values=owned"
         }
-        device_of() {
-          local each
-          for each in "/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_${1/-/}" /dev/xvdf /dev/sdf; do
-            if [[ -b $each ]]; then
-              readlink -f "$each"
+        find_device() {
+          local path
+          for path in "/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_${1/-/}" /dev/xvdf /dev/sdf; do
+            if [[ -e $path ]]; then
+              readlink -f "$path"
               return
             fi
           done
@@ -246,16 +283,17 @@ Mappings:
         }
         attach_volume() {
           local id holder device filters
-          read -ra filters <<<"$(owned)"
-          read -r id holder <<<"$(aws ec2 describe-volumes --filters "${filters[@]}" --output text \
+          read -ra filters <<<"$(list_member_filters)"
+          read -r id holder <<<"$(aws ec2 describe-volumes --filters "${filters[@]}" \
+            Name=status,Values=available,in-use --output text \
             --query 'Volumes[0].[VolumeId,Attachments[0].InstanceId]')"
-          [[ $id == vol-* ]] || fail "no volume of $MEMBER"
+          [[ $id == vol-* ]] || fail "Cannot find the volume of $MEMBER. The export's README explains how to replace it."
           if [[ $holder != "$INSTANCE" ]]; then
             retry 60 10 aws ec2 attach-volume --volume-id "$id" --instance-id "$INSTANCE" \
-              --device /dev/sdf || fail "volume $id stays with $holder"
+              --device /dev/sdf || fail "Volume $id is still attached to $holder."
           fi
-          retry 60 5 device_of "$id" >/dev/null || fail "volume $id does not show"
-          device=$(device_of "$id")
+          retry 60 5 find_device "$id" >/dev/null || fail "Volume $id has no device."
+          device=$(find_device "$id")
           blkid "$device" >/dev/null || mkfs.ext4 -q -m 0 "$device"
           install -d -m 0700 "$VOLUME"
           grep -q " $VOLUME " /etc/fstab ||
@@ -263,11 +301,11 @@ Mappings:
               x-systemd.before=kubelet.service x-systemd.required-by=kubelet.service >>/etc/fstab
           mountpoint -q "$VOLUME" || mount "$device" "$VOLUME"
         }
-        link_of() {
-          local each
-          for each in /sys/class/net/*; do
-            if [[ $(<"$each/address") == "$1" ]]; then
-              echo "${each##*/}"
+        find_link() {
+          local path
+          for path in /sys/class/net/*; do
+            if [[ $(<"$path/address") == "$1" ]]; then
+              echo "${path##*/}"
               return
             fi
           done
@@ -278,223 +316,393 @@ Mappings:
           gateway=${base%.*}.$((${base##*.} + 1))
           ip route replace "$3" dev "$2" table "$4"
           ip route replace default via "$gateway" dev "$2" table "$4"
-          ip rule show | grep -q "from $1 lookup $4" || ip rule add from "$1" lookup "$4"
+          [[ $(ip rule show) == *"from $1 lookup $4"* ]] || ip rule add from "$1" lookup "$4"
         }
         attach_interface() {
           local id holder mac link subnet range filters first gateway
-          read -ra filters <<<"$(owned)"
+          read -ra filters <<<"$(list_member_filters)"
           read -r id mac ADDRESS holder <<<"$(aws ec2 describe-network-interfaces --output text \
             --filters "${filters[@]}" --query 'NetworkInterfaces[0].[NetworkInterfaceId,MacAddress,PrivateIpAddress,Attachment.InstanceId]')"
-          [[ $id == eni-* ]] || fail "no interface of $MEMBER"
+          [[ $id == eni-* ]] || fail "Cannot find the network interface of $MEMBER."
           if [[ $holder != "$INSTANCE" ]]; then
             retry 60 10 aws ec2 attach-network-interface --network-interface-id "$id" \
-              --instance-id "$INSTANCE" --device-index 1 >/dev/null || fail "interface $id stays with $holder"
+              --instance-id "$INSTANCE" --device-index 1 >/dev/null ||
+              fail "Network interface $id is still attached to $holder."
           fi
-          retry 60 5 link_of "$mac" >/dev/null || fail "interface $id does not show"
-          link=$(link_of "$mac")
+          retry 60 5 find_link "$mac" >/dev/null || fail "Network interface $id has no link."
+          link=$(find_link "$mac")
           retry 30 5 metadata "network/interfaces/macs/$mac/subnet-ipv4-cidr-block" >/dev/null
           subnet=$(metadata "network/interfaces/macs/$mac/subnet-ipv4-cidr-block")
           ip link set "$link" up
           ip address replace "$ADDRESS/32" dev "$link"
           first=$(metadata mac)
-          route_from "$(metadata local-ipv4)" "$(link_of "$first")" \
-            "$(metadata "network/interfaces/macs/$first/subnet-ipv4-cidr-block")" 101
-          route_from "$ADDRESS" "$link" "$subnet" 102
+          route_from "$(metadata local-ipv4)" "$(find_link "$first")" \
+            "$(metadata "network/interfaces/macs/$first/subnet-ipv4-cidr-block")" 1101
+          route_from "$ADDRESS" "$link" "$subnet" 1102
           ip route replace "$subnet" dev "$link" src "$ADDRESS" metric 50
-          gateway=$(ip route show default table 102 | cut -d' ' -f3)
+          gateway=$(ip route show default table 1102 | cut -d' ' -f3)
           for range in $(metadata "network/interfaces/macs/$mac/vpc-ipv4-cidr-blocks"); do
             ip route replace "$range" via "$gateway" dev "$link" src "$ADDRESS"
           done
         }
-        etcd_ca() {
-          local pki=/etc/kubernetes/pki/etcd bundle
-          install -d -m 0700 "$pki"
-          if ! bundle=$(read_parameter etcd-ca); then
-            kubeadm init phase certs etcd-ca --kubernetes-version "v$KUBERNETES"
-            cat "$pki/ca.crt" "$pki/ca.key" | write_parameter etcd-ca || true
-            rm -f "$pki/ca.crt" "$pki/ca.key"
-            bundle=$(read_parameter etcd-ca) || return 1
-          fi
-          (umask 077 && openssl pkey -out "$pki/ca.key") <<<"$bundle"
-          openssl x509 -out "$pki/ca.crt" <<<"$bundle"
+        start_timer() {
+          printf '%s\n' '[Service]' 'Type=oneshot' "ExecStart=/usr/local/sbin/k8s-machine $1" \
+            'TimeoutStartSec=30min' >"/etc/systemd/system/k8s-$1.service"
+          printf '%s\n' '[Timer]' OnActiveSec=1min "OnUnitActiveSec=$2min" AccuracySec=1s \
+            "RandomizedDelaySec=${3:-0}min" '[Install]' 'WantedBy=timers.target' \
+            >"/etc/systemd/system/k8s-$1.timer"
+          systemctl daemon-reload
+          systemctl enable --now "k8s-$1.timer"
         }
-        in_etcd() {
-          local pki=/etc/kubernetes/pki/etcd
-          local crictl=(crictl --runtime-endpoint unix:///run/containerd/containerd.sock)
-          "${crictl[@]}" exec "$("${crictl[@]}" ps -q --name '^etcd$')" etcdctl --endpoints https://127.0.0.1:2379 \
-            --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" \
-            --key "$pki/healthcheck-client.key" "$@"
+        report_metric() {
+          aws cloudwatch put-metric-data --namespace k8s-advisor --dimensions "Stack=$STACK" \
+            --metric-name "$1" --value "$2"
+        }
+        run_kubeadm() {
+          local version
+          version=$(kubeadm version --output short)
+          sed -i "s/^kubernetesVersion: .*/kubernetesVersion: $version/" "$1"
+          kubeadm "${@:2}" --config "$1"
+        }
+        stop_containers() {
+          local ids id
+          ids=$(crictl ps --quiet --name "^($1)\$")
+          for id in $ids; do
+            crictl stop --timeout 30 "$id"
+          done
+        }
+        clear_node() {
+          rm -f "$CONFIGURED" "$READY"
+          systemctl stop kubelet
+          rm -f /etc/kubernetes/manifests/*.yaml
+          stop_containers 'kube-apiserver|kube-controller-manager|kube-scheduler'
+          stop_containers etcd
+          rm -rf /etc/kubernetes/*.conf "$PKI"
+        }
+    Certificates:
+      Text: |
+        PKI=/etc/kubernetes/pki
+        RENEW_BELOW_DAYS=90
+        IS_NEW_CLUSTER=no
+        read_secret() {
+          local value
+          value=$(read_parameter "$1")
+          if [[ -z $value && $IS_NEW_CLUSTER == yes ]]; then
+            value=$("${@:2}")
+            write_parameter "$1" "$value"
+          fi
+          [[ -n $value ]] || fail "Waiting for the parameter $PARAMETERS/$1."
+          echo "$value"
+        }
+        create_ca() {
+          run_kubeadm "$LOCAL_CONFIG" init phase certs "$1" >&2
+          cat "$PKI/$2.crt" "$PKI/$2.key"
+        }
+        install_ca() {
+          local bundle
+          bundle=$(read_secret "$1" create_ca "$1" "$2")
+          install -d "$PKI/etcd"
+          (umask 077 && openssl pkey -out "$PKI/$2.key") <<<"$bundle"
+          openssl x509 -out "$PKI/$2.crt" <<<"$bundle"
+        }
+        count_days_left() {
+          run_kubeadm "$LOCAL_CONFIG" certs check-expiration --output json | python3 -c 'import json, sys
+        report = json.load(sys.stdin)
+        def days(kind):
+            return min(item["residualTime"] // 86400 for item in report[kind] if not item.get("missing"))
+        print(days("certificates"), min(days("certificates"), days("certificateAuthorities")))'
+        }
+        renew() {
+          local days
+          days=$(count_days_left)
+          if ((${days% *} < RENEW_BELOW_DAYS)); then
+            touch "$FILES/renewing"
+          fi
+          report_metric CertificateDaysLeft "${days#* }" || say "Cannot report the expiry to CloudWatch."
+          if [[ -f $FILES/renewing ]]; then
+            run_kubeadm "$LOCAL_CONFIG" certs renew all
+            stop_containers 'kube-apiserver|kube-controller-manager|kube-scheduler'
+            rm "$FILES/renewing"
+          fi
+        }
+        start_renewals() {
+          renew
+          start_timer renew 60 30
+        }
+    EtcdData:
+      Text: |
+        DATA=$VOLUME/data
+        INCOMPLETE=$VOLUME/incomplete
+        has_etcd_data() { [[ -d $DATA/member && ! -f $INCOMPLETE ]]; }
+        run_etcd_tool() {
+          local image
+          image=$(run_kubeadm "$LOCAL_CONFIG" config images list | grep /etcd:)
+          crictl inspecti "$image" >/dev/null 2>&1 || crictl pull "$image" >&2
+          install -d "$PKI/etcd"
+          ctr --namespace k8s.io run --rm --net-host \
+            --mount "type=bind,src=$PKI/etcd,dst=$PKI/etcd,options=rbind:ro" \
+            --mount "type=bind,src=$VOLUME,dst=$VOLUME,options=rbind:rw" \
+            "$image" "k8s-machine-$BASHPID-$RANDOM" "$@" </dev/null
+        }
+        run_etcdctl() {
+          run_etcd_tool etcdctl --endpoints "$1" --cacert "$PKI/etcd/ca.crt" \
+            --cert "$PKI/etcd/healthcheck-client.crt" --key "$PKI/etcd/healthcheck-client.key" "${@:2}"
+        }
+        run_etcdctl_on_cluster() {
+          local endpoints
+          endpoints=$(sed -E 's/[^,=]+=//g; s/:2380/:2379/g' <<<"$ETCD_MEMBERS")
+          run_etcdctl "$endpoints" "$@"
+        }
+        remove_stale_member() {
+          local members id
+          members=$(run_etcdctl_on_cluster member list) ||
+            fail "$MEMBER has no etcd data, and etcd has no quorum. If the other members do not come back, run restore-etcd.sh."
+          id=$(awk -F', ' -v url="https://$ADDRESS:2380" '$4 == url { print $1 }' <<<"$members")
+          [[ -z $id ]] || run_etcdctl_on_cluster member remove "$id"
         }
         backup() {
-          local status
-          status=$(in_etcd endpoint status -w fields)
-          [[ $(grep -oP '"MemberID" : \K\d+' <<<"$status") == $(grep -oP '"Leader" : \K\d+' <<<"$status") ]] ||
-            return 0
-          in_etcd snapshot save "$VOLUME/data/backup.db"
-          aws s3 cp --only-show-errors "$VOLUME/data/backup.db" \
-            "s3://$BUCKET/$CLUSTER/$(date -u +%F/%H%M).db"
-          rm -f "$VOLUME/data/backup.db"
-        }
-    control:
-      Text: |
-        CONFIG=/etc/kubernetes/kubeadm.yaml
-        PKI=/etc/kubernetes/pki
-        encryption_key() {
-          [[ -f $FILES/encryption.template ]] || return 0
-          # shellcheck disable=SC2034
-          if ! ENCRYPTION_KEY=$(read_parameter encryption-key); then
-            head -c 32 /dev/urandom | base64 | write_parameter encryption-key || true
-            ENCRYPTION_KEY=$(read_parameter encryption-key) || return 1
+          local status member leader today snapshot=$VOLUME/backup.db endpoint=https://127.0.0.1:2379
+          [[ -n $BUCKET ]] || fail "Backups are disabled (etcd.backup.enabled)."
+          exec 9>"$FILES/backup.lock"
+          flock 9
+          trap '(($? == 0)) || report_metric EtcdBackups 0' EXIT
+          status=$(run_etcdctl "$endpoint" endpoint status --write-out fields)
+          member=$(grep -oP '^"MemberID" : \K\d+' <<<"$status")
+          leader=$(grep -oP '^"Leader" : \K\d+' <<<"$status")
+          [[ $leader != 0 ]] || fail "etcd has no leader."
+          [[ $member == "$leader" ]] || return 0
+          run_etcdctl "$endpoint" snapshot save "$snapshot"
+          aws s3 cp --only-show-errors "$snapshot" "s3://$BUCKET/recent/$(date -u +%Y-%m-%dT%H%M%SZ).db"
+          today=$(date -u +%F)
+          if ! grep -qsx "$today" "$VOLUME/last-daily-backup"; then
+            aws s3 cp --only-show-errors "$snapshot" "s3://$BUCKET/daily/$today.db"
+            echo "$today" >"$VOLUME/last-daily-backup"
           fi
-          install -d -m 0700 /etc/kubernetes/encryption
-          (umask 077 && fill "$FILES/encryption.template" ENCRYPTION_KEY >/etc/kubernetes/encryption/providers.yaml)
+          rm "$snapshot"
+          report_metric EtcdBackups 1
         }
-        audit_policy() {
+        start_backups() {
+          [[ -n $BUCKET ]] || return 0
+          start_timer backup "$BACKUP_MINUTES"
+          systemctl start k8s-backup.service || true
+        }
+        prepare_restore() {
+          [[ -f $FILES/installed ]] || fail "The node is still installing its packages."
+          [[ $RUNS_ETCD == yes ]] || return 0
+          mountpoint -q "$VOLUME" || fail "The etcd volume is not mounted. See: journalctl -u k8s-machine"
+          local name url
+          INSTANCE=$(metadata instance-id)
+          name=$(read_tag k8s-advisor/member)
+          url=$(tr , '\n' <<<"$ETCD_MEMBERS" | sed -n "s/^$name=//p")
+          rm -rf "$VOLUME"/restore-*
+          aws s3 cp --only-show-errors "s3://$BUCKET/$2" "$VOLUME/restore-$1.db"
+          run_etcd_tool etcdutl snapshot restore "$VOLUME/restore-$1.db" --data-dir "$VOLUME/restore-$1" \
+            --name "$name" --initial-advertise-peer-urls "$url" --initial-cluster "$ETCD_MEMBERS" \
+            --initial-cluster-token "restore-$1" --bump-revision "$(($1 * 1000))" --mark-compacted
+          rm "$VOLUME/restore-$1.db"
+        }
+        stop_for_restore() {
+          systemctl stop k8s-machine.service
+          clear_node
+        }
+        finish_restore() {
+          stop_for_restore # again, in case the node has rebooted
+          if [[ $RUNS_ETCD == yes ]]; then
+            [[ -d $VOLUME/restore-$1 ]] || fail "Restore $1 was not prepared on this node."
+            [[ ! -d $DATA ]] || mv -T "$DATA" "$VOLUME/data-before-$1"
+            mv -T "$VOLUME/restore-$1" "$DATA"
+            rm -f "$INCOMPLETE"
+          fi
+          systemctl start --no-block k8s-machine.service
+        }
+        wait_until_ready() {
+          retry 180 5 test -f "$READY" 2>/dev/null ||
+            fail "The node is not ready after 15 minutes. See: journalctl -u k8s-machine"
+        }
+        MEMBER_COMMANDS='start backup renew prepare-restore stop-for-restore finish-restore wait-until-ready'
+    Control:
+      Text: |
+        INIT_CONFIG=$FILES/init.yaml
+        RUNS_ETCD=$STACKED
+        LOCAL_CONFIG=$INIT_CONFIG
+        [[ $STACKED == yes ]] || LOCAL_CONFIG=$FILES/etcd-client.yaml
+        write_configs() {
+          fill "$FILES/init.template" API_HOST ADDRESS NODE_NAME |
+            sed "s|https://issuer.invalid|${OIDC_ISSUER_URL-}|" >"$INIT_CONFIG"
+          [[ $STACKED == yes ]] || fill "$FILES/etcd-client.template" NODE_NAME ADDRESS >"$LOCAL_CONFIG"
           [[ ! -f $FILES/audit-policy.yaml ]] ||
             install -D -m 0600 "$FILES/audit-policy.yaml" /etc/kubernetes/audit/policy.yaml
         }
-        etcd_client() {
-          [[ -n $ETCD_ENDPOINT ]] || return 0
-          retry 120 10 etcd_ca || fail "no etcd CA"
-          fill "$FILES/etcd-client.template" NODE_NAME ADDRESS >"$FILES/etcd-client.yaml"
-          kubeadm init phase certs apiserver-etcd-client --config "$FILES/etcd-client.yaml"
-          rm -f "$PKI/etcd/ca.key"
-          retry 120 10 curl -sf --cacert "$PKI/etcd/ca.crt" --cert "$PKI/apiserver-etcd-client.crt" \
-            --key "$PKI/apiserver-etcd-client.key" "$ETCD_ENDPOINT/health" || fail "no etcd"
-        }
-        config() { fill "$FILES/$1.template" API_HOST ADDRESS NODE_NAME TOKEN CA_CERT_HASH CERTIFICATE_KEY; }
-        publish() {
-          local token hash key
-          export KUBECONFIG=/etc/kubernetes/admin.conf
-          token=$(kubeadm token create --ttl 3h)
-          hash=sha256:$(openssl x509 -pubkey -noout -in "$PKI/ca.crt" | openssl pkey -pubin -outform der |
-            sha256sum | cut -d' ' -f1)
-          key=$(kubeadm init phase upload-certs --upload-certs --config "$FILES/init.yaml" | tail -1)
-          printf '%s %s' "$token" "$hash" | write_parameter worker-join --overwrite
-          printf '%s %s %s' "$token" "$hash" "$key" | write_parameter control-plane-join --overwrite
-        }
-        initialize() {
-          etcd_client
-          kubeadm init --config "$FILES/init.yaml" --upload-certs || {
-            kubeadm reset --force
-            return 1
-          }
-        }
-        join() {
-          local data
-          data=$(read_parameter control-plane-join) || return 1
-          read -r TOKEN CA_CERT_HASH CERTIFICATE_KEY <<<"$data"
-          (umask 077 && config join >"$CONFIG")
-          kubeadm join --config "$CONFIG" || {
-            [[ -d $VOLUME/data/member ]] || kubeadm reset --force
-            return 1
-          }
-        }
-        restore() {
-          install -d "$PKI"
-          cp -a "$VOLUME/pki/." "$PKI/"
-          rm -f "$PKI"/apiserver.{crt,key} "$PKI"/etcd/{server,peer}.{crt,key}
-          local phase
-          for phase in 'certs all' 'kubeconfig all' 'etcd local' 'control-plane all' kubelet-start; do
-            # shellcheck disable=SC2086
-            kubeadm init phase $phase --config "$FILES/init.yaml"
-          done
-          retry 60 10 kubeadm init phase mark-control-plane --config "$FILES/init.yaml"
-          retry 30 10 kubeadm init phase kubelet-finalize all --config "$FILES/init.yaml"
-        }
-        keep() {
-          [[ $STACKED == yes ]] || return 0
-          install -d -m 0700 "$VOLUME/pki"
-          cp -a "$PKI/." "$VOLUME/pki/"
-        }
-        begin
-        MEMBER=$(tag k8s-advisor/member)
-        # shellcheck disable=SC2034
-        TOKEN='' CA_CERT_HASH='' CERTIFICATE_KEY=''
-        case ${1-} in
-          backup | publish)
-            "$1"
-            exit
-            ;;
-        esac
-        attach_interface
-        # shellcheck disable=SC2086
-        know_api "$ADDRESS" $API_ADDRESSES
-        [[ $STACKED == no ]] || attach_volume
-        if [[ ! -f /etc/kubernetes/kubelet.conf ]]; then
-          config init >"$FILES/init.yaml"
-          audit_policy
-          retry 60 10 encryption_key || fail "no key for Secrets"
-          if [[ -d $VOLUME/pki ]]; then
-            restore
-          elif read_parameter control-plane-join >/dev/null || [[ $MEMBER != "$FIRST" ]]; then
-            retry 120 15 join || fail "could not join"
+        install_secrets() {
+          local key ENCRYPTION_KEY
+          if [[ $STACKED == yes ]]; then
+            install_ca etcd-ca etcd/ca
           else
-            retry 3 30 initialize || fail "could not initialize"
-            publish
+            IS_NEW_CLUSTER=no install_ca etcd-ca etcd/ca # the etcd nodes create it
+            run_kubeadm "$LOCAL_CONFIG" init phase certs apiserver-etcd-client
           fi
-          keep
-        fi
-        timer publish 60
-        [[ -z $BUCKET ]] || timer backup "$BACKUP_MINUTES"
-        signal
-    etcd:
-      Text: |
-        PKI=/etc/kubernetes/pki/etcd
-        healthy() {
-          curl -sf --cacert "$PKI/ca.crt" --cert "$PKI/healthcheck-client.crt" \
-            --key "$PKI/healthcheck-client.key" https://127.0.0.1:2379/health | grep -q '"health":"true"'
+          install_ca ca ca
+          install_ca front-proxy-ca front-proxy-ca
+          key=$(read_secret service-account-key openssl genrsa 2048)
+          (umask 077 && openssl pkey -out "$PKI/sa.key") <<<"$key"
+          openssl pkey -pubout -out "$PKI/sa.pub" <<<"$key"
+          if [[ -f $FILES/encryption.template ]]; then
+            # shellcheck disable=SC2034
+            ENCRYPTION_KEY=$(read_secret encryption-key openssl rand -base64 32)
+            install -d -m 0700 /etc/kubernetes/encryption
+            (umask 077 && fill "$FILES/encryption.template" ENCRYPTION_KEY >/etc/kubernetes/encryption/providers.yaml)
+          fi
         }
-        start_member() {
-          local unit=/etc/systemd/system/kubelet.service.d config=$FILES/member.yaml name
-          retry 60 10 etcd_ca || fail "no CA"
-          fill "$FILES/member.template" MEMBER ADDRESS >"$config"
+        run_with_empty_data() {
+          if [[ $STACKED == yes ]]; then
+            touch "$INCOMPLETE"
+            rm -rf "$DATA"
+          fi
+          "$@"
+          rm -f "$INCOMPLETE"
+        }
+        initialize_cluster() {
+          IS_NEW_CLUSTER=yes
+          clear_node
+          install_secrets
+          run_with_empty_data run_kubeadm "$INIT_CONFIG" init
+        }
+        join_cluster() {
+          local TOKEN CA_CERT_HASH
+          # shellcheck disable=SC2034
+          read -r TOKEN CA_CERT_HASH <<<"$1"
+          fill "$FILES/join.template" API_HOST ADDRESS NODE_NAME TOKEN CA_CERT_HASH >"$FILES/join.yaml"
+          install_ca etcd-ca etcd/ca
+          run_kubeadm "$INIT_CONFIG" init phase certs etcd-healthcheck-client
+          remove_stale_member
+          clear_node
+          install_secrets
+          run_with_empty_data kubeadm join --config "$FILES/join.yaml"
+        }
+        resume_cluster() {
+          clear_node
+          install_secrets
+          run_kubeadm "$INIT_CONFIG" init phase certs all
+          run_kubeadm "$INIT_CONFIG" init phase kubeconfig all
+          [[ $STACKED == no ]] || run_kubeadm "$INIT_CONFIG" init phase etcd local
+          run_kubeadm "$INIT_CONFIG" init phase control-plane all
+          run_kubeadm "$INIT_CONFIG" init phase kubelet-start
+          retry 10 10 run_kubeadm "$INIT_CONFIG" init phase mark-control-plane
+          run_kubeadm "$INIT_CONFIG" init phase kubelet-finalize all
+        }
+        configure_control_plane() {
+          local credentials
+          credentials=$(read_parameter join)
+          write_configs
+          if has_etcd_data || [[ $STACKED == no && -n $credentials ]]; then
+            resume_cluster
+          elif [[ -n $credentials ]]; then
+            join_cluster "$credentials"
+          elif [[ $MEMBER == "$FIRST" ]]; then
+            initialize_cluster
+          else
+            fail "Waiting for $FIRST to initialize the cluster."
+          fi
+          touch "$CONFIGURED"
+        }
+        publish() {
+          local token hash
+          token=$(kubeadm token create --ttl 3h --kubeconfig /etc/kubernetes/admin.conf)
+          hash=$(openssl x509 -pubkey -noout -in "$PKI/ca.crt" | openssl pkey -pubin -outform der | sha256sum)
+          write_parameter join "$token sha256:${hash%% *}" --overwrite
+        }
+        start() {
+          prepare_node
+          MEMBER=$(read_tag k8s-advisor/member)
+          attach_interface
+          # shellcheck disable=SC2086
+          pin_api_addresses "$ADDRESS" $API_ADDRESSES
+          [[ $STACKED == no ]] || attach_volume
+          [[ -f $CONFIGURED ]] || configure_control_plane
+          start_renewals
+          publish
+          start_timer publish 60
+          [[ $STACKED == no ]] || start_backups
+          report_ready
+        }
+        run_command "$MEMBER_COMMANDS publish" "$@"
+    Etcd:
+      Text: |
+        LOCAL_CONFIG=$FILES/member.yaml
+        RUNS_ETCD=yes
+        is_healthy() {
+          local answer
+          answer=$(curl -sf --max-time 10 --cacert "$PKI/etcd/ca.crt" --key "$PKI/etcd/healthcheck-client.key" \
+            --cert "$PKI/etcd/healthcheck-client.crt" https://127.0.0.1:2379/health) &&
+            [[ $answer == *'"health":"true"'* ]]
+        }
+        write_config() {
+          # shellcheck disable=SC2034
+          local INITIAL_CLUSTER=$1 INITIAL_CLUSTER_STATE=$2
+          fill "$FILES/member.template" MEMBER ADDRESS INITIAL_CLUSTER INITIAL_CLUSTER_STATE >"$LOCAL_CONFIG"
+        }
+        rejoin_cluster() {
+          local answer members
+          remove_stale_member
+          answer=$(retry 6 5 run_etcdctl_on_cluster member add "$MEMBER" --peer-urls "https://$ADDRESS:2380")
+          members=$(grep -oP '^ETCD_INITIAL_CLUSTER="\K[^"]+' <<<"$answer")
+          write_config "$members" existing
+        }
+        configure_member() {
+          local unit=/etc/systemd/system/kubelet.service.d has_joined name
+          has_joined=$(read_parameter "members/$MEMBER")
+          has_etcd_data || [[ -n $has_joined ]] || IS_NEW_CLUSTER=yes
+          clear_node
+          write_config "$ETCD_MEMBERS" new
+          install_ca etcd-ca etcd/ca
           for name in etcd-server etcd-peer etcd-healthcheck-client; do
-            kubeadm init phase certs "$name" --config "$config"
+            run_kubeadm "$LOCAL_CONFIG" init phase certs "$name"
           done
-          rm -f "$PKI/ca.key"
+          has_etcd_data || [[ -z $has_joined ]] || rejoin_cluster
           install -D -m 0644 "$FILES/kubelet.yaml" "$unit/kubelet.conf"
           install -D -m 0644 "$FILES/unit.conf" "$unit/20-etcd.conf"
-          kubeadm init phase etcd local --config "$config"
+          run_kubeadm "$LOCAL_CONFIG" init phase etcd local
           systemctl daemon-reload
           systemctl enable kubelet
           systemctl restart kubelet
+          touch "$CONFIGURED"
         }
-        begin
-        MEMBER=$(tag k8s-advisor/member)
-        if [[ ${1-} == backup ]]; then
-          backup
-          exit
-        fi
-        attach_interface
-        attach_volume
-        [[ -f /etc/kubernetes/manifests/etcd.yaml ]] || start_member
-        retry 120 10 healthy || fail "etcd does not become healthy"
-        [[ -z $BUCKET ]] || timer backup "$BACKUP_MINUTES"
-        signal
-    worker:
+        start() {
+          prepare_node
+          MEMBER=$(read_tag k8s-advisor/member)
+          attach_interface
+          attach_volume
+          [[ -f $CONFIGURED ]] || configure_member
+          start_renewals
+          retry 60 5 is_healthy || fail "Waiting for etcd to have a quorum."
+          write_parameter "members/$MEMBER" joined --overwrite
+          start_backups
+          report_ready
+        }
+        run_command "$MEMBER_COMMANDS" "$@"
+    Worker:
       Text: |
-        CONFIG=/etc/kubernetes/kubeadm.yaml
-        join() {
-          local data
-          data=$(read_parameter worker-join) || return 1
+        join_cluster() {
+          local credentials TOKEN CA_CERT_HASH
+          credentials=$(read_parameter join)
+          [[ -n $credentials ]] || fail "Waiting for the control plane."
           # shellcheck disable=SC2034
-          read -r TOKEN CA_CERT_HASH <<<"$data"
-          (umask 077 && fill "$FILES/join.template" API_HOST NODE_NAME TOKEN CA_CERT_HASH >"$CONFIG")
-          kubeadm join --config "$CONFIG" || {
-            kubeadm reset --force
-            return 1
-          }
-        }
-        begin
-        # shellcheck disable=SC2086
-        [[ $API_BALANCED == yes ]] || know_api $API_ADDRESSES
-        if [[ ! -f /etc/kubernetes/kubelet.conf ]]; then
+          read -r TOKEN CA_CERT_HASH <<<"$credentials"
+          fill "$FILES/join.template" API_HOST NODE_NAME TOKEN CA_CERT_HASH >"$FILES/join.yaml"
           [[ ! -f $FILES/kubelet-patch.yaml ]] ||
             install -D -m 0644 "$FILES/kubelet-patch.yaml" /etc/kubernetes/patches/kubeletconfiguration0+merge.yaml
-          retry 120 15 join || fail "could not join"
-        fi
-        signal
+          [[ ! -f /etc/kubernetes/pki/ca.crt ]] || kubeadm reset --force # after a failed attempt
+          kubeadm join --config "$FILES/join.yaml"
+          touch "$CONFIGURED"
+        }
+        start() {
+          prepare_node
+          # shellcheck disable=SC2086
+          [[ $API_BALANCED == yes ]] || pin_api_addresses $API_ADDRESSES
+          [[ -f $CONFIGURED ]] || join_cluster
+          report_ready
+        }
+        run_command start "$@"
 Resources:
   # Dedicated VPC for the cluster.
   Vpc:
@@ -928,19 +1136,107 @@ Resources:
                     aws:ResourceTag/kubernetes.io/cluster/2016-true-ha: owned
               - Effect: Allow
                 Action:
-                  - ssm:GetParameter
+                  - ssm:GetParameters
                 Resource:
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/control-plane-join"
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/worker-join"
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/encryption-key"
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/etcd-ca"
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/front-proxy-ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/service-account-key"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/encryption-key"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/join"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/etcd-ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
               - Effect: Allow
                 Action:
                   - ssm:PutParameter
                 Resource:
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/control-plane-join"
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/worker-join"
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/encryption-key"
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/front-proxy-ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/service-account-key"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/encryption-key"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/join"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+              - Effect: Allow
+                Action:
+                  - cloudwatch:PutMetricData
+                Resource: "*"
+                Condition:
+                  StringEquals:
+                    cloudwatch:namespace: k8s-advisor
               - Effect: Allow
                 Action:
                   - autoscaling:DescribeAutoScalingGroups
@@ -1029,9 +1325,25 @@ Resources:
                   Ref: AWS::StackId
               - Effect: Allow
                 Action:
-                  - ssm:GetParameter
+                  - ssm:GetParameters
                 Resource:
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/worker-join"
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/join"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+              - Effect: Deny
+                Action:
+                  - ssm:GetParameter*
+                Resource:
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/ca"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/front-proxy-ca"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/service-account-key"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/encryption-key"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/etcd-ca"
               - Effect: Allow
                 Action:
                   - logs:CreateLogStream
@@ -1089,10 +1401,60 @@ Resources:
                     aws:ResourceTag/kubernetes.io/cluster/2016-true-ha: owned
               - Effect: Allow
                 Action:
-                  - ssm:GetParameter
+                  - ssm:GetParameters
+                Resource:
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/etcd-ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/members/*"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+              - Effect: Allow
+                Action:
                   - ssm:PutParameter
                 Resource:
-                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/etcd-ca"
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/etcd-ca"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+                  - Fn::Sub:
+                      - "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/2016-true-ha/${Id}/members/*"
+                      - Id:
+                          Fn::Select:
+                            - 2
+                            - Fn::Split:
+                                - /
+                                - Ref: AWS::StackId
+              - Effect: Deny
+                Action:
+                  - ssm:GetParameter*
+                Resource:
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/ca"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/front-proxy-ca"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/service-account-key"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/encryption-key"
+                  - Fn::Sub: "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter/k8s/*/join"
+              - Effect: Allow
+                Action:
+                  - cloudwatch:PutMetricData
+                Resource: "*"
+                Condition:
+                  StringEquals:
+                    cloudwatch:namespace: k8s-advisor
   EtcdInstanceProfile:
     Type: AWS::IAM::InstanceProfile
     Properties:
@@ -1170,28 +1532,6 @@ Resources:
           apiVersion: kubeproxy.config.k8s.io/v1alpha1
           kind: KubeProxyConfiguration
           mode: iptables
-        join.template: |
-          apiVersion: kubeadm.k8s.io/v1beta4
-          kind: JoinConfiguration
-          discovery:
-            bootstrapToken:
-              apiServerEndpoint: "${API_HOST}:6443"
-              token: "${TOKEN}"
-              caCertHashes:
-                - "${CA_CERT_HASH}"
-          controlPlane:
-            certificateKey: "${CERTIFICATE_KEY}"
-            localAPIEndpoint:
-              advertiseAddress: "${ADDRESS}"
-              bindPort: 6443
-          nodeRegistration:
-            name: "${NODE_NAME}"
-            criSocket: unix:///run/containerd/containerd.sock
-            kubeletExtraArgs:
-              - name: cloud-provider
-                value: external
-              - name: node-ip
-                value: "${ADDRESS}"
         etcd-client.template: |
           apiVersion: kubeadm.k8s.io/v1beta4
           kind: InitConfiguration
@@ -1231,6 +1571,29 @@ Resources:
                 - "${ADDRESS}"
               peerCertSANs:
                 - "${ADDRESS}"
+        node.sh:
+          Fn::Join:
+            - ""
+            - - Fn::FindInMap:
+                  - Scripts
+                  - Common
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Member
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Certificates
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - EtcdData
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Control
+                  - Text
     Properties:
       LaunchTemplateData:
         InstanceType: m4.large
@@ -1277,6 +1640,9 @@ Resources:
                   STACK=
                 - Ref: AWS::StackName
                 - "\n"
+                - STACK_ID=
+                - Ref: AWS::StackId
+                - "\n"
                 - |
                   CLUSTER=2016-true-ha
                   KUBERNETES=1.36.8
@@ -1288,21 +1654,13 @@ Resources:
                   API_HOST=api.2016-true-ha.example.com
                   FIRST=control-plane-eu-central-1a
                   STACKED=no
-                  ETCD_ENDPOINT=https://10.0.32.11:2379
+                  ETCD_MEMBERS=etcd-eu-central-1a-1=https://10.0.32.11:2380,etcd-eu-central-1b-1=https://10.0.64.11:2380,etcd-eu-central-1c=https://10.0.96.11:2380,etcd-eu-central-1a-2=https://10.0.32.12:2380,etcd-eu-central-1b-2=https://10.0.64.12:2380
                   TEMPLATE=ControlPlaneTemplate
                   BUCKET=''
-                  export STACK API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES FIRST STACKED ETCD_ENDPOINT TEMPLATE
+                  export STACK STACK_ID API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES FIRST STACKED ETCD_MEMBERS TEMPLATE
                 - Fn::FindInMap:
                     - Scripts
-                    - common
-                    - Text
-                - Fn::FindInMap:
-                    - Scripts
-                    - member
-                    - Text
-                - Fn::FindInMap:
-                    - Scripts
-                    - control
+                    - Boot
                     - Text
   ControlPlaneEuCentral1aInterface:
     Type: AWS::EC2::NetworkInterface
@@ -1493,9 +1851,9 @@ Resources:
                 - name: name
                   value: "${MEMBER}"
                 - name: initial-cluster
-                  value: "etcd-eu-central-1a-1=https://10.0.32.11:2380,etcd-eu-central-1b-1=https://10.0.64.11:2380,etcd-eu-central-1c=https://10.0.96.11:2380,etcd-eu-central-1a-2=https://10.0.32.12:2380,etcd-eu-central-1b-2=https://10.0.64.12:2380"
+                  value: "${INITIAL_CLUSTER}"
                 - name: initial-cluster-state
-                  value: new
+                  value: "${INITIAL_CLUSTER_STATE}"
                 - name: listen-peer-urls
                   value: "https://${ADDRESS}:2380"
                 - name: listen-client-urls
@@ -1532,6 +1890,29 @@ Resources:
           ExecStart=
           ExecStart=/usr/bin/kubelet --config=/etc/systemd/system/kubelet.service.d/kubelet.conf
           Restart=always
+        node.sh:
+          Fn::Join:
+            - ""
+            - - Fn::FindInMap:
+                  - Scripts
+                  - Common
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Member
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Certificates
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - EtcdData
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Etcd
+                  - Text
     Properties:
       LaunchTemplateData:
         InstanceType: m4.large
@@ -1578,6 +1959,9 @@ Resources:
                   STACK=
                 - Ref: AWS::StackName
                 - "\n"
+                - STACK_ID=
+                - Ref: AWS::StackId
+                - "\n"
                 - |
                   CLUSTER=2016-true-ha
                   KUBERNETES=1.36.8
@@ -1587,20 +1971,13 @@ Resources:
                   API_BALANCED=no
                   BACKUP_MINUTES=''
                   API_HOST=api.2016-true-ha.example.com
+                  ETCD_MEMBERS=etcd-eu-central-1a-1=https://10.0.32.11:2380,etcd-eu-central-1b-1=https://10.0.64.11:2380,etcd-eu-central-1c=https://10.0.96.11:2380,etcd-eu-central-1a-2=https://10.0.32.12:2380,etcd-eu-central-1b-2=https://10.0.64.12:2380
                   TEMPLATE=EtcdTemplate
                   BUCKET=''
-                  export STACK API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES TEMPLATE
+                  export STACK STACK_ID API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES ETCD_MEMBERS TEMPLATE
                 - Fn::FindInMap:
                     - Scripts
-                    - common
-                    - Text
-                - Fn::FindInMap:
-                    - Scripts
-                    - member
-                    - Text
-                - Fn::FindInMap:
-                    - Scripts
-                    - etcd
+                    - Boot
                     - Text
   EtcdEuCentral1a1Interface:
     Type: AWS::EC2::NetworkInterface
@@ -2042,6 +2419,37 @@ Resources:
           Fn::GetAtt:
             - Api
             - CanonicalHostedZoneID
+  AlarmTopic:
+    Type: AWS::SNS::Topic
+  CertificateAlarm:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn:
+      - ControlPlaneEuCentral1aGroup
+      - ControlPlaneEuCentral1bGroup
+      - ControlPlaneEuCentral1cGroup
+      - EtcdEuCentral1a1Group
+      - EtcdEuCentral1b1Group
+      - EtcdEuCentral1cGroup
+      - EtcdEuCentral1a2Group
+      - EtcdEuCentral1b2Group
+    Properties:
+      AlarmDescription: >-
+        A certificate of 2016-true-ha expires within 30 days, or no node reports. Run journalctl
+        -u k8s-renew on the control plane and etcd nodes.
+      MetricName: CertificateDaysLeft
+      Statistic: Minimum
+      Threshold: 30
+      Period: 21600
+      EvaluationPeriods: 1
+      TreatMissingData: breaching
+      Namespace: k8s-advisor
+      Dimensions:
+        - Name: Stack
+          Value:
+            Ref: AWS::StackName
+      ComparisonOperator: LessThanThreshold
+      AlarmActions:
+        - Ref: AlarmTopic
   WorkersWorkersTemplate:
     Type: AWS::EC2::LaunchTemplate
     Metadata:
@@ -2061,6 +2469,17 @@ Resources:
             kubeletExtraArgs:
               - name: cloud-provider
                 value: external
+        node.sh:
+          Fn::Join:
+            - ""
+            - - Fn::FindInMap:
+                  - Scripts
+                  - Common
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - Worker
+                  - Text
     Properties:
       LaunchTemplateData:
         InstanceType: m4.2xlarge
@@ -2107,6 +2526,9 @@ Resources:
                   STACK=
                 - Ref: AWS::StackName
                 - "\n"
+                - STACK_ID=
+                - Ref: AWS::StackId
+                - "\n"
                 - |
                   CLUSTER=2016-true-ha
                   KUBERNETES=1.36.8
@@ -2118,14 +2540,10 @@ Resources:
                   API_HOST=api.2016-true-ha.example.com
                   TEMPLATE=WorkersWorkersTemplate
                   BUCKET=''
-                  export STACK API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES TEMPLATE
+                  export STACK STACK_ID API_HOST BUCKET CLUSTER KUBERNETES FILES VOLUME API_ADDRESSES API_BALANCED BACKUP_MINUTES TEMPLATE
                 - Fn::FindInMap:
                     - Scripts
-                    - common
-                    - Text
-                - Fn::FindInMap:
-                    - Scripts
-                    - worker
+                    - Boot
                     - Text
   WorkersWorkersGroup:
     Type: AWS::AutoScaling::AutoScalingGroup
@@ -2166,6 +2584,9 @@ Resources:
         - Key: k8s.io/cluster-autoscaler/2016-true-ha
           Value: owned
           PropagateAtLaunch: false
+    UpdatePolicy:
+      AutoScalingScheduledAction:
+        IgnoreUnmodifiedGroupSizeProperties: true
     CreationPolicy:
       ResourceSignal:
         Count: 6
@@ -2176,6 +2597,9 @@ Outputs:
   FirstMember:
     Value:
       Ref: ControlPlaneEuCentral1aGroup
+  AlarmTopic:
+    Value:
+      Ref: AlarmTopic
   VpcId:
     Value:
       Ref: Vpc

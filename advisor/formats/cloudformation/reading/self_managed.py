@@ -477,7 +477,7 @@ def read_backup_bucket_and_logs(case: TemplateImport, plane: ParsedBootstrapData
         case.record.read(path, True, bucket.place)
         for rule in bucket.get("LifecycleConfiguration", "Rules").items():
             days = rule.get("ExpirationInDays")
-            if days.whole():
+            if days.whole() and not rule.get("Prefix").word():
                 case.read("etcd.backup.retention_days", days.whole(), days)
         versions = bucket.get("VersioningConfiguration", "Status")
         kept = versions.word() == "Enabled"
@@ -549,6 +549,12 @@ def read_self_managed_cluster(case: TemplateImport) -> None:
     read_ssh_cidrs(case)
     for each in case.templates.find_by_type(*_RULES):
         case.templates.mark_resource_read(each)  # rules between nodes follow from the other fields
+    for topic in case.templates.find_by_type("AWS::SNS::Topic"):
+        if topic.name == "AlarmTopic":
+            case.templates.mark_resource_read(topic)
+    for alarm in case.templates.find_by_type("AWS::CloudWatch::Alarm"):
+        if alarm.get("Namespace").word() == "k8s-advisor":  # every export has these
+            case.templates.mark_resource_read(alarm)
     record_subnets(case)
 
 

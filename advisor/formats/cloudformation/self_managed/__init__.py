@@ -2,10 +2,12 @@
 
 Like the Heptio Quick Start, it is meant for learning. It has a network, a load balancer, workers
 and one ASG per control plane node and external etcd member. User data runs kubeadm,
-and the nodes exchange join credentials through SSM Parameter Store.
+and the nodes share the CAs and join tokens through SSM Parameter Store.
 """
 
 from __future__ import annotations
+
+from dataclasses import replace
 
 from advisor.catalog import Catalog
 from advisor.formats.cloudformation.self_managed.coverage import build_coverage_table
@@ -15,6 +17,8 @@ from advisor.formats.cloudformation.self_managed.instructions import (
     describe_deployment,
     list_delete_steps,
 )
+from advisor.formats.cloudformation.self_managed.resource_selection import has_etcd_backups
+from advisor.formats.cloudformation.self_managed.restore_script import render_restore_script
 from advisor.formats.cloudformation.self_managed.stack import build_stack
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.deployment.bundle import complete_export
@@ -56,7 +60,12 @@ def export(design: Design, catalog: Catalog) -> Export:
         coverage(design, catalog),
         beside,
     )
-    return complete_export(own, deployment, delete=[*list_delete_steps(design)], exporter=export)
+    whole = complete_export(own, deployment, delete=[*list_delete_steps(design)], exporter=export)
+    if not has_etcd_backups(design):
+        return whole
+    return replace(
+        whole, render_deployment=lambda: (*whole.deployment_files, render_restore_script(design))
+    )
 
 
 def build_template(design: Design, catalog: Catalog) -> CloudFormationTemplate:

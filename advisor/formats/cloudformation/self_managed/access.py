@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from advisor.addons.cluster import NODE_EXPORTER_PORT, runs_prometheus
 from advisor.formats.cloudformation.network import TemplateNetwork
+from advisor.formats.cloudformation.self_managed.monitoring import build_metric_statement
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     API,
     BUCKET,
@@ -34,6 +35,8 @@ from advisor.formats.eks.intrinsics import (
     build_cfn_resource,
     get_att,
     ref,
+    select,
+    split,
     sub,
     to_logical_id,
 )
@@ -51,6 +54,11 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import Cni, Encryption
 
 _STACK_ACTIONS: Final = ("cloudformation:DescribeStackResource", "cloudformation:SignalResource")
+_CONTROL_PLANE_SECRETS: Final = ("ca", "front-proxy-ca", "service-account-key", "encryption-key")
+_ETCD_CA: Final = "etcd-ca"
+_JOIN: Final = "join"
+_ETCD_MEMBERS: Final = "members/*"
+_PARAMETER_ARN: Final = "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:parameter"
 _KUBELET: Final = 10_250
 _OVERLAYS: Final = (("VXLAN of Calico", 4789), ("VXLAN of Cilium and Flannel", 8472))
 _CILIUM_HEALTH: Final = 4240
@@ -277,39 +285,49 @@ def _build_attachment_statements(design: Design) -> list[dict[str, Any]]:
     ]
 
 
-def _build_ssm_parameter_arns(design: Design, *names: str) -> list[dict[str, str]]:
+def _build_parameter_statements(
+    design: Design, *, writes: Sequence[str] = (), reads: Sequence[str] = ()
+) -> list[dict[str, Any]]:
+    """Allow the named parameters of this stack, and deny the other secrets of any such stack."""
     path = get_ssm_parameter_path(design.name)
-    return [
-        sub(
-            "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::AccountId}:"
-            f"parameter/{path}/{name}"
-        )
-        for name in names
-    ]
+    stack = select(2, split("/", ref("AWS::StackId")))
+
+    def list_arns(names: Sequence[str]) -> list[Value]:
+        return [sub(f"{_PARAMETER_ARN}/{path}/${{Id}}/{name}", Id=stack) for name in names]
+
+    allowed = (*writes, *reads)
+    statements = [build_allow_statement(["ssm:GetParameters"], list_arns(allowed))]
+    if writes:
+        statements.append(build_allow_statement(["ssm:PutParameter"], list_arns(writes)))
+    # AmazonSSMManagedInstanceCore, which Session Manager needs, allows reading every parameter.
+    if denied := [n for n in (*_CONTROL_PLANE_SECRETS, _ETCD_CA, _JOIN) if n not in allowed]:
+        arns = [sub(f"{_PARAMETER_ARN}/k8s/*/{name}") for name in denied]
+        statements.append({"Effect": "Deny", "Action": ["ssm:GetParameter*"], "Resource": arns})
+    return statements
 
 
 def _build_backup_statements(design: Design) -> list[dict[str, Any]]:
     if not has_etcd_backups(design):
         return []
-    return [build_allow_statement(["s3:PutObject"], sub(f"${{{BUCKET}.Arn}}/{design.name}/*"))]
+    return [build_allow_statement(["s3:GetObject", "s3:PutObject"], sub(f"${{{BUCKET}.Arn}}/*"))]
 
 
 def _build_control_plane_statements(draft: KubeadmDraft) -> list[dict[str, Any]]:
     design = draft.design
-    joining = _build_ssm_parameter_arns(
-        design, "control-plane-join", "worker-join", "encryption-key"
-    )
-    read = (
-        joining
+    own = (*_CONTROL_PLANE_SECRETS, _JOIN)
+    etcd = (
+        [
+            *_build_parameter_statements(design, writes=(*own, _ETCD_CA)),
+            *_build_backup_statements(design),
+        ]
         if has_stacked_etcd(design)
-        else [*joining, *_build_ssm_parameter_arns(design, "etcd-ca")]
+        else _build_parameter_statements(design, writes=own, reads=(_ETCD_CA,))
     )
     return [
         *_build_common_statements(),
         *_build_attachment_statements(design),
-        build_allow_statement(["ssm:GetParameter"], read),
-        build_allow_statement(["ssm:PutParameter"], joining),
-        *(_build_backup_statements(design) if has_stacked_etcd(design) else []),
+        *etcd,
+        build_metric_statement(),
         *_build_cloud_controller_statements(),
         # Controllers run on control plane nodes, where pods get this role through IMDS.
         *(
@@ -326,9 +344,8 @@ def _build_etcd_statements(draft: KubeadmDraft) -> list[dict[str, Any]]:
     return [
         *_build_common_statements(),
         *_build_attachment_statements(design),
-        build_allow_statement(
-            ["ssm:GetParameter", "ssm:PutParameter"], _build_ssm_parameter_arns(design, "etcd-ca")
-        ),
+        *_build_parameter_statements(design, writes=(_ETCD_CA, _ETCD_MEMBERS)),
+        build_metric_statement(),
         *_build_backup_statements(design),
     ]
 
@@ -337,9 +354,7 @@ def _build_worker_statements(draft: KubeadmDraft) -> list[dict[str, Any]]:
     design = draft.design
     found = [
         *_build_common_statements(),
-        build_allow_statement(
-            ["ssm:GetParameter"], _build_ssm_parameter_arns(design, "worker-join")
-        ),
+        *_build_parameter_statements(design, reads=(_JOIN,)),
     ]
     if needs_log_group(design):
         streams = ["logs:CreateLogStream", "logs:DescribeLogStreams", "logs:PutLogEvents"]

@@ -56,6 +56,7 @@ from advisor.formats.stack_template import (
     reserve_logical_id,
     to_tag_list,
 )
+from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 
 SIGNAL_TIMEOUT: Final = "PT40M"
@@ -102,6 +103,12 @@ def build_control_plane_and_etcd(draft: KubeadmDraft, net: TemplateNetwork) -> d
 def get_member_logical_id(member: StaticNode) -> str:
     """Return the prefix of a member's logical IDs."""
     return to_logical_id(*member.name.split("-"))
+
+
+def list_member_groups(design: Design) -> list[str]:
+    """Return the logical IDs of the control plane and etcd Auto Scaling groups."""
+    members = (*list_control_plane_nodes(design), *list_etcd_nodes(design))
+    return [f"{get_member_logical_id(member)}Group" for member in members]
 
 
 def _get_launch_template_logical_id(kind: str) -> str:
@@ -282,6 +289,10 @@ def _build_worker_group(
     }
     ways = net.list_egress_dependencies(share.zones, private=has_private_nodes(design))
     made = build_cfn_resource("AWS::AutoScaling::AutoScalingGroup", properties, depends_on=ways)
+    # Without this, a stack update would reset a group that has scaled out to its initial size.
+    made["UpdatePolicy"] = {
+        "AutoScalingScheduledAction": {"IgnoreUnmodifiedGroupSizeProperties": True}
+    }
     if clamp_desired_capacity(share):
         made["CreationPolicy"] = build_creation_policy(clamp_desired_capacity(share))
     found: dict[str, Value] = {name: made}

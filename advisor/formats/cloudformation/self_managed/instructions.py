@@ -8,14 +8,20 @@ from dataclasses import replace
 from advisor.formats import export_header
 from advisor.formats.cloudformation.network import GATEWAY_PARAMETER, VPC_PARAMETER
 from advisor.formats.cloudformation.self_managed.access import GRANTED_ADDONS
+from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     CONTROL_PLANE,
     KEY_NAME,
+    OIDC_ISSUER,
     WORKER,
+    get_cluster_tag_key,
     get_ssm_parameter_path,
     get_static_api_host,
+    has_etcd_backups,
     uses_ssh_key,
 )
+from advisor.formats.cloudformation.self_managed.restore_script import RESTORE_SCRIPT
+from advisor.formats.cloudformation.tags import MEMBER_TAG
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import (
     CONTROL_PLANE_ROLES,
@@ -59,7 +65,7 @@ def describe_deployment(draft: KubeadmDraft) -> Deployment:
 
 def list_required_parameters(template: CloudFormationTemplate) -> list[str]:
     """Return the parameters that have no default."""
-    names = (VPC_PARAMETER, GATEWAY_PARAMETER, KEY_NAME)
+    names = (VPC_PARAMETER, GATEWAY_PARAMETER, KEY_NAME, OIDC_ISSUER)
     asked = template.tree().get("Parameters", {})
     return [name for name in names if name in asked]
 
@@ -116,29 +122,59 @@ def _list_operating_notes(draft: KubeadmDraft) -> Iterator[str]:
         )
     if uses_ssh_key(design):
         yield "SSH is allowed from the CIDRs in security.ssh_cidrs, using the key pair you specify."
+    yield from _describe_alarms_and_renewal(design)
+    yield from _describe_recovery(design)
+
+
+def _describe_alarms_and_renewal(design: Design) -> Iterator[str]:
+    backups = "etcd backups stop or " if has_etcd_backups(design) else ""
     yield (
-        "A failed control plane or etcd instance is replaced automatically and reattaches its IP "
-        "address and volume. After changing a launch template, terminate these instances one at "
-        "a time, and wait for each replacement to become healthy. If a member's volume is lost, "
-        "remove the member from etcd first."
+        f"CloudWatch alarms fire if {backups}a certificate is about to expire. To be notified, "
+        f"subscribe to the SNS topic in the stack output {ALARM_TOPIC}."
+    )
+    yield (
+        "The nodes renew their certificates 90 days before they expire. Your copy of admin.conf "
+        "is not renewed and lasts at most a year, so copy it again when kubectl is rejected."
+    )
+
+
+def _describe_recovery(design: Design) -> Iterator[str]:
+    yield (
+        "Failed control plane and etcd instances are replaced automatically, even all at once, and "
+        "reattach their IP addresses and volumes. After changing a launch template, terminate "
+        "these instances one at a time, and wait for each replacement to become healthy."
+    )
+    yield (
+        f"If an etcd volume is lost, create an empty one in the same AZ, with the tags "
+        f"{get_cluster_tag_key(design.name)}=owned and {MEMBER_TAG} as on the instance. Then "
+        f"terminate the instance. Its replacement copies the data from the other members. The "
+        f"stack does not delete that volume."
+    )
+    yield (
+        f"If most members have lost their data, or the data is damaged, run ./{RESTORE_SCRIPT} to "
+        f"list the backups and restore one."
+        if has_etcd_backups(design)
+        else "etcd has no backups (etcd.backup.enabled), so losing its volumes loses the cluster."
     )
 
 
 def list_delete_steps(design: Design) -> Iterator[str]:
-    """Yield the steps that delete the cluster and its join credentials."""
-    path = get_ssm_parameter_path(design.name)
-    yield from list_stack_deletion_commands(to_stack_name(design.name), design.placement.region)
+    """Yield the steps that delete the cluster and its keys."""
+    path = f"/{get_ssm_parameter_path(design.name)}"
+    region = design.placement.region
+    yield from list_stack_deletion_commands(to_stack_name(design.name), region)
+    bucket = " the backup bucket," if has_etcd_backups(design) else ""
     yield (
-        f"Join credentials are stored encrypted in SSM Parameter Store under /{path}. Deleting "
-        f"the stack does not remove them. To delete them, run:"
+        f"Deleting the stack keeps{bucket} a snapshot of each etcd volume and the cluster's keys, "
+        f"which are in Parameter Store under {path}. Encrypted Secrets in a backup cannot be read "
+        f"without the keys. To delete the keys, including those of failed deployments, run:"
     )
-    yield Command(
-        f"aws ssm delete-parameters --region {quote_shell_word(design.placement.region)} --names "
-        + " ".join(
-            quote_shell_word(f"/{path}/{name}")
-            for name in ("worker-join", "control-plane-join", "encryption-key", "etcd-ca")
-        )
+    listing = format_command(
+        *("aws", "ssm", "get-parameters-by-path", "--region", region, "--path", path),
+        *("--recursive", "--query", "Parameters[].Name", "--output", "text"),
     )
+    deletion = format_command("aws", "ssm", "delete-parameter", "--region", region, "--name")
+    yield Command(f'for name in $({listing}); do {deletion} "$name"; done')
 
 
 def build_header(
@@ -150,6 +186,11 @@ def build_header(
         title=[*build_title(draft, f"Cluster {draft.design.name} (kubeadm)"), "", purpose],
         create=[
             *map(Command, _build_deploy_commands(draft, template, inline=inline)),
+            (
+                "If the deployment fails, delete the stack as under Tear down, and deploy again. "
+                "Add --disable-rollback to keep the instances, and run journalctl -u k8s-machine "
+                "on them to find the cause."
+            ),
             *_list_kubeconfig_steps(draft),
         ],
         notes=[*_list_operating_notes(draft), *validation],

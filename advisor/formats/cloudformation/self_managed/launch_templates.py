@@ -1,7 +1,8 @@
 """Build the launch templates and bootstrap data for self-managed instances.
 
-Bootstrap data consists of shell variables, the scripts for the instance's role, and the same files
-as the ``kubeadm`` export. Values that are known only at boot appear in those files as ``${NAME}``,
+User data has the shell variables and a script that fetches the rest from the launch template's
+metadata: the scripts for the instance's role, and the same files as the ``kubeadm`` export.
+Values that are known only at boot appear in those files as ``${NAME}``,
 and the scripts substitute them. To prevent shell injection, strings from the design appear only in
 the files and in quoted variables.
 """
@@ -28,6 +29,7 @@ from advisor.formats.cloudformation.self_managed.resource_selection import (
     CONTROL_PLANE,
     ETCD,
     KEY_NAME,
+    OIDC_ISSUER,
     ROOT_VOLUMES,
     SMALLEST_ROOT_GIB,
     WORKER,
@@ -49,6 +51,7 @@ from advisor.formats.eks.intrinsics import (
     join,
     ref,
     reject_dynamic_reference,
+    to_logical_id,
 )
 from advisor.formats.export_draft import has_api_load_balancer, has_private_nodes
 from advisor.formats.kubeadm import cluster as etcd
@@ -74,14 +77,15 @@ FOLDER: Final = "/etc/k8s-machine"
 """The directory in which an instance stores its bootstrap files."""
 
 _SCRIPTS_BY_ROLE: Final = {
-    CONTROL_PLANE: ("common", "member", "control"),
-    ETCD: ("common", "member", "etcd"),
+    CONTROL_PLANE: ("common", "member", "certificates", "etcd_data", "control"),
+    ETCD: ("common", "member", "certificates", "etcd_data", "etcd"),
     WORKER: ("common", "worker"),
 }
-"""The scripts for each kind of instance, in execution order."""
+"""The parts of ``node.sh`` for each kind of instance, in execution order."""
+_BOOT_SCRIPT: Final = "boot"
 _SCRIPTS: Final = "Scripts"
 _TEXT: Final = "Text"
-_REFERENCES_BYTES: Final = 512
+_REFERENCES_BYTES: Final = 1024
 """Bytes reserved for the stack, bucket and load balancer names that AWS substitutes."""
 
 _HOST: Final = "${API_HOST}"
@@ -96,7 +100,7 @@ class BootstrapData:
     """The user data for one kind of instance, and the files that it fetches at boot."""
 
     user_data: Value
-    files: Mapping[str, str]
+    files: Mapping[str, Value]
     """Contents by file name. Stored in the resource's metadata, because user data is too small."""
 
 
@@ -111,9 +115,12 @@ def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> Bootstr
             nodes.build_init_configuration(**machine),
             *(each for each in further if each is not None),
         ],
-        "join.template": [nodes.build_control_plane_join_configuration(draft, _HOST, **machine)],
     }
-    if not has_stacked_etcd(design):
+    if has_stacked_etcd(design):
+        joining = nodes.build_control_plane_join_configuration(draft, _HOST, **machine)
+        del joining["controlPlane"]["certificateKey"]  # the CAs come from Parameter Store
+        files["join.template"] = [joining]
+    else:
         # kubeadm signs the client certificate with the etcd CA only for a local etcd.
         files["etcd-client.template"] = etcd.build_etcd_member_documents(
             draft, _NODE, _ADDRESS, _ADDRESS
@@ -122,11 +129,10 @@ def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> Bootstr
         files["audit-policy.yaml"] = [security.build_audit_policy()]
     if design.security.secrets_encryption:
         files["encryption.template"] = [security.build_encryption_configuration()]
-    store = list_etcd_nodes(design)
     settings = {
         "FIRST": list_control_plane_nodes(design)[0].name,
         "STACKED": "yes" if has_stacked_etcd(design) else "no",
-        "ETCD_ENDPOINT": f"https://{store[0].host}:{etcd.ETCD_CLIENT_PORT}" if store else "",
+        "ETCD_MEMBERS": _format_etcd_members(design),
     }
     return _build_bootstrap_data(
         draft, template, CONTROL_PLANE, _render_yaml_files(files), settings
@@ -135,12 +141,24 @@ def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> Bootstr
 
 def build_etcd_bootstrap(draft: KubeadmDraft, template: str) -> BootstrapData:
     """Build the bootstrap data for external etcd members."""
+    # A member that lost its data joins the running cluster, which changes these two flags.
+    flags = {
+        "initial-cluster": "${INITIAL_CLUSTER}",
+        "initial-cluster-state": "${INITIAL_CLUSTER_STATE}",
+    }
     documents = {
-        "member.template": etcd.build_etcd_member_documents(draft, _MEMBER, _ADDRESS, _ADDRESS),
+        "member.template": etcd.build_etcd_member_documents(
+            draft, _MEMBER, _ADDRESS, _ADDRESS, flags
+        ),
         "kubelet.yaml": [etcd.build_etcd_kubelet_config()],
     }
     files = {**_render_yaml_files(documents), "unit.conf": etcd.KUBELET_UNIT}
-    return _build_bootstrap_data(draft, template, ETCD, files)
+    settings = {"ETCD_MEMBERS": _format_etcd_members(draft.design)}
+    return _build_bootstrap_data(draft, template, ETCD, files, settings)
+
+
+def _format_etcd_members(design: Design) -> str:
+    return etcd.format_initial_cluster(list_etcd_nodes(design) or list_control_plane_nodes(design))
 
 
 def build_worker_bootstrap(draft: KubeadmDraft, template: str, pool: NodePool) -> BootstrapData:
@@ -155,9 +173,15 @@ def build_worker_bootstrap(draft: KubeadmDraft, template: str, pool: NodePool) -
 
 
 def build_script_mappings(kinds: Sequence[str]) -> dict[str, Value]:
-    """Build the ``Mappings`` section that stores each script once for user data to reference."""
-    names = dict.fromkeys(name for kind in kinds for name in _SCRIPTS_BY_ROLE[kind])
-    return {_SCRIPTS: {name: {_TEXT: _load_script(name)} for name in names}}
+    """Build the ``Mappings`` section that stores each script once for all launch templates."""
+    names = dict.fromkeys(
+        (_BOOT_SCRIPT, *(name for kind in kinds for name in _SCRIPTS_BY_ROLE[kind]))
+    )
+    return {_SCRIPTS: {to_logical_id(name): {_TEXT: _load_script(name)} for name in names}}
+
+
+def _reference_script(name: str) -> Value:
+    return {"Fn::FindInMap": [_SCRIPTS, to_logical_id(name), _TEXT]}
 
 
 def _build_bootstrap_data(
@@ -168,29 +192,32 @@ def _build_bootstrap_data(
     settings: Mapping[str, str] | None = None,
 ) -> BootstrapData:
     known = {**_build_shell_variables(draft), **(settings or {}), "TEMPLATE": template}
-    # CloudFormation substitutes only AWS-generated names, which need no quoting.
+    # AWS-generated names and parameters with an AllowedPattern need no quoting.
     parts: list[Value] = ["#!/bin/bash\nset -euo pipefail\nSTACK=", ref("AWS::StackName"), "\n"]
+    parts += ["STACK_ID=", ref("AWS::StackId"), "\n"]
     if get_static_api_host(draft.design) is None:
         parts += ["API_HOST=", get_att(API, "DNSName"), "\n"]
+    if kind == CONTROL_PLANE and security.uses_oidc_login(draft.design):
+        parts += ["export OIDC_ISSUER_URL=", ref(OIDC_ISSUER), "\n"]
     if has_etcd_backups(draft.design):
         parts += ["BUCKET=", ref(BUCKET), "\n"]
     else:
         known["BUCKET"] = ""
     lines = [f"{name}={quote_shell_word(value)}" for name, value in known.items()]
-    names = dict.fromkeys(("STACK", "API_HOST", "BUCKET", *known))
+    names = dict.fromkeys(("STACK", "STACK_ID", "API_HOST", "BUCKET", *known))
     text = reject_dynamic_reference("\n".join([*lines, f"export {' '.join(names)}", ""]))
-    scripts = [_load_script(name) for name in _SCRIPTS_BY_ROLE[kind]]
-    size = _REFERENCES_BYTES + sum(len(part.encode()) for part in (text, *scripts))
+    size = _REFERENCES_BYTES + len((text + _load_script(_BOOT_SCRIPT)).encode())
     if size > MAX_USER_DATA_BYTES:
         raise ExportError(
             f"The instance user data is {size:,} bytes; the EC2 limit is {MAX_USER_DATA_BYTES:,}.",
             hint="Use fewer control plane nodes or a shorter cluster name.",
         )
-    calls = [{"Fn::FindInMap": [_SCRIPTS, name, _TEXT]} for name in _SCRIPTS_BY_ROLE[kind]]
-    user_data = {"Fn::Base64": join("", [*parts, text, *calls])}
-    return BootstrapData(
-        user_data, {name: reject_dynamic_reference(content) for name, content in files.items()}
-    )
+    user_data = {"Fn::Base64": join("", [*parts, text, _reference_script(_BOOT_SCRIPT)])}
+    fetched: dict[str, Value] = {
+        name: reject_dynamic_reference(content) for name, content in files.items()
+    }
+    fetched["node.sh"] = join("", [_reference_script(name) for name in _SCRIPTS_BY_ROLE[kind]])
+    return BootstrapData(user_data, fetched)
 
 
 def _build_shell_variables(draft: KubeadmDraft) -> dict[str, str]:

@@ -92,7 +92,10 @@ ETCD: Final = "Etcd"
 WORKER: Final = "Worker"
 API: Final = "Api"
 BUCKET: Final = "BackupBucket"
+RECENT_BACKUP_DAYS: Final = 2
+"""How long every backup is kept. After that, only one per day remains."""
 KEY_NAME: Final = "KeyName"
+OIDC_ISSUER: Final = "OidcIssuerUrl"
 GROUP_TAG: Final = "k8s-advisor/group"
 """The instance tag that holds the logical ID of its Auto Scaling group."""
 
@@ -103,5 +106,5 @@ def get_cluster_tag_key(cluster: str) -> str:
 
 
 def get_ssm_parameter_path(cluster: str) -> str:
-    """Return the SSM Parameter Store path where the nodes share join credentials."""
+    """Return the SSM Parameter Store path that has one subfolder for each stack of a cluster."""
     return f"k8s/{cluster}"

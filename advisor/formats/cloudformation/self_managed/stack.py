@@ -16,18 +16,22 @@ from advisor.formats.cloudformation.self_managed.auto_scaling_groups import (
     build_worker_resources,
     get_member_logical_id,
     list_api_targets,
+    list_member_groups,
     reference_first_control_plane_group,
 )
 from advisor.formats.cloudformation.self_managed.launch_templates import (
     build_ami_parameters,
     build_script_mappings,
 )
+from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC, build_alarms
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     API,
     BUCKET,
     CONTROL_PLANE,
     ETCD,
     KEY_NAME,
+    OIDC_ISSUER,
+    RECENT_BACKUP_DAYS,
     WORKER,
     get_static_api_host,
     has_etcd_backups,
@@ -180,6 +184,7 @@ def build_stack(draft: KubeadmDraft) -> CloudFormationTemplate:
         **_build_backup_bucket_and_log_group(draft),
         **build_control_plane_and_etcd(draft, net),
         **build_api_endpoint(draft, net),
+        **build_alarms(draft.design, list_member_groups(draft.design)),
     }
     resources |= build_worker_resources(draft, net, set(resources))
     kinds = [CONTROL_PLANE, *([] if has_stacked_etcd(draft.design) else [ETCD])]
@@ -190,6 +195,12 @@ def build_stack(draft: KubeadmDraft) -> CloudFormationTemplate:
             **net.parameters,
             **build_ami_parameters(draft, list_exported_node_groups(draft.design)),
             **_build_key_pair_parameter(draft),
+            OIDC_ISSUER: {  # dropped from the template if nothing references it
+                "Type": "String",
+                "Description": "URL of the OIDC provider through which users log in",
+                # The value goes into a shell script and a YAML file.
+                "AllowedPattern": "https://[A-Za-z0-9._~:/-]+",
+            },
         },
         mappings=build_script_mappings(kinds),
         resources=resources,
@@ -235,12 +246,18 @@ def _build_backup_bucket(draft: KubeadmDraft) -> dict[str, Any]:
     }  # fmt: skip
     if backup.bucket_versioned:
         rule["NoncurrentVersionExpiration"] = {"NoncurrentDays": days}
+    recent = {
+        "Id": "recent", "Status": "Enabled", "Prefix": "recent/",
+        "ExpirationInDays": RECENT_BACKUP_DAYS,
+    }  # fmt: skip
+    if backup.bucket_versioned:
+        recent["NoncurrentVersionExpiration"] = {"NoncurrentDays": RECENT_BACKUP_DAYS}
     encryption = {"ServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}}
     return build_cfn_resource(
         "AWS::S3::Bucket",
         {
             "BucketEncryption": {"ServerSideEncryptionConfiguration": [encryption]},
-            "LifecycleConfiguration": {"Rules": [rule]},
+            "LifecycleConfiguration": {"Rules": [rule, recent]},
             "PublicAccessBlockConfiguration": {
                 "BlockPublicAcls": True,
                 "BlockPublicPolicy": True,
@@ -259,6 +276,7 @@ def _build_outputs(draft: KubeadmDraft, net: TemplateNetwork) -> dict[str, Value
     found: dict[str, Value] = {
         "ApiHost": {"Value": host if host is not None else get_att(API, "DNSName")},
         "FirstMember": {"Value": reference_first_control_plane_group(draft)},
+        ALARM_TOPIC: {"Value": ref(ALARM_TOPIC)},
         **net.outputs,
     }
     if has_api_load_balancer(draft.design) and host is not None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import subprocess
 from functools import cache
@@ -12,8 +11,9 @@ from typing import Any
 import pytest
 import yaml
 
-from advisor import __version__
+from advisor import __version__, plan
 from advisor.catalog.snapshot import bundled
+from advisor.cost.excluded_charges import list_excluded_charges
 from advisor.errors import ExportError
 from advisor.formats.cloudformation import self_managed
 from advisor.formats.writing import Export, export
@@ -23,7 +23,8 @@ from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.cloudformation_templates import refusals_of_machines
 from tests.support.exported_folders import read_install_script, read_values
-from tests.support.self_managed_stacks import Document, files, scripts
+from tests.support.self_managed_stacks import Document, resolve, scripts, whole_scripts
+from tests.support.stack_nodes.fake_aws import is_allowed
 
 CATALOG = bundled()
 GOLDEN = Path(__file__).resolve().parents[3] / "golden" / "cloudformation_self_managed"
@@ -251,7 +252,7 @@ def actions(tree: Document, role: str, service: str) -> dict[str, list[Any]]:
     for policy in of(tree, "IAM::Role")[role]["Policies"]:
         for statement in policy["PolicyDocument"]["Statement"]:
             for action in statement["Action"]:
-                if action.startswith(f"{service}:"):
+                if action.startswith(f"{service}:") and statement["Effect"] == "Allow":
                     resources = statement["Resource"]
                     found.setdefault(action, []).extend(
                         resources if isinstance(resources, list) else [resources]
@@ -259,18 +260,30 @@ def actions(tree: Document, role: str, service: str) -> dict[str, list[Any]]:
     return found
 
 
-def test_each_machine_reads_only_what_is_meant_for_it() -> None:
-    tree = preset("2016-true-ha")
+SECRETS = {"ca", "front-proxy-ca", "service-account-key", "encryption-key", "etcd-ca", "join"}
 
-    def names(role: str, action: str) -> set[str]:
-        found = actions(tree, role, "ssm").get(action, [])
-        return {each["Fn::Sub"].rpartition("/")[2] for each in found}
 
-    assert names("WorkerRole", "ssm:GetParameter") == {"worker-join"}
-    assert names("WorkerRole", "ssm:PutParameter") == set()
-    assert names("EtcdRole", "ssm:GetParameter") == {"etcd-ca"}
-    assert "etcd-ca" not in names("ControlPlaneRole", "ssm:PutParameter")
-    assert "etcd-ca" not in names("WorkerRole", "ssm:GetParameter")
+@pytest.mark.parametrize(
+    ("name", "role", "reads", "writes"),
+    [
+        ("2016-true-ha", "WorkerRole", {"join"}, set()),
+        ("2016-true-ha", "EtcdRole", {"etcd-ca"}, {"etcd-ca"}),
+        ("2016-true-ha", "ControlPlaneRole", SECRETS, SECRETS - {"etcd-ca"}),
+        ("ha-kops", "ControlPlaneRole", SECRETS, SECRETS),
+    ],
+)
+def test_each_role_reaches_only_its_secrets(name, role, reads, writes) -> None:
+    """The managed policy for Session Manager allows all parameters unless they are denied."""
+    tree = preset(name)
+    (policy,) = of(tree, "IAM::Role")[role]["Policies"]
+    statements = resolve(policy["PolicyDocument"]["Statement"], tree)
+    path = f"arn:aws:ssm:eu-central-1:123456789012:parameter/k8s/{name}/stack-id"
+
+    def list_allowed(action):
+        return {secret for secret in SECRETS if is_allowed(statements, action, f"{path}/{secret}")}
+
+    assert list_allowed("ssm:GetParameter") == list_allowed("ssm:GetParameters") == reads
+    assert list_allowed("ssm:PutParameter") == writes
 
 
 def test_members_take_only_what_belongs_to_the_cluster() -> None:
@@ -314,6 +327,39 @@ def test_backups_go_to_a_bucket_that_stays_closed() -> None:
     assert of(stack("ha-kops", {"etcd.backup.enabled": False}), "S3::Bucket") == {}
 
 
+@pytest.mark.parametrize("minutes", [1, 15, 717, 718, 1440, 5037, 5038, 10_080])
+def test_backup_alarm_waits_two_intervals_within_the_cloudwatch_limits(minutes: int) -> None:
+    tree = stack("dev", {"etcd.backup.enabled": True, "etcd.backup.interval_minutes": minutes})
+    alarm = of(tree, "CloudWatch::Alarm")["BackupAlarm"]
+    seconds = alarm["Period"] * alarm["EvaluationPeriods"]
+    assert seconds <= (7 if alarm["Period"] >= 3600 else 1) * 86_400
+    assert alarm["AlarmActions"] == [tree["Outputs"]["AlarmTopic"]["Value"]]
+    if minutes < 5038:
+        assert alarm["TreatMissingData"] == "breaching"
+        assert seconds > 2 * minutes * 60
+    else:
+        assert alarm["TreatMissingData"] == "ignore"
+
+
+def test_without_backups_there_is_no_backup_alarm_and_no_restore_script() -> None:
+    changes = {"etcd.backup.enabled": False}
+    assert list(of(stack("dev", changes), "CloudWatch::Alarm")) == ["CertificateAlarm"]
+    export = exported("dev", changes)
+    assert "restore-etcd.sh" not in [file.name for file in export.deployment_files]
+    assert "restore-etcd.sh" not in " ".join(export.header)
+
+
+def test_the_estimate_names_the_alarms_as_not_priced() -> None:
+    design = designed("dev", {"provisioner.tool": "cloudformation", "provisioner.version": None})
+    charges = list_excluded_charges(
+        design,
+        plan.build(design, CATALOG).resources,
+        CATALOG.region(design.placement.region),
+        CATALOG,
+    )
+    assert any("CloudWatch alarms" in charge.what for charge in charges)
+
+
 def test_the_log_group_keeps_what_is_asked() -> None:
     found = of(stack("ha-kops", {"observability.log_retention_days": 31}), "Logs::LogGroup")
     assert {name: group["RetentionInDays"] for name, group in found.items()} == {
@@ -335,6 +381,12 @@ def test_pools_become_groups_in_each_zone_or_one_over_all() -> None:
         g for n, g in of(one, "AutoScaling::AutoScalingGroup").items() if n.startswith("Work")
     ]
     assert len(group["VPCZoneIdentifier"]) == 3
+
+
+def test_a_stack_update_keeps_the_size_of_scaled_groups() -> None:
+    tree = preset("ha-kops")
+    policy = tree["Resources"]["WorkersWorkersAGroup"]["UpdatePolicy"]
+    assert policy == {"AutoScalingScheduledAction": {"IgnoreUnmodifiedGroupSizeProperties": True}}
 
 
 def test_spot_is_a_share_of_the_group() -> None:
@@ -383,6 +435,7 @@ VARIANTS: dict[str, tuple[str, dict[str, Any]]] = {
     "all files": (
         "ha-kops",
         {
+            "identity.authentication": "oidc",
             "security.audit_log": True,
             "security.secrets_encryption": True,
             f"{WORKERS}.max_pods": 60,
@@ -395,23 +448,31 @@ VARIANTS: dict[str, tuple[str, dict[str, Any]]] = {
 @pytest.mark.parametrize("name", VARIANTS)
 def test_user_data_fits_and_parses(name: str) -> None:
     preset, changes = VARIANTS[name]
-    for script in scripts(stack(preset, changes)).values():
-        assert len(script.encode()) <= 16_384
+    tree = stack(preset, changes)
+    assert max(len(script.encode()) for script in scripts(tree).values()) <= 16_384
+    for script in whole_scripts(tree).values():
         done = subprocess.run(
             ["bash", "-n"], input=script, text=True, capture_output=True, check=False
         )
         assert (done.returncode, done.stderr) == (0, "")
 
 
+def test_the_oidc_issuer_is_a_parameter_of_the_deploy_command() -> None:
+    commands = " ".join(exported("ha-kops", {"identity.authentication": "oidc"}).commands)
+    assert "--parameter-overrides OidcIssuerUrl=..." in commands
+    assert "OidcIssuerUrl" not in preset("ha-kops")["Parameters"]
+
+
 def test_scripts_keep_their_comments_where_people_read_them() -> None:
     common = (SCRIPTS / "common.sh").read_text("utf-8")
     assert "# fill FILE NAME" in common
-    assert "# fill FILE NAME" not in "".join(scripts(preset("dev")).values())
+    assert "# fill FILE NAME" not in "".join(whole_scripts(preset("dev")).values())
 
 
 def run(script: str, **environment: str) -> str:
     """What ``script`` prints, with the functions of the common script at hand."""
-    functions = (SCRIPTS / "common.sh").read_text("utf-8")
+    settings = "CLUSTER=c STACK_ID=s FILES=/nonexistent API_HOST=h; say() { :; }\n"
+    functions = settings + (SCRIPTS / "common.sh").read_text("utf-8")
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", f"{functions}\n{script}"],
         env={"PATH": os.environ["PATH"], **environment},
@@ -444,170 +505,3 @@ def test_a_retry_ends(tmp_path: Path) -> None:
     wc -l <{counter}
     """
     assert run(script).strip() == "2"
-
-
-def test_files_reach_the_machine_as_they_are(tmp_path: Path) -> None:
-    meant = files(stack("ha-kops", VARIANTS["all files"][1]))["ControlPlaneTemplate"]
-    assert len(meant) == 4
-    answer = tmp_path / "aws"
-    answer.write_text('#!/bin/sh\ncat "$ANSWER"\n', "utf-8")
-    answer.chmod(0o755)
-    (tmp_path / "answer").write_text(json.dumps({"Files": meant}), "utf-8")
-    run(
-        f"PATH={tmp_path}:$PATH; fetch_files",
-        ANSWER=str(tmp_path / "answer"),
-        FILES=str(tmp_path / "files"),
-        STACK="s",
-        TEMPLATE="t",
-    )
-    assert {each.name: each.read_text("utf-8") for each in (tmp_path / "files").iterdir()} == meant
-
-
-# --- what a control-plane machine does, with everything outside of it played ---------------------
-
-PLAYED = """
-begin() { ADDRESS=10.0.32.10 NODE_NAME=ip-10-0-0-5.internal; }
-tag() { echo "$PLAYED_MEMBER"; }
-attach_interface() { :; }
-attach_volume() { :; }
-know_api() { :; }
-timer() { echo "timer $*" >>"$LOG"; }
-signal() { echo signal >>"$LOG"; }
-sleep() { :; }
-openssl() { cat >/dev/null; echo der; }
-curl() { :; }
-read_parameter() { cat "$PARAMETERS/$1" 2>/dev/null; }
-write_parameter() { [[ -f $PARAMETERS/$1 && ${2-} != --overwrite ]] || cat >"$PARAMETERS/$1"; }
-kubeadm() {
-  echo "kubeadm $*" >>"$LOG"
-  case "$1 ${2-} ${3-}" in
-    'token create '*) echo abcdef.0123456789abcdef ;;
-    'init phase upload-certs') printf 'storing\\n%s\\n' "$(printf '0%.0s' {1..64})" ;;
-    'init --config '*) install -d "$PKI" && echo made >"$PKI/ca.crt" ;;
-    'init phase certs')
-      install -d "$PKI/etcd"
-      echo ca | tee "$PKI/etcd/ca.crt" >"$PKI/etcd/ca.key"
-      ;;
-  esac
-}
-begin
-"""
-
-
-class Machine:
-    """A control-plane machine of one design, whose world is a folder."""
-
-    def __init__(self, folder: Path, changes: dict[str, Any] | None = None) -> None:
-        self.folder = folder
-        tree = stack("ha-kops", changes)
-        self.text = scripts(tree)["ControlPlaneTemplate"]
-        self.files = files(tree)["ControlPlaneTemplate"]
-        for name in ("parameters", "files", "volume", "kubernetes"):
-            (folder / name).mkdir()
-        for name, content in self.files.items():
-            (folder / "files" / name).write_text(content, "utf-8")
-
-    def start(self, member: str, argument: str = "") -> list[str]:
-        """What it does, in order."""
-        log = self.folder / "log"
-        log.write_text("", "utf-8")
-        script = self.text.replace("\nbegin\n", PLAYED, 1)
-        script = script.replace("FILES=/etc/k8s-machine", f"FILES={self.folder}/files")
-        script = script.replace("VOLUME=/var/lib/etcd", f"VOLUME={self.folder}/volume")
-        script = script.replace("/etc/kubernetes", f"{self.folder}/kubernetes")
-        file = self.folder / "user-data"
-        file.write_text(script, "utf-8")
-        done = subprocess.run(
-            ["bash", str(file), argument],
-            input="",
-            text=True,
-            capture_output=True,
-            check=False,
-            env={
-                "PATH": os.environ["PATH"],
-                "LOG": str(log),
-                "PLAYED_MEMBER": member,
-                "PARAMETERS": str(self.folder / "parameters"),
-            },
-        )
-        assert done.returncode == 0, done.stderr + done.stdout
-        return log.read_text("utf-8").splitlines()
-
-    def parameter(self, name: str) -> str:
-        return (self.folder / "parameters" / name).read_text("utf-8").strip()
-
-    def kubeadm_config(self) -> Document:
-        text = (self.folder / "kubernetes" / "kubeadm.yaml").read_text("utf-8")
-        found: Document = yaml.safe_load(text)
-        return found
-
-
-FIRST, SECOND = "control-plane-eu-central-1a", "control-plane-eu-central-1b"
-
-
-def test_the_first_machine_initialises_and_tells_the_others(tmp_path: Path) -> None:
-    machine = Machine(tmp_path)
-    done = machine.start(FIRST)
-    inits = [each for each in done if each.startswith("kubeadm init --config")]
-    assert len(inits) == 1
-    assert done[-1] == "signal"
-    token, digest, key = machine.parameter("control-plane-join").split()
-    assert machine.parameter("worker-join") == f"{token} {digest}"
-    assert (token, digest[:7], len(key)) == ("abcdef.0123456789abcdef", "sha256:", 64)
-    config = list(yaml.safe_load_all((tmp_path / "files" / "init.yaml").read_text("utf-8")))
-    assert "${" not in str(config)
-    assert config[1]["localAPIEndpoint"]["advertiseAddress"] == "10.0.32.10"
-    assert (tmp_path / "volume" / "pki" / "ca.crt").exists()
-
-
-def test_others_join_with_what_it_told(tmp_path: Path) -> None:
-    machine = Machine(tmp_path)
-    machine.start(FIRST)
-    (tmp_path / "volume" / "pki").rename(tmp_path / "elsewhere")
-    done = machine.start(SECOND)
-    assert [each for each in done if "kubeadm join" in each]
-    assert not [each for each in done if "kubeadm init --config" in each]
-    config = machine.kubeadm_config()
-    assert config["discovery"]["bootstrapToken"]["token"] == "abcdef.0123456789abcdef"
-    assert config["controlPlane"]["certificateKey"] == "0" * 64
-    assert "${" not in str(config)
-
-
-def test_a_replaced_machine_takes_up_what_its_volume_holds(tmp_path: Path) -> None:
-    machine = Machine(tmp_path)
-    machine.start(FIRST)
-    done = machine.start(FIRST)
-    phases = [each.removeprefix("kubeadm init phase ").split(" --")[0] for each in done]
-    wanted = ["certs all", "kubeconfig all", "etcd local", "control-plane all", "kubelet-start",
-              "mark-control-plane", "kubelet-finalize all"]  # fmt: skip
-    assert phases[:7] == wanted
-    assert not [each for each in done if each.startswith(("kubeadm init --config", "kubeadm join"))]
-
-
-def test_a_replaced_first_machine_without_a_volume_joins(tmp_path: Path) -> None:
-    machine = Machine(tmp_path, DEDICATED)
-    done = machine.start(FIRST)
-    assert any("certs apiserver-etcd-client" in each for each in done)
-    assert not (tmp_path / "kubernetes" / "pki" / "etcd" / "ca.key").exists()
-    again = machine.start(FIRST)
-    assert [each for each in again if each.startswith("kubeadm join")]
-    assert not [each for each in again if each.startswith("kubeadm init --config")]
-
-
-def test_a_machine_that_is_a_member_only_starts_its_timers(tmp_path: Path) -> None:
-    machine = Machine(tmp_path)
-    (tmp_path / "kubernetes" / "kubelet.conf").write_text("", "utf-8")
-    done = machine.start(SECOND)
-    assert [each.split()[0] for each in done] == ["timer", "timer", "signal"]
-
-
-def test_the_key_for_secrets_is_made_once(tmp_path: Path) -> None:
-    machine = Machine(tmp_path, {"security.secrets_encryption": True})
-    machine.start(FIRST)
-    key = machine.parameter("encryption-key")
-    path = tmp_path / "kubernetes" / "encryption" / "providers.yaml"
-    first = path.read_text("utf-8")
-    assert f"secret: {key}" in first.replace('"', "")
-    assert path.stat().st_mode & 0o077 == 0
-    machine.start(SECOND)
-    assert path.read_text("utf-8") == first

@@ -32,7 +32,7 @@ from advisor.plan.resources import (
 )
 from advisor.presets import load
 from tests.support.cloudformation_templates import Template
-from tests.support.self_managed_stacks import Document, files, scripts
+from tests.support.self_managed_stacks import Document, files, scripts, whole_scripts
 from tests.unit.random_designs import designs as any_designs
 
 CATALOG = bundled()
@@ -294,7 +294,7 @@ def test_hostile_texts_stay_texts(
     found = export("cloudformation", design, CATALOG)
     assert read(found.text) == tree
     # No shell reads any of it: the scripts are those of the design without them.
-    assert scripts(tree) == scripts(tree_of(calm) or {})
+    assert whole_scripts(tree) == whole_scripts(tree_of(calm) or {})
     given_labels = {
         pair.partition("=")[0]: pair.partition("=")[2]
         for content in files(tree).values()

@@ -1,29 +1,23 @@
-say() { printf '%s %s\n' "$(date -u +%FT%TZ)" "$*"; }
-
-fail() {
-  say "$*"
-  exit 1
-}
+# With the stack's ID in the path, a new stack never finds the parameters of a failed one.
+PARAMETERS=/k8s/$CLUSTER/${STACK_ID##*/}
+CONFIGURED=$FILES/configured
+READY=$FILES/ready
+API_HOST=${API_HOST,,}
 
 # retry TRIES SECONDS COMMAND...
+# Bash ignores set -e in COMMAND, so it must be a program or a function that returns its errors.
 retry() {
   local tries=$1 pause=$2 try
   shift 2
   for ((try = 1; try <= tries; try++)); do
     if "$@"; then return 0; fi
-    say "try $try of $tries: $1"
+    say "Attempt $try of $tries failed: $1"
     sleep "$pause"
   done
   return 1
 }
 
-metadata() {
-  local token base=http://169.254.169.254/latest
-  token=$(curl -sSf -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 300' "$base/api/token")
-  curl -sSf -H "X-aws-ec2-metadata-token: $token" "$base/meta-data/$1"
-}
-
-# fill FILE NAME...: the file with ${NAME} replaced by the value of each variable.
+# fill FILE NAME...: prints the file with ${NAME} replaced by the value of each variable.
 fill() {
   local text name
   text=$(<"$1")
@@ -34,81 +28,95 @@ fill() {
   printf '%s\n' "$text"
 }
 
+# Prints nothing if the parameter does not exist. Assign the output to a variable before testing
+# it, so that an error stops the script instead of looking like a cluster that does not exist yet.
 read_parameter() {
-  aws ssm get-parameter --name "/k8s/$CLUSTER/$1" --with-decryption \
-    --query Parameter.Value --output text 2>/dev/null
+  aws ssm get-parameters --names "$PARAMETERS/$1" --with-decryption \
+    --query 'Parameters[].Value' --output text
 }
 
-# write_parameter NAME [--overwrite], the value on standard input. Without --overwrite the first
-# machine to write it wins.
+# write_parameter NAME VALUE [--overwrite]
+# The value goes through a file to keep it out of the process list.
 write_parameter() {
-  local name=$1
-  shift
-  aws ssm put-parameter --name "/k8s/$CLUSTER/$name" --type SecureString \
-    --value file:///dev/stdin "$@" >/dev/null
+  local file=$FILES/parameter.$BASHPID status=0
+  printf '%s' "$2" >"$file"
+  aws ssm put-parameter --name "$PARAMETERS/$1" --type SecureString --value "file://$file" \
+    "${@:3}" >/dev/null || status=$?
+  rm "$file"
+  return "$status"
 }
 
-tag() {
-  aws ec2 describe-tags --output text --query 'Tags[0].Value' \
-    --filters "Name=resource-id,Values=$INSTANCE" "Name=key,Values=$1"
+read_tag() {
+  local value
+  value=$(aws ec2 describe-tags --output text --query 'Tags[0].Value' \
+    --filters "Name=resource-id,Values=$INSTANCE" "Name=key,Values=$1")
+  [[ $value != None ]] || fail "Waiting for the instance tag $1."
+  echo "$value"
 }
 
-signal() {
-  aws cloudformation signal-resource --stack-name "$STACK" --unique-id "$INSTANCE" \
-    --logical-resource-id "$(tag k8s-advisor/group)" --status SUCCESS || true
+# Only a stack that is being created accepts the signal, so a replacement instance gets an error.
+report_ready() {
+  local group
+  group=$(read_tag k8s-advisor/group)
+  aws cloudformation signal-resource --stack-name "$STACK_ID" --unique-id "$INSTANCE" \
+    --logical-resource-id "$group" --status SUCCESS || true
+  touch "$READY"
 }
 
-install_aws_cli() { snap install aws-cli --classic; }
+# add_repository NAME KEY_URL SOURCE
+add_repository() {
+  install -d /etc/apt/keyrings
+  curl -fsSL "$2" -o "/etc/apt/keyrings/$1.asc"
+  echo "deb [signed-by=/etc/apt/keyrings/$1.asc] $3" >"/etc/apt/sources.list.d/$1.list"
+}
 
 install_packages() {
-  local keys=/etc/apt/keyrings docker=https://download.docker.com/linux/ubuntu
+  local docker=https://download.docker.com/linux/ubuntu
   local kubernetes=https://pkgs.k8s.io/core:/stable:/v${KUBERNETES%.*}/deb
-  install -d "$keys"
-  # containerd of its makers: kubelets from 1.36 on want 2.0 or later, Ubuntu has 1.7.
-  curl -fsSL "$docker/gpg" -o "$keys/docker.asc" || return 1
-  curl -fsSL "$kubernetes/Release.key" -o "$keys/kubernetes.asc" || return 1
-  printf 'deb [signed-by=%s] %s %s\n' "$keys/docker.asc" "$docker" "$(lsb_release -cs) stable" \
-    "$keys/kubernetes.asc" "$kubernetes/" / >/etc/apt/sources.list.d/k8s-machine.list
-  apt-get update -q || return 1
-  DEBIAN_FRONTEND=noninteractive apt-get install -q -y containerd.io openssl \
-    "kubelet=$KUBERNETES-*" "kubeadm=$KUBERNETES-*" "kubectl=$KUBERNETES-*" || return 1
+  # Docker's repository has containerd 2, which the kubelet needs from 1.36 on.
+  add_repository docker "$docker/gpg" "$docker $(lsb_release -cs) stable"
+  add_repository kubernetes "$kubernetes/Release.key" "$kubernetes/ /"
+  apt-get update -q
+  # cri-tools has crictl. The kubeadm package stopped depending on it in 1.32.
+  DEBIAN_FRONTEND=noninteractive apt-get install -q -y containerd.io cri-tools \
+    "kubelet=$KUBERNETES-*" "kubeadm=$KUBERNETES-*" "kubectl=$KUBERNETES-*"
   apt-mark hold kubelet kubeadm kubectl
 }
 
-prepare_machine() {
+configure_system() {
   swapoff -a
   printf 'overlay\nbr_netfilter\n' >/etc/modules-load.d/k8s.conf
   modprobe -a overlay br_netfilter
   printf 'net.ipv4.ip_forward = 1\nnet.ipv6.conf.all.forwarding = 1\n' >/etc/sysctl.d/90-k8s.conf
   sysctl -q --system
-  install -d /etc/containerd
+  # By default, networkd deletes the routes of this script and of the CNI when it reloads.
+  install -d /etc/systemd/networkd.conf.d /etc/containerd
+  printf '%s\n' '[Network]' ManageForeignRoutes=no ManageForeignRoutingPolicyRules=no \
+    >/etc/systemd/networkd.conf.d/k8s.conf
+  systemctl restart systemd-networkd
   containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' \
     >/etc/containerd/config.toml
+  echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' >/etc/crictl.yaml
   systemctl restart containerd
 }
 
-# At every start: what is there already stays as it is.
-run_at_every_start() {
-  [[ $0 == /usr/local/sbin/k8s-machine ]] || install -m 0700 "$0" /usr/local/sbin/k8s-machine
-  printf '%s\n' '[Unit]' 'After=network-online.target snapd.service containerd.service' \
-    'Wants=network-online.target' '[Service]' 'Type=oneshot' \
-    'ExecStart=/usr/local/sbin/k8s-machine' '[Install]' 'WantedBy=multi-user.target' \
-    >/etc/systemd/system/k8s-machine.service
-  systemctl enable k8s-machine.service
+prepare_node() {
+  INSTANCE=$(metadata instance-id)
+  NODE_NAME=$(metadata local-hostname)
+  hostnamectl set-hostname "$NODE_NAME"
+  if [[ ! -f $FILES/installed ]]; then
+    # A custom AMI may bring its own packages.
+    if ! command -v kubeadm >/dev/null || [[ -f $FILES/installing ]]; then
+      touch "$FILES/installing"
+      install_packages
+      configure_system
+    fi
+    touch "$FILES/installed"
+  fi
 }
 
-# timer NAME MINUTES: runs this script with NAME as its argument.
-timer() {
-  printf '%s\n' '[Service]' 'Type=oneshot' "ExecStart=/usr/local/sbin/k8s-machine $1" \
-    >"/etc/systemd/system/k8s-$1.service"
-  printf '%s\n' '[Timer]' OnActiveSec=1min "OnUnitActiveSec=$2min" '[Install]' \
-    'WantedBy=timers.target' >"/etc/systemd/system/k8s-$1.timer"
-  systemctl daemon-reload
-  systemctl enable --now "k8s-$1.timer"
-}
-
-# know_api ADDRESS...: the API by the addresses of its members, not through the load balancer.
-know_api() {
+# Resolves the API's name to the control plane nodes, which bypasses the load balancer.
+pin_api_addresses() {
   local address
   sed -i '/ # k8s-api$/d' /etc/hosts
   for address in "$@"; do
@@ -116,31 +124,8 @@ know_api() {
   done
 }
 
-# The files of this kind of machine stand beside its launch template, in the stack.
-fetch_files() {
-  local found
-  found=$(aws cloudformation describe-stack-resource --stack-name "$STACK" --output text \
-    --logical-resource-id "$TEMPLATE" --query StackResourceDetail.Metadata) || return 1
-  install -d -m 0700 "$FILES"
-  FOLDER=$FILES python3 -c 'import json, os, sys
-for name, text in json.load(sys.stdin)["Files"].items():
-    with open(os.path.join(os.environ["FOLDER"], name), "w", encoding="utf-8") as file:
-        file.write(text)' <<<"$found"
-}
-
-begin() {
-  export PATH=$PATH:/snap/bin HOME=${HOME:-/root}
-  AWS_DEFAULT_REGION=$(metadata placement/region)
-  export AWS_DEFAULT_REGION
-  INSTANCE=$(metadata instance-id)
-  NODE_NAME=$(metadata local-hostname)
-  API_HOST=${API_HOST,,}
-  command -v aws >/dev/null || retry 10 15 install_aws_cli
-  if ! command -v kubeadm >/dev/null; then
-    retry 10 15 install_packages
-    prepare_machine
-  fi
-  retry 10 10 fetch_files || fail "no files"
-  hostnamectl set-hostname "$NODE_NAME"
-  run_at_every_start
+# run_command "ALLOWED..." COMMAND ARGUMENT...
+run_command() {
+  [[ " $1 " == *" $2 "* ]] || fail "Unknown command $2. This node has: $1."
+  "${2//-/_}" "${@:3}"
 }

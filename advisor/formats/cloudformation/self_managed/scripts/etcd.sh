@@ -1,36 +1,62 @@
-PKI=/etc/kubernetes/pki/etcd
+LOCAL_CONFIG=$FILES/member.yaml
+RUNS_ETCD=yes
 
-healthy() {
-  curl -sf --cacert "$PKI/ca.crt" --cert "$PKI/healthcheck-client.crt" \
-    --key "$PKI/healthcheck-client.key" https://127.0.0.1:2379/health | grep -q '"health":"true"'
+is_healthy() {
+  local answer
+  answer=$(curl -sf --max-time 10 --cacert "$PKI/etcd/ca.crt" --key "$PKI/etcd/healthcheck-client.key" \
+    --cert "$PKI/etcd/healthcheck-client.crt" https://127.0.0.1:2379/health) &&
+    [[ $answer == *'"health":"true"'* ]]
 }
 
-start_member() {
-  local unit=/etc/systemd/system/kubelet.service.d config=$FILES/member.yaml name
-  retry 60 10 etcd_ca || fail "no CA"
-  fill "$FILES/member.template" MEMBER ADDRESS >"$config"
+# write_config INITIAL_CLUSTER INITIAL_CLUSTER_STATE
+write_config() {
+  # shellcheck disable=SC2034
+  local INITIAL_CLUSTER=$1 INITIAL_CLUSTER_STATE=$2
+  fill "$FILES/member.template" MEMBER ADDRESS INITIAL_CLUSTER INITIAL_CLUSTER_STATE >"$LOCAL_CONFIG"
+}
+
+rejoin_cluster() {
+  local answer members
+  remove_stale_member
+  # etcd rejects a new member until the others have been connected for five seconds.
+  answer=$(retry 6 5 run_etcdctl_on_cluster member add "$MEMBER" --peer-urls "https://$ADDRESS:2380")
+  members=$(grep -oP '^ETCD_INITIAL_CLUSTER="\K[^"]+' <<<"$answer")
+  write_config "$members" existing
+}
+
+configure_member() {
+  local unit=/etc/systemd/system/kubelet.service.d has_joined name
+  has_joined=$(read_parameter "members/$MEMBER")
+  has_etcd_data || [[ -n $has_joined ]] || IS_NEW_CLUSTER=yes
+  clear_node
+  write_config "$ETCD_MEMBERS" new
+  install_ca etcd-ca etcd/ca
   for name in etcd-server etcd-peer etcd-healthcheck-client; do
-    kubeadm init phase certs "$name" --config "$config"
+    run_kubeadm "$LOCAL_CONFIG" init phase certs "$name"
   done
-  rm -f "$PKI/ca.key"
+  # Members that lost their data must never form a new cluster. The API servers would accept the
+  # empty database, and the kubelets would stop every pod.
+  has_etcd_data || [[ -z $has_joined ]] || rejoin_cluster
   install -D -m 0644 "$FILES/kubelet.yaml" "$unit/kubelet.conf"
   install -D -m 0644 "$FILES/unit.conf" "$unit/20-etcd.conf"
-  kubeadm init phase etcd local --config "$config"
+  run_kubeadm "$LOCAL_CONFIG" init phase etcd local
   systemctl daemon-reload
   systemctl enable kubelet
   systemctl restart kubelet
+  touch "$CONFIGURED"
 }
 
-begin
-MEMBER=$(tag k8s-advisor/member)
-if [[ ${1-} == backup ]]; then
-  backup
-  exit
-fi
-attach_interface
-attach_volume
-[[ -f /etc/kubernetes/manifests/etcd.yaml ]] || start_member
-# A member alone has no quorum: it is healthy when enough others are there.
-retry 120 10 healthy || fail "etcd does not become healthy"
-[[ -z $BUCKET ]] || timer backup "$BACKUP_MINUTES"
-signal
+start() {
+  prepare_node
+  MEMBER=$(read_tag k8s-advisor/member)
+  attach_interface
+  attach_volume
+  [[ -f $CONFIGURED ]] || configure_member
+  start_renewals
+  retry 60 5 is_healthy || fail "Waiting for etcd to have a quorum."
+  write_parameter "members/$MEMBER" joined --overwrite
+  start_backups
+  report_ready
+}
+
+run_command "$MEMBER_COMMANDS" "$@"

@@ -1,0 +1,86 @@
+"""Build the alarms for missing etcd backups and expiring certificates.
+
+The nodes publish the metrics (``report_metric`` in the scripts). Missing data counts as a failure,
+so an alarm also fires if a timer or a node stops reporting.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import ceil
+from typing import Any, Final
+
+from advisor.formats.cloudformation.self_managed.resource_selection import has_etcd_backups
+from advisor.formats.eks.iam_policies import build_allow_statement
+from advisor.formats.eks.intrinsics import Value, build_cfn_resource, ref
+from advisor.model.design import Design
+
+ALARM_TOPIC: Final = "AlarmTopic"
+CERTIFICATE_ALARM_DAYS: Final = 30
+
+_NAMESPACE: Final = "k8s-advisor"
+_MINUTES_PER_DAY: Final = 1440
+_MAX_WINDOW_MINUTES: Final = 7 * _MINUTES_PER_DAY
+"""CloudWatch evaluates up to seven days with periods of an hour or more, and otherwise one day."""
+_BACKUP_DURATION_MINUTES: Final = 5
+
+
+def build_metric_statement() -> dict[str, Any]:
+    """Build the IAM statement that lets a node publish the metrics."""
+    return build_allow_statement(
+        ["cloudwatch:PutMetricData"], "*", StringEquals={"cloudwatch:namespace": _NAMESPACE}
+    )
+
+
+def build_alarms(design: Design, groups: Sequence[str]) -> dict[str, Value]:
+    """Build the SNS topic and the alarms. They wait for ``groups``, which send the first data."""
+    alarms = {"CertificateAlarm": _describe_certificate_alarm(design)}
+    if has_etcd_backups(design):
+        alarms["BackupAlarm"] = _describe_backup_alarm(design)
+    common = {
+        "Namespace": _NAMESPACE,
+        "Dimensions": [{"Name": "Stack", "Value": ref("AWS::StackName")}],
+        "ComparisonOperator": "LessThanThreshold",
+        "AlarmActions": [ref(ALARM_TOPIC)],
+    }
+    return {
+        ALARM_TOPIC: build_cfn_resource("AWS::SNS::Topic", {}),
+        **{
+            name: build_cfn_resource("AWS::CloudWatch::Alarm", alarm | common, depends_on=groups)
+            for name, alarm in alarms.items()
+        },
+    }
+
+
+def _describe_certificate_alarm(design: Design) -> dict[str, Any]:
+    return {
+        "AlarmDescription": (
+            f"A certificate of {design.name} expires within {CERTIFICATE_ALARM_DAYS} days, or no "
+            "node reports. Run journalctl -u k8s-renew on the control plane and etcd nodes."
+        ),
+        "MetricName": "CertificateDaysLeft",
+        "Statistic": "Minimum",
+        "Threshold": CERTIFICATE_ALARM_DAYS,
+        "Period": 6 * 3600,
+        "EvaluationPeriods": 1,
+        "TreatMissingData": "breaching",
+    }
+
+
+def _describe_backup_alarm(design: Design) -> dict[str, Any]:
+    # Each member has its own timer, so a new leader can take up to two intervals to back up.
+    window = 2 * design.etcd.backup.interval_minutes + _BACKUP_DURATION_MINUTES
+    period = 5 if window <= _MINUTES_PER_DAY else 60
+    fits = window <= _MAX_WINDOW_MINUTES
+    problem = f"has had no etcd backup for {window} minutes" if fits else "failed to back up etcd"
+    return {
+        "AlarmDescription": (
+            f"{design.name} {problem}. Run journalctl -u k8s-backup on the nodes that run etcd."
+        ),
+        "MetricName": "EtcdBackups",
+        "Statistic": "Sum",
+        "Threshold": 1,
+        "Period": period * 60,
+        "EvaluationPeriods": ceil(window / period) if fits else 1,
+        "TreatMissingData": "breaching" if fits else "ignore",
+    }

@@ -1,0 +1,289 @@
+"""The nodes of a self-managed stack, from first boot to restore, with real kubeadm and etcd.
+
+The tests of one cluster share it and leave it healthy. CONFORMANCE_FULL runs every test on
+every cluster, and adds one with three stacked nodes.
+"""
+
+import base64
+import re
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+
+import pytest
+import yaml
+from cryptography import x509
+
+from advisor import presets
+from advisor.catalog import bundled
+from advisor.formats.writing import export
+from advisor.model.paths import replace
+from tests.conformance.sample_sizes import FULL
+from tests.support.stack_nodes.account import Account
+
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.needs("go", "kubeadm", "kube-apiserver", "ip", "unshare"),
+]
+
+COMMON = {
+    "provisioner.tool": "cloudformation",
+    "provisioner.version": None,
+    "kubernetes.version": "1.34",  # the version of the real kubeadm
+    "etcd.clusters": [{"name": "main"}],
+    "security.secrets_encryption": True,
+}
+CLUSTERS = {
+    "external": {"etcd.topology": "dedicated", "etcd.members": 3, "control_plane.count": 1},
+    "stacked-ha": {},
+    "stacked": {"etcd.members": 1, "control_plane.count": 1},
+}
+
+
+def on_clusters(*names):
+    return pytest.mark.parametrize("exported", names, indirect=True, scope="module")
+
+
+# pytest shares a fixture by the position of its parameter, so all lists start alike.
+_WITH_QUORUM = ("external", "stacked-ha") if FULL else ("external",)
+on_clusters_with_several_members = on_clusters(*_WITH_QUORUM)
+on_all_clusters = on_clusters(*_WITH_QUORUM, "stacked")
+on_one_cluster_by_default = on_all_clusters if FULL else on_clusters("external")
+
+
+@pytest.fixture(scope="module")
+def exported(request):
+    design = replace(presets.load("ha-kops"), COMMON | CLUSTERS[request.param])
+    return export("cloudformation", design, bundled())
+
+
+@pytest.fixture(scope="module")
+def account(exported, tmp_path_factory):
+    """A running cluster with one Secret."""
+    folder = tmp_path_factory.mktemp("account")
+    with closing(Account(folder, yaml.load(exported.text, yaml.CSafeLoader))) as account:
+        # What the rollback of an earlier deployment leaves behind.
+        for path in ("control-plane-join", "failed-stack/join", "failed-stack/ca"):
+            stale = folder / "parameters/k8s/ha-kops" / path
+            stale.parent.mkdir(parents=True, exist_ok=True)
+            stale.write_text(f"abcdef.0123456789abcdef sha256:{'0' * 64} {'0' * 64}")
+        boot_members(account)
+        get_api_node(account).kubectl("create secret generic kept --from-literal=key=value")
+        yield account
+
+
+def boot_members(account):
+    if etcd := account.list_groups("Etcd"):
+        account.boot(*etcd)
+    for group in account.list_groups("ControlPlane"):
+        account.boot(group)
+
+
+def get_api_node(account):
+    return account.list_nodes("ControlPlane")[0]
+
+
+def list_etcd_nodes(account):
+    return account.list_nodes("Etcd") or account.list_nodes("ControlPlane")
+
+
+def read_secret(account):
+    encoded = get_api_node(account).kubectl("get secret kept --output jsonpath={.data.key}")
+    return base64.b64decode(encoded).decode()
+
+
+def take_backup(account):
+    """Fire the timer of each member, and return the key of the new backup."""
+    for key in account.list_backups():
+        if key.startswith("recent/"):
+            (account.folder / "s3/backupbucket" / key).unlink()
+    for node in list_etcd_nodes(account):
+        result = node.fire_timer("backup")
+        assert result.returncode == 0, result.stderr
+    (key,) = [key for key in account.list_backups() if key.startswith("recent/")]
+    return key
+
+
+def list_alarm_values(account, alarm):
+    """Return the values that nodes have sent to the metric that ``alarm`` watches."""
+    properties = account.resolve(account.tree["Resources"][alarm]["Properties"])
+    (dimension,) = properties["Dimensions"]
+    metric = "{Namespace} {Name}={Value} {MetricName} ".format(**properties, **dimension)
+    lines = account.read_lines("metrics")
+    return [int(line.removeprefix(metric)) for line in lines if line.startswith(metric)]
+
+
+def read_expiry_dates(node):
+    folder = node.root / "etc/kubernetes"
+    pems = {p: p.read_bytes() for p in folder.rglob("*.crt") if not p.name.endswith("ca.crt")}
+    for path in folder.glob("*.conf"):
+        embedded = re.search(r"client-certificate-data: (\S+)", path.read_text())
+        if embedded and path.name != "kubelet.conf":  # the kubelet rotates its own
+            pems[path] = base64.b64decode(embedded[1])
+    return {
+        str(path.relative_to(folder)): x509.load_pem_x509_certificate(pem).not_valid_after_utc
+        for path, pem in pems.items()
+    }
+
+
+def wait_for_api(node):
+    kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf"
+    node.run(f"until {kubectl} get --raw /readyz; do sleep 1; done")
+
+
+def get_restore_script(exported):
+    return next(file.text for file in exported.deployment_files if file.name == "restore-etcd.sh")
+
+
+@on_all_clusters
+def test_deployment_ignores_the_parameters_of_a_failed_one(account):
+    members = account.list_groups("ControlPlane|Etcd")
+    assert sorted(account.read_lines("signals")) == sorted(f"{name} SUCCESS" for name in members)
+    assert read_secret(account) == "value"
+
+
+@on_one_cluster_by_default
+def test_etcd_has_the_minor_version_that_kubeadm_installs(account):
+    node = list_etcd_nodes(account)[0]
+    manifest = (node.root / "etc/kubernetes/manifests/etcd.yaml").read_text()
+    minor = re.search(r"image: \S+/etcd:(\d+\.\d+)\.", manifest)[1]
+    assert f"etcd Version: {minor}." in node.run("$ACCOUNT/real/etcd --version")
+
+
+@on_one_cluster_by_default
+def test_worker_joins_with_the_published_token(account):
+    assert get_api_node(account).fire_timer("publish").returncode == 0
+    (worker,) = account.boot(account.list_groups("Workers")[0])
+    ca = "etc/kubernetes/pki/ca.crt"
+    assert (worker.root / ca).read_text() == (get_api_node(account).root / ca).read_text()
+    worker.terminate()
+
+
+@on_one_cluster_by_default
+def test_upgrade_finds_the_package_repository(account):
+    sources = get_api_node(account).root / "etc/apt/sources.list.d/kubernetes.list"
+    assert "https://pkgs.k8s.io/core:/stable:/v1.34/deb/ /" in sources.read_text()
+
+
+@on_all_clusters
+def test_only_the_leader_backs_up_and_one_backup_a_day_is_kept(account):
+    take_backup(account)
+    assert [key for key in account.list_backups() if re.fullmatch(r"daily/[\d-]{10}\.db", key)]
+    assert list_alarm_values(account, "BackupAlarm")[-1] == 1
+
+
+@on_one_cluster_by_default
+def test_failed_backup_fails_its_service_and_reaches_the_alarm(account):
+    before = len(list_alarm_values(account, "BackupAlarm"))
+    with account.fail_action("s3:PutObject"):
+        results = [node.fire_timer("backup") for node in list_etcd_nodes(account)]
+    assert sum(result.returncode != 0 for result in results) == 1
+    assert list_alarm_values(account, "BackupAlarm")[before:] == [0]
+
+
+@on_all_clusters
+def test_certificates_are_renewed_before_they_expire(account):
+    now = datetime.now(UTC)
+    for node in account.list_nodes("Etcd|ControlPlane"):
+        node.run(
+            "{ echo 'apiVersion: kubeadm.k8s.io/v1beta4'; echo 'kind: ClusterConfiguration'; "
+            "echo 'kubernetesVersion: v1.34.0'; echo 'certificateValidityPeriod: 2h'; } "
+            ">/run/short.yaml && kubeadm certs renew all --config /run/short.yaml"
+        )
+        expiring = read_expiry_dates(node)
+        assert max(expiring.values()) < now + timedelta(days=1)
+        running = node.run("crictl ps --name 'kube-apiserver|kube-controller-manager'").split()
+        etcd = node.run("crictl ps --name etcd")
+
+        result = node.fire_timer("renew")
+        assert result.returncode == 0, result.stderr
+        renewed = read_expiry_dates(node)
+        assert renewed.keys() == expiring.keys()
+        assert {"pki/etcd/peer.crt", "pki/apiserver-etcd-client.crt"} & renewed.keys()
+        assert min(renewed.values()) > now + timedelta(days=360)
+        assert list_alarm_values(account, "CertificateAlarm")[-1] == 0
+        assert not set(running) & set(node.run("crictl ps --name kube-").split())
+        assert node.run("crictl ps --name etcd") == etcd
+        if etcd:
+            served = node.attempt("openssl s_client -connect 127.0.0.1:2379").stdout
+            assert (node.root / "etc/kubernetes/pki/etcd/server.crt").read_text() in served
+
+        assert node.fire_timer("renew").returncode == 0
+        assert read_expiry_dates(node) == renewed
+        assert list_alarm_values(account, "CertificateAlarm")[-1] > 360
+        if running:
+            wait_for_api(node)
+    assert read_secret(account) == "value"
+
+
+@on_one_cluster_by_default
+def test_cluster_survives_the_loss_of_all_control_plane_nodes(account):
+    ca = (get_api_node(account).root / "etc/kubernetes/pki/ca.crt").read_text()
+    for node in account.list_nodes("ControlPlane"):
+        node.terminate()
+    account.boot(*account.list_groups("ControlPlane"))
+    node = get_api_node(account)
+    assert (node.root / "etc/kubernetes/pki/ca.crt").read_text() == ca
+    assert read_secret(account) == "value"
+    assert node.name in node.kubectl("get nodes -l node-role.kubernetes.io/control-plane")
+
+
+@pytest.mark.parametrize("lose_volume", [False, True])
+@on_clusters_with_several_members
+def test_replaced_member_has_the_data(account, lose_volume):
+    members = list_etcd_nodes(account)
+    members[0].terminate(lose_volume=lose_volume)
+    (node,) = account.boot(members[0].group)
+    pki = "/etc/kubernetes/pki/etcd"
+    keys = node.run(
+        f"$ACCOUNT/real/etcdctl --endpoints https://127.0.0.1:2379 --cacert {pki}/ca.crt --cert "
+        f"{pki}/peer.crt --key {pki}/peer.key get --keys-only /registry/secrets/default/kept"
+    )
+    assert keys.strip() == "/registry/secrets/default/kept"
+
+
+@on_one_cluster_by_default
+def test_damaged_backup_is_rejected_before_anything_stops(account, exported):
+    bucket = account.folder / "s3/backupbucket"
+    content = bytearray((bucket / account.list_backups()[0]).read_bytes())
+    content[len(content) // 2] ^= 1
+    (bucket / "damaged.db").write_bytes(content)
+    result = account.run_restore_script(
+        get_restore_script(exported), "damaged.db", answer="ha-kops\n"
+    )
+    (bucket / "damaged.db").unlink()
+    assert "Stopped at prepare-restore" in result.stderr
+    assert "expected sha256" in result.stderr
+    assert read_secret(account) == "value"
+
+
+@on_one_cluster_by_default
+def test_restore_needs_confirmation(account, exported):
+    key = account.list_backups()[0]
+    assert key in account.run_restore_script(get_restore_script(exported)).stdout
+    result = account.run_restore_script(get_restore_script(exported), key, answer="yes\n")
+    assert (result.returncode, "Nothing was changed" in result.stderr) == (1, True)
+
+
+@on_all_clusters
+def test_backup_restores_a_cluster_that_lost_every_instance_and_volume(account, exported):
+    key = take_backup(account)
+    create = "create configmap later --output jsonpath={.metadata.resourceVersion}"
+    last_revision = int(get_api_node(account).kubectl(create))
+    account.terminate_all(lose_volumes=True)
+    for node in account.launch(*account.list_groups("Etcd|ControlPlane")):
+        node.run_user_data()
+        if node in list_etcd_nodes(account):
+            result = node.attempt("systemctl start k8s-machine.service")
+            assert "run restore-etcd.sh" in result.stderr
+            assert not (node.volume / "data").exists()
+        else:
+            # An error from Parameter Store must not look like a cluster that does not exist yet.
+            with account.fail_action("ssm:GetParameters"):
+                assert node.attempt("systemctl start k8s-machine.service").returncode != 0
+            assert not (node.root / "etc/kubernetes/pki").exists()
+
+    result = account.run_restore_script(get_restore_script(exported), key, answer="ha-kops\n")
+    assert result.returncode == 0, result.stderr
+    assert read_secret(account) == "value"
+    assert int(get_api_node(account).kubectl(create)) > last_revision
+    take_backup(account)
