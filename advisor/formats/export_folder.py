@@ -13,17 +13,22 @@ from advisor.formats.yaml.comments import collapse_to_one_line
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"
+INSTALL: Final = "addons/install.sh"
 VALUES_FOLDER: Final = "addons/values/"
+OVERRIDES_FOLDER: Final = "addons/overrides/"
 MANIFESTS_FOLDER: Final = "addons/manifests/"
 EXAMPLES_FOLDER: Final = "addons/examples/"
 GITOPS_FOLDER: Final = "addons/gitops/"
+COMMITTED_FOLDER: Final = "clusters/"
+"""Where the install script writes the GitOps objects, as they belong in the Git repository."""
 REGIONS_FOLDER: Final = "regions/"
 
 _FOLDERS: Final = {
     VALUES_FOLDER: "Helm values of each add-on",
+    OVERRIDES_FOLDER: "Your own Helm values, which take precedence and are never replaced",
     MANIFESTS_FOLDER: "Kubernetes objects that the install script applies",
     EXAMPLES_FOLDER: "Examples to copy for your applications",
-    GITOPS_FOLDER: "The add-ons that the GitOps controller manages",
+    GITOPS_FOLDER: "Templates of the add-ons that the GitOps controller manages",
     REGIONS_FOLDER: "A complete export for each additional Region",
     "policies/": "IAM policies",
 }

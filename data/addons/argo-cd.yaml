@@ -41,7 +41,7 @@ delivers: [platform.gitops, platform.git_url]
 manual_steps:
   - field: platform.git_url
     text: >-
-      Create the folder clusters/{{ design.name }} in the Git repository. If the repository is
+      Commit the folder clusters/{{ design.name }} to the Git repository. If the repository is
       private, add its credentials with argocd repo add.
 for_each_chart:
   gitops:

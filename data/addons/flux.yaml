@@ -44,7 +44,7 @@ delivers: [platform.gitops, platform.git_url]
 manual_steps:
   - field: platform.git_url
     text: >-
-      Create the folder clusters/{{ design.name }} on the branch main of the Git repository. If the
+      Commit the folder clusters/{{ design.name }} to the branch main of the Git repository. If the
       repository is private, create a Secret with flux create secret git and set it as
       spec.secretRef of the GitRepository "applications".
 for_each_chart:

@@ -26,7 +26,11 @@ from advisor.formats.capa.eks_control_plane import (
 )
 from advisor.formats.capa.instances import UBUNTU
 from advisor.formats.capa.network import get_ssh_key_name
-from advisor.formats.deployment.addon_files import get_values_file, list_chart_arguments
+from advisor.formats.deployment.addon_files import (
+    get_overrides_file,
+    get_values_file,
+    list_chart_arguments,
+)
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.deployment_model.secrets_key import format_key_arn_lookup, needs_prepared_key
@@ -77,7 +81,8 @@ def _list_autoscaler_steps(draft: CapaDraft, deployment: Deployment) -> Iterator
     yield Command(
         format_command(
             *("helm", "upgrade", "--install", draft.name("autoscaler")),
-            *(*list_chart_arguments(addon.chart), "--values", get_values_file(addon), "--wait"),
+            *(*list_chart_arguments(addon.chart), "--values", get_values_file(addon)),
+            *("--values", get_overrides_file(addon), "--wait"),
         )
     )
 

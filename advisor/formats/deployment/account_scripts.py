@@ -74,6 +74,11 @@ def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
         yield format_command("check_hosted_zone", "control_plane.dns_zone", zone)
     if deployment.installation.get("external-dns"):
         yield format_command("check_hosted_zone", "load_balancing.domain", get_domain(design))
+    issuer = deployment.installation.get("cert-manager")
+    if issuer and issuer.credentials:  # Let's Encrypt reads the challenge from public DNS.
+        yield format_command(
+            "check_hosted_zone", "load_balancing.tls", get_domain(design), "public"
+        )
     yield "stop_on_problems"
     yield 'pass "Ready to deploy."'
 
@@ -153,6 +158,9 @@ def _list_prepare_commands(deployment: Deployment) -> Iterator[str]:
     if deployment.secrets_key_alias:
         yield "\nstep 'KMS key for Secrets'"
         yield format_command("deploy_stack", get_key_stack_name(deployment), KEY_STACK_FILE)
+    if _needs_spot_role(deployment):
+        yield "\nstep 'Service-linked role for EC2 Spot'"
+        yield "create_spot_role"
     if "EFS_ID" in deployment.installation.placeholders:
         yield "\nstep 'EFS file system'"
         yield "create_file_system"
@@ -162,6 +170,12 @@ def _list_prepare_commands(deployment: Deployment) -> Iterator[str]:
     if "CERTIFICATE_ARN" in deployment.installation.placeholders:
         yield "\nstep 'ACM certificate'"
         yield format_command("request_certificate", get_domain(deployment.design))
+
+
+def _needs_spot_role(deployment: Deployment) -> bool:
+    """The first Spot request of an account creates this role, which kops's Karpenter may not do."""
+    karpenter, pools = deployment.installation.get("karpenter"), deployment.design.nodes.pools
+    return bool(karpenter and karpenter.native and any(pool.spot_percent for pool in pools))
 
 
 def _create_bucket(name: str, region: str, versioned: bool, expiration_days: int) -> Iterator[str]:

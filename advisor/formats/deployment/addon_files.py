@@ -7,18 +7,32 @@ from collections.abc import Iterator
 from advisor.addons.addon import Addon, Chart, Installation
 from advisor.formats.deployment_model.placeholders import mark_missing_answers
 from advisor.formats.export_folder import (
+    COMMITTED_FOLDER,
     EXAMPLES_FOLDER,
     GITOPS_FOLDER,
+    INSTALL,
     MANIFESTS_FOLDER,
+    OVERRIDES_FOLDER,
     VALUES_FOLDER,
 )
 from advisor.formats.export_result import ExportFile
 from advisor.formats.yaml.comments import Documents, render_yaml_stream
+from advisor.model.design import Design
 
 
 def get_values_file(addon: Addon) -> str:
     """Return the path of an add-on's Helm values."""
     return f"{VALUES_FOLDER}{addon.name}.yaml"
+
+
+def get_overrides_file(addon: Addon) -> str:
+    """Return the path of the Helm values that the user sets for an add-on."""
+    return f"{OVERRIDES_FOLDER}{addon.name}.yaml"
+
+
+def get_committed_folder(design: Design) -> str:
+    """Return the folder for the filled-in GitOps objects, which is also its path in Git."""
+    return f"{COMMITTED_FOLDER}{design.name}/addons"
 
 
 def get_gitops_file(addon: Addon) -> str:
@@ -56,11 +70,24 @@ def render_addon_files(installation: Installation) -> Iterator[ExportFile]:
             if not any(documents):
                 text = f"{text.rstrip()}\n{{}}\n"
             yield ExportFile(name, mark_missing_answers(text), about)
+        if addon.chart and not addon.chart.server_side:
+            yield _render_overrides_file(addon)
+
+
+def _render_overrides_file(addon: Addon) -> ExportFile:
+    """The text names no version, because the file outlives the export that wrote it."""
+    about = f"Your Helm values for {addon.title}"
+    text = (
+        f"# {about}. They take precedence over the exported values.\n"
+        f"# k8s-advisor never replaces this file. To apply a change: ./{INSTALL} {addon.name}\n"
+    )
+    return ExportFile(get_overrides_file(addon), text, about, is_user_owned=True)
 
 
 def _list_documents(addon: Addon) -> Iterator[tuple[str, str, Documents]]:
     if addon.gitops:
-        yield get_gitops_file(addon), f"{addon.title}, managed with GitOps", addon.gitops
+        about = f"Template for {addon.title}, which {INSTALL} fills in for the Git repository"
+        yield get_gitops_file(addon), about, addon.gitops
     elif addon.chart:
         about = f"Helm values for {addon.title}, chart {addon.chart.name} {addon.chart.version}"
         yield get_values_file(addon), about, [addon.values]

@@ -21,11 +21,10 @@ from advisor.formats.coverage import (
 from advisor.formats.deployment import backups
 from advisor.formats.deployment.addon_files import find_main_file
 from advisor.formats.deployment.addon_stack import ADDON_STACK_FILE
-from advisor.formats.deployment.install_script import INSTALL
 from advisor.formats.deployment.priced_settings import assess_priced_settings
 from advisor.formats.deployment_model.placeholders import mark_missing_answers
 from advisor.formats.eks.features import round_up_log_retention
-from advisor.formats.export_folder import REGIONS_FOLDER
+from advisor.formats.export_folder import INSTALL, REGIONS_FOLDER
 from advisor.model.design import Design
 from advisor.model.vocabulary import RegionMode
 from advisor.plan.replication import backup_regions, list_additional_cluster_regions

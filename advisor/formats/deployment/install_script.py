@@ -17,13 +17,16 @@ from advisor.formats.deployment_model.description import (
     Deployment,
 )
 from advisor.formats.deployment_model.placeholders import get_domain
+from advisor.formats.export_folder import INSTALL
 from advisor.formats.export_result import ExportFile
 from advisor.formats.shell import format_command
 from advisor.plan.layout import zones_in_use
 
-INSTALL: Final = "addons/install.sh"
-
 _CONTROL_PLANE_LABEL: Final = "node-role.kubernetes.io/control-plane"
+_VALUES_PATHS: Final = {
+    "Application": "spec.source.helm.valuesObject",
+    "HelmRelease": "spec.values",
+}
 _SCRIPT_FUNCTIONS: Final = ("stop_daemonset", "restart_pods_outside_cilium")
 """The functions of the script that an add-on can name in place of a kubectl command."""
 
@@ -33,7 +36,7 @@ def render_install_script(deployment: Deployment) -> ExportFile:
     return render_script(
         INSTALL,
         "Installs the add-ons in order, stops at the first failure and is safe to repeat",
-        f"[TIMEOUT=15m] [ALERT_EMAIL=ADDRESS] ./{INSTALL} [STEP...]",
+        f"[TIMEOUT=15m] [API_WAIT_SECONDS=0] [ALERT_EMAIL=ADDRESS] ./{INSTALL} [STEP...]",
         _list_commands(deployment),
     )
 
@@ -41,6 +44,9 @@ def render_install_script(deployment: Deployment) -> ExportFile:
 def _list_commands(deployment: Deployment) -> Iterator[str]:
     steps = [each for each in _list_steps(deployment) if each[2]]
     yield format_command("select_steps", " ".join(name for name, _, _ in steps)) + ' "$@"'
+    if any(addon.gitops for addon in deployment.addons):
+        folder = addon_files.get_committed_folder(deployment.design)
+        yield f"GITOPS_DIRECTORY={format_command(folder)}"
     yield "check_tools aws kubectl helm"
     yield "check_placeholders"
     yield "stop_on_problems"
@@ -134,7 +140,8 @@ def _list_addon_commands(deployment: Deployment, addon: Addon) -> Iterator[str]:
     yield from (format_command("apply_url", url) for url in addon.urls)
     yield from _run_kubectl(addon, addon.prepare)
     if addon.gitops:
-        yield format_command("apply", addon_files.get_gitops_file(addon))
+        values_path = _VALUES_PATHS[addon.gitops[-1]["kind"]]
+        yield format_command("apply_gitops", addon_files.get_gitops_file(addon), values_path)
     elif addon.chart:
         yield format_command(
             "apply_chart" if addon.chart.server_side else "install_chart",

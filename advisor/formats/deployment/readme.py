@@ -8,13 +8,14 @@ from dataclasses import dataclass
 from advisor.addons.target import Distribution
 from advisor.formats import export_header
 from advisor.formats.deployment import account_scripts, backups
-from advisor.formats.deployment.install_script import INSTALL
+from advisor.formats.deployment.addon_files import get_committed_folder
 from advisor.formats.deployment.key_stack import get_key_stack_name
 from advisor.formats.deployment.regions import describe_additional_regions
 from advisor.formats.deployment.smoke_script import SMOKE, list_smoke_checks
 from advisor.formats.deployment.teardown_script import TEARDOWN
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.deployment_model.placeholders import get_domain, list_placeholders
+from advisor.formats.export_folder import INSTALL
 from advisor.formats.export_result import Command, Detail, Heading, Placeholder
 from advisor.formats.shell import format_command
 from advisor.model.vocabulary import IngressController
@@ -105,7 +106,7 @@ def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> I
     if in_files or own.placeholders or unsupported:
         yield Heading("Fill in before you start")
     if in_files:
-        yield "Set these fields in the design and export again, or replace the values in all files:"
+        yield "Set these fields in the design and export again:"
         yield from (Detail(f"{_name_placeholder(each)}: {each.advice}") for each in in_files)
     if own.placeholders:
         yield "Replace these values in the commands below:"
@@ -153,6 +154,12 @@ def _describe_installation(deployment: Deployment) -> Iterator[str]:
             f"before this command, or subscribe your paging service afterwards."
         )
     yield Command(f"./{INSTALL}")
+    if any(addon.gitops for addon in deployment.addons):
+        yield (
+            f"The script writes the add-ons that GitOps manages to "
+            f"{get_committed_folder(deployment.design)}/. Commit that folder at the same path of "
+            f"your Git repository, now and after each later run."
+        )
     yield from _describe_manual_dns(deployment)
 
 

@@ -83,7 +83,11 @@ class FakeAws:
 
     def route53_list_hosted_zones_by_name(self, command: AwsCommand, call: Call) -> Response:
         zone = {"Id": "/hostedzone/Z0TEST", "Name": command.get("dns-name")}
-        return {"HostedZones": [zone | {"Config": {"PrivateZone": False}}]}
+        return {
+            "HostedZones": [
+                zone | {"Config": {"PrivateZone": "FAKE_PRIVATE_ZONE" in call.settings}}
+            ]
+        }
 
     def s3_mb(self, command: AwsCommand, call: Call) -> None:
         self.buckets[command.positional[0].removeprefix("s3://")] = set()
@@ -133,6 +137,12 @@ class FakeAws:
     def iam_create_open_id_connect_provider(self, command: AwsCommand, call: Call) -> None:
         issuer = command.get("url").removeprefix("https://")
         self._create(command, "providers", {"Arn": f"arn:aws:iam::1:oidc-provider/{issuer}"})
+
+    def iam_create_service_linked_role(self, command: AwsCommand, call: Call) -> None:
+        role = {"Service": command.get("aws-service-name")}
+        if role in self._created.setdefault("roles", []):
+            fail(command, "InvalidInput", "Service role name has been taken in this account")
+        self._created["roles"].append(role)
 
     def iam_list_open_id_connect_providers(self, command: AwsCommand, call: Call) -> Response:
         return {"OpenIDConnectProviderList": self._created["providers"]}

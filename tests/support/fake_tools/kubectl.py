@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import json
+import os
 import re
+import subprocess
 from fnmatch import fnmatchcase
 from typing import Any
 
 import yaml
 
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
+from tests.support.programs import require_program
 
 GLOBAL_FLAGS = "--context= --kubeconfig= -n,--namespace= --request-timeout="
 _SELECTION = "-A,--all-namespaces -l,--selector= --field-selector="
@@ -25,7 +28,7 @@ COMMAND_FLAGS = {
     "exec": "",
     "get": f"{_SELECTION} --raw= --ignore-not-found --no-headers -o,--output=",
     "label": "--overwrite",
-    "patch": "-p,--patch= --type=",
+    "patch": "-p,--patch= --type= --local -f,--filename= -o,--output=",
     "rollout restart": "",
     "rollout status": "--timeout=",
     "scale": "--replicas=",
@@ -58,6 +61,8 @@ class FakeKubectl:
         words, flags = parse_flags(call.arguments, f"{GLOBAL_FLAGS} {COMMAND_FLAGS[command]}")
         names = words[len(command.split()) :]
         _check_arguments(command, names, flags)
+        if "--local" in flags:
+            return _run_offline(call)
         for file in flags.get("--filename", ()):
             if not file.startswith("https://"):
                 self.objects += _read_objects(file, call.read_file(file), flags)
@@ -68,6 +73,22 @@ class FakeKubectl:
         if command == "get" and names[:1] == ["secret"]:
             return f"secret/{names[1]}\n" if names[1] in self._secrets else ""
         return _answer(" ".join(call.arguments), call)
+
+
+def _run_offline(call: Call) -> str:
+    """Pass a call that needs no cluster to the real kubectl, without its context."""
+    arguments = [word for word in call.arguments if word not in ("--context", "test")]
+    done = subprocess.run(
+        [require_program("kubectl"), *arguments],
+        env={"KUBECONFIG": os.devnull},
+        input=call.input,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    if done.returncode:
+        raise ToolError(done.stderr, done.returncode)
+    return done.stdout
 
 
 def _check_arguments(command: str, names: list[str], flags: dict[str, list[str]]) -> None:

@@ -103,7 +103,7 @@ require_cluster() {
   if [ "$(lowercase "$actual")" != "$(lowercase "$2")" ]; then
     fail "The kubectl context \"$CONTEXT\" is for $actual, not for $2. Nothing was changed. $CONNECT"
   fi
-  kube get --raw /readyz --request-timeout=20s >/dev/null ||
+  retry "${API_WAIT_SECONDS:-0}" kube get --raw /readyz --request-timeout=20s >/dev/null ||
     fail "Cannot reach the API of $CLUSTER. Check your credentials, the allowlist and your route."
 }
 

@@ -33,11 +33,49 @@ apply_url() { kube apply --server-side --force-conflicts -f "$1"; }
 
 # install_chart RELEASE NAMESPACE CHART OPTIONS...
 install_chart() {
-  local release=$1 namespace=$2
+  local release=$1 namespace=$2 overrides=addons/overrides/$1.yaml
   shift 2
+  set -- "$@" --values -
+  [ ! -f "$overrides" ] || set -- "$@" --values "$overrides"
   render "addons/values/$release.yaml" |
     helm upgrade --install "$release" "$@" --kube-context "$CONTEXT" --namespace "$namespace" \
-      --create-namespace --values - --timeout "$TIMEOUT"
+      --create-namespace --timeout "$TIMEOUT"
+}
+
+# merge_overrides TEXT PATH FILE: merges the values in FILE into the last object of TEXT, at PATH.
+merge_overrides() {
+  local values='' first patch='' indent='' key last=${1##*$'\n---\n'}
+  [ ! -f "$3" ] || values=$(grep -vE '^(#|---)' "$3") || true
+  if ! first=$(grep -m 1 -vE '^[[:space:]]*(#|$)' <<<"$values"); then
+    printf '%s\n' "$1"
+    return
+  fi
+  grep -qE '^ *(\{|[^- ].*:)' <<<"$first" || return
+  for key in ${2//./ }; do
+    patch+="$indent$key:"$'\n'
+    indent+='  '
+  done
+  patch+=$indent${values//$'\n'/$'\n'$indent}$'\n'
+  printf '%s' "${1%"$last"}"
+  kube patch --local -f - --type merge -o yaml --patch "$patch" <<<"$last"
+}
+
+# The first line of a file for Git has the checksum of the rest, which reveals later edits.
+describe_for_git() { echo "# Written by addons/install.sh. Commit this file. Checksum: $(cksum | cut -d' ' -f1)"; }
+
+# apply_gitops TEMPLATE VALUES_PATH: writes the filled-in objects for Git, and applies them.
+apply_gitops() {
+  local file=$GITOPS_DIRECTORY/${1##*/} overrides=addons/overrides/${1##*/} text
+  if [ -f "$file" ] && [ "$(head -n 1 "$file")" != "$(tail -n +2 "$file" | describe_for_git)" ]; then
+    warn "$file was edited, so it is applied as it is. To use $1 and $overrides again, delete it."
+  else
+    text=$(render "$1" | sed -n '/^apiVersion:/,$p')
+    text=$(merge_overrides "$text" "$2" "$overrides") || fail "Cannot merge $overrides. It must be a YAML mapping."
+    mkdir -p "$GITOPS_DIRECTORY"
+    printf '%s\n' "$(describe_for_git <<<"$text")" "$text" >"$file.tmp"
+    mv "$file.tmp" "$file"
+  fi
+  apply "$file"
 }
 
 # The same arguments, for a chart that is too large to be stored as a Helm release. The chart is

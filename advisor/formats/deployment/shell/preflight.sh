@@ -69,13 +69,13 @@ check_bucket() {
   esac
 }
 
-# check_hosted_zone FIELD DOMAIN
+# check_hosted_zone FIELD DOMAIN [public]
 check_hosted_zone() {
   local zone
-  zone=$(find_hosted_zone "$2")
+  zone=$(find_hosted_zone "$2" "${3:+!(Config.PrivateZone)}")
   if [ -n "$zone" ]; then
     pass "Hosted zone $zone contains $2."
   else
-    problem "$1: no Route 53 hosted zone contains $2. Create one and delegate the domain to it."
+    problem "$1: no ${3:+public }Route 53 hosted zone contains $2. Create one and delegate the domain to it."
   fi
 }

@@ -109,3 +109,9 @@ create_file_system() {
   [ "$found" != None ] ||
     aws efs create-file-system --creation-token "${CLUSTER:0:64}" --encrypted --tags "Key=Name,Value=$CLUSTER" >/dev/null
 }
+
+create_spot_role() {
+  local answer
+  answer=$(aws iam create-service-linked-role --aws-service-name spot.amazonaws.com 2>&1) ||
+    [[ $answer == *'has been taken'* ]] || fail "$answer"
+}

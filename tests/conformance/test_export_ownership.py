@@ -1,0 +1,105 @@
+"""A team's Helm values survive an export, and the GitOps files can be committed."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+
+from advisor.actions.export_folder import write_export_directory
+from advisor.catalog import bundled
+from advisor.formats.writing import export
+from tests.support.exported_folders import ExportedFolder, answer_preset
+
+pytestmark = pytest.mark.conformance
+
+INSTALL = "addons/install.sh"
+COMMITTED = "clusters/ha-kops/addons/velero.yaml"
+OVERRIDES = """\
+---
+# More memory
+resources:
+  limits: {memory: 1Gi}
+serviceAccount:
+  server:
+    labels: {team: "a&b $HOME"}
+script: |
+  # kept
+  echo
+"""
+
+
+def export_with(tmp_path: Path, gitops: str) -> ExportedFolder:
+    folder = ExportedFolder(tmp_path, "kops", answer_preset("ha-kops", {"platform.gitops": gitops}))
+    assert folder.run(INSTALL, "aws").code == 0
+    return folder
+
+
+def test_overrides_survive_an_export_and_come_last(tmp_path: Path) -> None:
+    folder = export_with(tmp_path, "none")
+    (folder.path / "addons/overrides/velero.yaml").write_text(OVERRIDES)
+    changed = answer_preset("ha-kops", {"platform.gitops": "none", "goals.rpo_minutes": 120})
+    write_export_directory(export("kops", changed, bundled()), folder.path)
+    assert folder.run(INSTALL, "velero").code == 0
+    exported, overrides = folder.toolbox.helm.values["velero"]
+    assert "configuration" in exported
+    assert overrides == yaml.safe_load(OVERRIDES)
+
+
+def test_a_deleted_overrides_file_is_not_needed(tmp_path: Path) -> None:
+    folder = export_with(tmp_path, "argo-cd")
+    for file in (folder.path / "addons/overrides").iterdir():
+        file.unlink()
+    assert folder.run(INSTALL, "argo-cd", "velero").code == 0
+
+
+@pytest.mark.needs("kubectl")
+@pytest.mark.parametrize(
+    ("gitops", "kinds"), [("argo-cd", ["Application"]), ("flux", ["HelmRepository", "HelmRelease"])]
+)
+def test_the_file_for_git_has_the_looked_up_values_and_the_overrides(
+    tmp_path: Path, gitops: str, kinds: list[str]
+) -> None:
+    folder = export_with(tmp_path, gitops)
+    assert folder.run(INSTALL, "velero").code == 0
+    (folder.path / "addons/overrides/velero.yaml").write_text(OVERRIDES)
+    run = folder.run(INSTALL, "velero")
+    assert run.code == 0, run.output
+    text = (folder.path / COMMITTED).read_text()
+    assert not re.search(r"\$\{[A-Z_]+\}", text)
+    objects = list(yaml.safe_load_all(text))
+    assert [document["kind"] for document in objects] == kinds
+    assert objects[-1] in folder.toolbox.kubectl.objects
+    spec = objects[-1]["spec"]
+    values = spec["values"] if gitops == "flux" else spec["source"]["helm"]["valuesObject"]
+    account = values["serviceAccount"]["server"]
+    assert account["annotations"] == {"eks.amazonaws.com/role-arn": "looked-up"}
+    assert account["labels"] == {"team": "a&b $HOME"}
+    assert values["script"] == "# kept\necho\n"
+
+
+@pytest.mark.needs("kubectl")
+@pytest.mark.parametrize("text", ["a: [", "- a list", "text"])
+def test_invalid_overrides_change_nothing(tmp_path: Path, text: str) -> None:
+    folder = export_with(tmp_path, "argo-cd")
+    (folder.path / "addons/overrides/velero.yaml").write_text(text)
+    run = folder.run(INSTALL, "velero")
+    assert run.code == 1
+    assert "Cannot merge addons/overrides/velero.yaml" in run.output
+    assert not (folder.path / COMMITTED).exists()
+
+
+def test_an_edited_file_for_git_is_kept_by_the_script_and_by_an_export(tmp_path: Path) -> None:
+    folder = export_with(tmp_path, "argo-cd")
+    assert "was edited" not in folder.run(INSTALL, "velero").output
+    assert "was edited" not in folder.run(INSTALL, "velero").output
+    file = folder.path / COMMITTED
+    edited = re.sub(r"targetRevision: .*", "targetRevision: 99.0.0", file.read_text())
+    file.write_text(edited)
+    write_export_directory(export("kops", answer_preset("ha-kops"), bundled()), folder.path)
+    run = folder.run(INSTALL, "velero")
+    assert (run.code, file.read_text()) == (0, edited)
+    assert f"{COMMITTED} was edited" in run.output
+    assert "targetRevision: 99.0.0" in run.input
