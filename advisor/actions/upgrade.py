@@ -34,6 +34,7 @@ from advisor.formats.input_files import InputFile
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.inputs import STDIN, InputOptions, resolve_fleet
+from advisor.inputs.access import DiskAccess
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
@@ -42,6 +43,7 @@ from advisor.model.vocabulary import ApiDns, Tool
 from advisor.upgrade import RemovedApiUsage, UpgradePlan
 from advisor.upgrade.commands import UpgradeCommand
 from advisor.upgrade.evidence import Documents
+from advisor.upgrade.exported_addons import ExportedAddon, read_exported_addons
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.planning import resolve_target_version, validate_version
 from advisor.upgrade.terraform_root import TerraformRoot
@@ -158,6 +160,7 @@ def plan_upgrade(
     new_cluster: bool | None = None,
     start: str | None = None,
     aws_profile: str | None = None,
+    root: Path | None = None,
 ) -> UpgradeResult:
     """Plan the upgrade of a running cluster. Writes nothing.
 
@@ -169,6 +172,7 @@ def plan_upgrade(
             work).
         start: The version that the cluster runs. Required if the input does not state it.
         aws_profile: The profile for the AWS CLI commands of the steps.
+        root: The directory outside which the add-ons of an exported folder are not read.
     """
     if cluster.design.provisioner.tool == Tool.KUBE_AWS:
         raise AdvisorError(
@@ -184,6 +188,7 @@ def plan_upgrade(
         aws_profile=aws_profile or "",
         address=cluster.address,
         root=_find_terraform_root(cluster),
+        exported_addons=_find_exported_addons(cluster, root),
     )
     result = _plan_steps(evaluation, context.parameters, source, deployment)
     result = replace(result, start=start, target=to)
@@ -285,6 +290,14 @@ def _find_cluster_name(design: Design, documents: Documents) -> str:
         return design.name
     domain = "k8s.local" if plane.dns == ApiDns.GOSSIP else plane.dns_zone
     return f"{design.name}.{domain}" if domain else design.name
+
+
+def _find_exported_addons(cluster: Cluster, root: Path | None) -> tuple[ExportedAddon, ...]:
+    """Read the add-ons if the input is an exported folder or its main file."""
+    path = cluster.input.path
+    if path is None or not cluster.input.foreign:
+        return ()
+    return read_exported_addons(path if cluster.input.is_folder else path.parent, DiskAccess(root))
 
 
 def _find_terraform_root(cluster: Cluster) -> TerraformRoot:

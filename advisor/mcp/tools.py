@@ -449,7 +449,7 @@ class AdvisorTools:
         from advisor.report.upgrade import upgrade_data
 
         loaded = self._load(design, at, cluster, var_files, workspace)
-        data = upgrade_data(api.plan_upgrade(loaded, to=to, start=start))
+        data = upgrade_data(api.plan_upgrade(loaded, to=to, start=start, root=self._root))
         if step is not None and not 1 <= step <= len(data["steps"]):
             raise NotFoundError(
                 f"Invalid step {step}: the plan has {format_count(len(data['steps']), 'step')}."

@@ -18,6 +18,7 @@ from advisor.model.design import Design
 from advisor.upgrade.addons import has_known_builds
 from advisor.upgrade.commands import UpgradeCommand, format_option
 from advisor.upgrade.evidence import Documents, Place
+from advisor.upgrade.exported_addons import ExportedAddon, describe_exported_addon
 from advisor.upgrade.inventory import (
     Component,
     ComponentKind,
@@ -73,6 +74,8 @@ class Deployment:
     """The Terraform address of the cluster, if the input has several."""
     root: TerraformRoot = field(default_factory=TerraformRoot)
     aws_profile: str = ""
+    exported_addons: Sequence[ExportedAddon] = ()
+    """What the install script beside the input installs."""
 
     @property
     def aws_options(self) -> str:
@@ -126,6 +129,16 @@ class ToolUpgrade(ABC):
     def inventory(self) -> tuple[Component, ...]:
         """The control plane, what the tool manages, and what else the cluster is known to run."""
         deployment, managed = self.deployment, list(self.list_components())
+        charts = {each.name for each in managed if each.kind == ComponentKind.CHART}
+        exported = {
+            addon.name: describe_exported_addon(addon, deployment.start, deployment.end)
+            for addon in deployment.exported_addons
+            if addon.name not in charts
+        }
+        managed = [
+            *(c for c in managed if c.kind != ComponentKind.ADDON or c.name not in exported),
+            *exported.values(),
+        ]
         design, names = deployment.design, {each.name for each in managed}
         how = "Each step upgrades it by one minor version."
         return (

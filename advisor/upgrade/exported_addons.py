@@ -1,0 +1,121 @@
+"""The add-on versions in an exported folder, and what an upgrade means for each."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+import yaml
+
+from advisor.addons.entries import load_entries
+from advisor.catalog.support import next_minor_version, parse_major_minor
+from advisor.errors import AdvisorError
+from advisor.formats.export_folder import COMMITTED_FOLDER, GITOPS_FOLDER, INSTALL
+from advisor.formats.input_files import FileAccess
+from advisor.formats.reader_context import get_nested
+from advisor.upgrade.inventory import Component, ComponentKind, parse_version
+
+_CHART_COMMAND: Final = re.compile(
+    r"^ *(?:install|apply)_chart (?P<name>[\w-]+) .* --version '?(?P<version>[\w.+-]+)",
+    re.MULTILINE,
+)
+_MANIFEST_COMMAND: Final = re.compile(
+    r"^if begin_step (?P<name>[\w-]+) .*\n(?:  .*\n)*?  apply_url \S+/(?P<version>v\d[\w.-]*)/",
+    re.MULTILINE,
+)
+_COMMITTED_FILES: Final = re.compile(
+    rf"^GITOPS_DIRECTORY=({COMMITTED_FOLDER}[\w.-]+/addons)$", re.MULTILINE
+)
+_VERSION_PATHS: Final = (("spec", "source", "targetRevision"), ("spec", "chart", "spec", "version"))
+"""Where an Argo CD Application and a Flux HelmRelease have the chart's version."""
+
+
+class ExportedAddon(NamedTuple):
+    """An add-on that the install script installs. ``version`` is empty if it cannot be read."""
+
+    name: str
+    version: str
+
+
+def read_exported_addons(folder: Path, access: FileAccess) -> tuple[ExportedAddon, ...]:
+    """Return the add-ons of the export in ``folder``, or nothing if it has no install script.
+
+    A file that was written for Git takes precedence, because the team may have changed it.
+    """
+    script = _read_text(folder / INSTALL, access)
+    if not script:
+        return ()
+    versions = {
+        match["name"]: match["version"]
+        for pattern in (_MANIFEST_COMMAND, _CHART_COMMAND)
+        for match in pattern.finditer(script)
+    }
+    steps = re.findall(r"^if begin_step ([\w-]+) ", script, re.MULTILINE)
+    for name in steps:
+        if f"{GITOPS_FOLDER}{name}.yaml" in script:
+            folders = (*_COMMITTED_FILES.findall(script), GITOPS_FOLDER)
+            texts = (_read_text(folder / place / f"{name}.yaml", access) for place in folders)
+            versions[name] = _find_chart_version(next(filter(None, texts), ""))
+    return tuple(ExportedAddon(name, versions[name]) for name in steps if name in versions)
+
+
+def describe_exported_addon(addon: ExportedAddon, start: str, end: str) -> Component:
+    """Say with which steps from Kubernetes ``start`` to ``end`` an add-on must be upgraded."""
+    template = load_entries().templates.get(addon.name, {})
+    kind = ComponentKind.CHART if "chart" in template else ComponentKind.ADDON
+    releases = list(_walk_releases(template))
+    changes, installed, minor = [], addon.version, start
+    while parse_major_minor(minor) < parse_major_minor(end):
+        minor = next_minor_version(minor)
+        supporting = [version for version, span in releases if _is_within(minor, span)]
+        if not supporting or not installed:
+            how = f"Check which release supports Kubernetes {minor}, and upgrade to it first."
+            how = f"{_describe_changes(addon, changes)} {how}" if changes else how
+            return Component(kind, addon.name, how, addon.version, manual=True)
+        if all(parse_version(installed) < parse_version(version) for version in supporting):
+            installed = supporting[-1]
+            changes.append(f"{installed} for Kubernetes {minor}")
+    if changes:
+        return Component(
+            kind, addon.name, _describe_changes(addon, changes), addon.version, manual=True
+        )
+    return Component(kind, addon.name, "It needs no change.", addon.version)
+
+
+def _describe_changes(addon: ExportedAddon, changes: list[str]) -> str:
+    return (
+        f"Upgrade it to {', then '.join(changes)}. To do so, export the design with that "
+        f"Kubernetes version and run ./{INSTALL} {addon.name}."
+    )
+
+
+def _is_within(minor: str, span: list[str]) -> bool:
+    return parse_major_minor(span[0]) <= parse_major_minor(minor) <= parse_major_minor(span[1])
+
+
+def _walk_releases(template: Any) -> Iterator[tuple[str, list[str]]]:
+    """Yield each version with its Kubernetes range, whatever condition the catalog puts on it."""
+    if isinstance(template, Mapping) and {"kubernetes", "version"} <= template.keys():
+        yield str(template["version"]), template["kubernetes"]
+    elif isinstance(template, Mapping | list):
+        for part in template.values() if isinstance(template, Mapping) else template:
+            yield from _walk_releases(part)
+
+
+def _read_text(path: Path, access: FileAccess) -> str:
+    try:
+        return access.read(path).text if access.allows(path) and access.is_file(path) else ""
+    except AdvisorError:
+        return ""
+
+
+def _find_chart_version(text: str) -> str:
+    """Return the exact version in a GitOps file, or nothing for a range or an invalid file."""
+    try:
+        documents = list(yaml.load_all(text, yaml.BaseLoader))
+    except (yaml.YAMLError, RecursionError):
+        return ""
+    values = (get_nested(document, *path) for document in documents for path in _VERSION_PATHS)
+    return next((v for v in values if isinstance(v, str) and re.fullmatch(r"v?\d[\w.+-]*", v)), "")
