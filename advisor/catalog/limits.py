@@ -20,8 +20,8 @@ Keys by prefix (``@`` marks keys that have one value per version):
   default_imds_hop_limit, default_vpc_cidr, default_pod_cidr, default_service_cidr (also .ipv6),
   node_local_dns (also .ipv6), default_non_masquerade_cidr, containerd_min, etcd_least_iops,
   etcd_io2.iops_per_gib, instance_lifetime_min_seconds, etcd_backup_interval_minutes,
-  etcd_backup_retention_days; @kops minor: default_containerd, default_runc, supported_containerd,
-  supported_runc, cilium, karpenter; image.al2023 / .debian .amd64 / .arm64
+  etcd_backup_retention_days; @kops minor: default_containerd, default_runc, runc_checksums,
+  cilium, karpenter; image.al2023 / .debian .amd64 / .arm64
 - ``eksctl.*``: default_kubernetes, default_root_gib, default_root_type, default_group_size,
   default_instance_type, default_imds_hop_limit, default_vpc_cidr, gp3_min_iops, gp3_max_iops,
   gp3_min_throughput_mibps, gp3_max_throughput_mibps, max_instance_types, al2_refused_from,

@@ -17,7 +17,8 @@ releases:
   - $if cluster.ingress == "gateway-api-envoy":
       - {kubernetes: ["1.32", "1.32"], version: v1.5.1}
   - {kubernetes: ["1.31", "1.37"], version: v1.6.1}
+# kops documents the experimental channel as a requirement of its Cilium.
 urls:
-  - https://github.com/kubernetes-sigs/gateway-api/releases/download/{{ addon.version }}/standard-install.yaml
+  - 'https://github.com/kubernetes-sigs/gateway-api/releases/download/{{ addon.version }}/{{ cluster.ingress == "gateway-api-cilium" && "cilium" in target.native ? "experimental" : "standard" }}-install.yaml'
 ready:
   - [wait, --for=condition=Established, crd/gatewayclasses.gateway.networking.k8s.io, crd/gateways.gateway.networking.k8s.io, crd/httproutes.gateway.networking.k8s.io]

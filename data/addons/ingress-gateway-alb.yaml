@@ -12,14 +12,14 @@ after:
     kind: GatewayClass
     metadata: {name: alb}
     spec: {controllerName: gateway.k8s.aws/alb}
-  # The controller that kops bundles serves only v1beta1.
-  - apiVersion: gateway.k8s.aws/v1beta1
+  # The controller that kops bundles serves only v1beta1, which 3.5 deprecates.
+  - apiVersion: 'gateway.k8s.aws/{{ "aws-load-balancer-controller" in target.native ? "v1beta1" : "v1" }}'
     kind: TargetGroupConfiguration
     metadata: {name: alb, namespace: ingress}
     spec:
       defaultConfiguration:
         targetType: "{{ cluster.target_type }}"
-  - apiVersion: gateway.k8s.aws/v1beta1
+  - apiVersion: 'gateway.k8s.aws/{{ "aws-load-balancer-controller" in target.native ? "v1beta1" : "v1" }}'
     kind: LoadBalancerConfiguration
     metadata: {name: alb, namespace: ingress}
     spec:

@@ -22,12 +22,12 @@ from advisor.formats.import_result import Diagnostic, ImportedField
 from advisor.formats.kops.cluster import build_cluster
 from advisor.formats.kops.coverage import build_coverage_table
 from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.installation import resolve_kops_installation
 from advisor.formats.kops.instance_groups import build_instance_groups
 from advisor.formats.kops.instructions import (
     build_header,
     describe_deployment,
     list_delete_steps,
-    resolve_kops_installation,
 )
 from advisor.formats.kops.network import KopsSubnetLayout
 from advisor.formats.kops.releases import VERSIONS, WRITTEN_FOR, select_export_release

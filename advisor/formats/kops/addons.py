@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Final
 
 from advisor.formats.export_draft import uses_load_balancer_controller
 from advisor.formats.kops.capabilities import EXPANDERS, uses_external_dns, uses_karpenter
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
+from advisor.formats.kops.installation import list_granted_addons
 from advisor.formats.kops.reader import KopsImportContext, read_dns_type
 from advisor.formats.reader_context import DocumentView
 from advisor.model.vocabulary import (
@@ -18,6 +19,9 @@ from advisor.model.vocabulary import (
     NodeAutoscaler,
     ServiceDns,
 )
+
+_ANY_HOSTED_ZONE: Final = ["*"]
+"""kops puts each ID into an ARN. The ID of the domain's hosted zone is not known offline."""
 
 
 def build_addons(draft: KopsExportContext) -> dict[str, Any]:
@@ -70,7 +74,14 @@ def _build_cert_manager(draft: KopsExportContext) -> Any:
     if not draft.design.addons.cert_manager:
         return None
     reason = "Issues TLS certificates for webhooks. Five kops add-ons require it."
-    return draft.with_comment({"enabled": True}, "addons.cert_manager", reason)
+    settings: dict[str, Any] = {"enabled": True}
+    if "cert-manager" in list_granted_addons(draft):
+        settings["hostedZoneIDs"] = draft.with_comment(
+            _ANY_HOSTED_ZONE,
+            "load_balancing.tls",
+            "Lets cert-manager write _acme-challenge TXT records in any hosted zone.",
+        )
+    return draft.with_comment(settings, "addons.cert_manager", reason)
 
 
 def _build_metrics_server(draft: KopsExportContext) -> Any:

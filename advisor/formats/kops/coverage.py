@@ -307,7 +307,7 @@ def _build_security_coverage(draft: KopsExportContext) -> CoverageTable:
         "security.kms_key": only_when(
             bool,
             not_expressible(
-                "kops has no KMS provider for Secrets; configure one in encryption.yaml"
+                "kops has no KMS provider for Secrets; configure one in the encryptionconfig secret"
             ),
         ),
         "security.audit_log": only_when(bool, expressed("Cluster.spec.kubeAPIServer.auditLogPath")),

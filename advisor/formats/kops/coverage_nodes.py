@@ -30,7 +30,7 @@ from advisor.formats.kops.coverage_control_plane import (
     build_root_volume_coverage,
 )
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.instances import find_matching_runc_version, get_ami
+from advisor.formats.kops.instances import choose_containerd_version, get_ami
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Taint
 from advisor.model.vocabulary import ContainerRuntime, ImageFamily, OperatingSystem, PoolKind
@@ -227,11 +227,12 @@ def _assess_ami_family(pool: NodePool, draft: KopsExportContext) -> Verdict:
 def _assess_containerd_version(pool: NodePool, draft: KopsExportContext) -> Verdict:
     if pool.runtime_version is None:
         return INFORMS
-    if find_matching_runc_version(draft, pool):
-        return expressed(f"{_SPEC}.containerd.version")
+    if choose_containerd_version(draft):
+        return expressed("Cluster.spec.containerd.version")
+    default = draft.catalog.limit("kops.default_containerd", draft.kops).text
     return not_expressible(
-        "kops requires a matching runc version, but none is known for this containerd version; "
-        "the cluster-wide containerd version is used"
+        f"kops installs its default, containerd {default}. To pin another release, give all node "
+        "groups the same full version: 2.1.0 or later, except 2.3.0 to 2.3.3"
     )
 
 

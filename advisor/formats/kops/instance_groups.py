@@ -23,8 +23,8 @@ from advisor.formats.kops.capabilities import (
     suspends_az_rebalance,
 )
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
+from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.instances import (
-    build_group_containerd,
     build_imds_settings,
     build_machine_type_field,
     build_mixed_instances_policy,
@@ -39,7 +39,6 @@ from advisor.formats.kops.instances import (
     read_or_default,
     read_root_volume,
 )
-from advisor.formats.kops.instructions import resolve_kops_installation
 from advisor.formats.kops.network import KopsSubnetLayout
 from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup, get_imported_zones
 from advisor.formats.reader_context import (
@@ -120,9 +119,12 @@ def _build_control_plane_group(
 
 
 def _build_control_plane_imds_settings(draft: KopsExportContext) -> Any:
-    """Let pods reach IMDS if a controller that kops does not manage uses the instance role."""
+    """Let pods reach IMDS if a controller needs permissions on top of those that kops grants."""
+    granted = list_granted_addons(draft)
     if not any(
-        each.credentials == Credentials.NODE and not each.native and not each.runs_on_every_node
+        each.credentials == Credentials.NODE
+        and each.name not in granted
+        and not each.runs_on_every_node
         for each in resolve_kops_installation(draft).addons
     ):
         return None
@@ -209,7 +211,6 @@ def _build_worker_group(
         "associatePublicIp": None if has_private_nodes(draft.design) else pool.public_ip,
         **build_root_volume(pool.root),
         "instanceMetadata": build_imds_settings(pool),
-        "containerd": _annotate_first_group(build_group_containerd(draft, pool), first),
         "kubelet": {"maxPods": pool.max_pods} if pool.max_pods is not None else None,
         "nodeLabels": dict(pool.labels) or None,
         "taints": _format_taints(pool),

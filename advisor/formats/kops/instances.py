@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -9,11 +10,16 @@ from advisor.formats.import_result import Place, ValueOrigin
 from advisor.formats.kops.capabilities import ROOT_VOLUMES, WITH_IOPS, is_managed_by_karpenter
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
 from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup
+from advisor.formats.kops.releases import parse_release
 from advisor.formats.reader_context import DocumentView, SourcedValue
 from advisor.formats.yaml.comments import CommentedValue
 from advisor.model.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import Architecture, ContainerRuntime, ImageFamily, VolumeType
 
+_OLDEST_CONTAINERD: Final = (2, 1, 0)
+"""The minimum of kops 1.37."""
+_BROKEN_CONTAINERD: Final = ((2, 3, 0), (2, 3, 3))
+"""These cannot find a sandbox image that is pinned by digest, as kops does (containerd#13529)."""
 _SPOT_STRATEGY: Final = "price-capacity-optimized"
 
 
@@ -94,49 +100,29 @@ def build_imds_settings(pool: NodePool) -> dict[str, Any]:
 
 
 def build_cluster_containerd(draft: KopsExportContext) -> Any:
-    """Build the cluster's ``containerd``, pinned to a maintained release and its runc.
+    """Build the cluster's ``containerd``, or return None to use the release that kops tests."""
+    version = choose_containerd_version(draft)
+    if version is None:
+        return None
+    runc = draft.catalog.limit("kops.default_runc", draft.kops).text
+    return CommentedValue(
+        {"version": version, "runc": {"version": runc}},
+        "Pinned by the design. kops then needs a runc release whose checksum it knows.",
+    )
 
-    ``kops update cluster`` rejects a containerd version without a runc version.
+
+def choose_containerd_version(draft: KopsExportContext) -> str | None:
+    """Return the version that the node groups pin, if they agree and kops can run it.
+
+    kops downloads the cluster's containerd for every node, whatever an instance group sets.
     """
-    limits = draft.catalog.limits
-    containerd = limits.find("kops.supported_containerd", draft.kops)
-    runc = limits.find("kops.supported_runc", draft.kops)
-    if containerd is None or runc is None:
+    pins = {pool.runtime_version for pool in draft.design.nodes.pools} - {None}
+    version = pins.pop() if len(pins) == 1 else None
+    if version is None or not re.fullmatch(r"\d+\.\d+\.\d+", version):
         return None
-    usual = limits.find("kops.default_containerd", draft.kops)
-    reason = (
-        f"Pinned to a maintained release. The kops default, {usual.text}, is not maintained."
-        if usual
-        else "Pinned to a maintained release."
-    )
-    return CommentedValue(_build_containerd_versions(containerd.text, runc.text), reason)
-
-
-def build_group_containerd(draft: KopsExportContext, pool: NodePool) -> Any:
-    """Build an instance group's ``containerd`` if the design pins a version for it."""
-    runc = find_matching_runc_version(draft, pool)
-    if pool.runtime_version is None or runc is None:
-        return None
-    where = f"nodes.pools[{pool.name}].runtime_version"
-    return draft.with_comment(
-        _build_containerd_versions(pool.runtime_version, runc),
-        where,
-        "containerd version pinned by the design.",
-    )
-
-
-def find_matching_runc_version(draft: KopsExportContext, pool: NodePool) -> str | None:
-    """Return the runc version for the node group's containerd, or None if it is unknown."""
-    for kind in ("supported", "default"):
-        containerd = draft.catalog.limits.find(f"kops.{kind}_containerd", draft.kops)
-        runc = draft.catalog.limits.find(f"kops.{kind}_runc", draft.kops)
-        if containerd and runc and containerd.text == pool.runtime_version:
-            return runc.text
-    return None
-
-
-def _build_containerd_versions(containerd: str, runc: str) -> dict[str, Any]:
-    return {"version": containerd, "runc": {"version": runc}}
+    release = parse_release(version)
+    is_broken = _BROKEN_CONTAINERD[0] <= release <= _BROKEN_CONTAINERD[1]
+    return version if release >= _OLDEST_CONTAINERD and not is_broken else None
 
 
 # Import
@@ -263,7 +249,7 @@ def read_imds_settings(spec: DocumentView) -> Mapping[str, SourcedValue]:
 def read_container_runtime(
     case: KopsImportContext, group: KopsInstanceGroup
 ) -> Mapping[str, SourcedValue]:
-    """Import the container runtime, ignoring the cluster-wide version that exports pin."""
+    """Import the container runtime and the version that the group or the cluster pins."""
     kind = case.spec.get("containerRuntime")
     docker = kind.text() == "docker" or (not kind and bool(case.spec.get("docker")))
     if docker:
@@ -275,6 +261,6 @@ def read_container_runtime(
     group.spec.get("containerd", "runc", "version")
     if own.word():
         return {"runtime_version": SourcedValue(own.word(), ValueOrigin.READ, own.place)}
-    if common.word() and common.word() != case.fact("kops.supported_containerd"):
+    if common.word():
         return {"runtime_version": SourcedValue(common.word(), ValueOrigin.READ, common.place)}
     return {}

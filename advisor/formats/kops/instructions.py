@@ -5,20 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.addons.addon import Installation
-from advisor.addons.target import Credentials, Distribution, Target
+from advisor.addons.target import Distribution
 from advisor.formats import export_header
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.buckets import Bucket, list_oidc_buckets
 from advisor.formats.deployment_model.description import (
     ContextGuard,
     Deployment,
-    resolve_installation,
 )
-from advisor.formats.export_draft import uses_irsa
+from advisor.formats.export_folder import INSTALL
 from advisor.formats.export_result import Placeholder
-from advisor.formats.kops.capabilities import count_dedicated_api_servers, uses_external_dns
+from advisor.formats.kops.capabilities import count_dedicated_api_servers, uses_cilium_gateway
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name, get_state_store_url
+from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.pod_network import needs_cilium_ipsec_secret
 from advisor.formats.shell import format_command, quote_shell_word
 from advisor.formats.writing import Command
@@ -28,51 +27,16 @@ _ENCRYPTION: Final = (
     r"printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
     r"resources: [{resources: [secrets], providers: "
     r"[{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "
-    '"$(head -c 32 /dev/urandom | base64)" > encryption.yaml'
+    '"$(head -c 32 /dev/urandom | base64)"'
 )
-"""Command that writes the encryption key file, which is as sensitive as the Secrets."""
+"""Command that prints a new key. It is piped to kops, so that no file with it gets committed."""
 
 _SSH_KEY: Final = "YOUR-KEY.pub"
 
 _IPSEC_KEYS: Final = (
     r"printf 'keys: 3 rfc4106(gcm(aes)) %s 128\n' "
-    r""""$(head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \n')" > ipsec-keys"""
+    "\"$(head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \\n')\""
 )
-
-
-_CNI_ADDONS: Final = ("aws-vpc-cni", "calico", "calico-crds", "cilium", "flannel")
-_ALWAYS_NATIVE: Final = (
-    *_CNI_ADDONS,
-    "aws-cloud-controller-manager",
-    "aws-ebs-csi-driver",
-    "aws-load-balancer-controller",
-    "aws-node-termination-handler",
-    "cluster-autoscaler",
-    "coredns",
-    "karpenter",
-    "kube-proxy",
-    "metrics-server",
-    "pod-identity-webhook",
-    "snapshot-controller",
-)
-"""The add-ons that the cluster spec enables if the design uses them."""
-
-
-def resolve_kops_installation(draft: KopsExportContext) -> Installation:
-    """Return the add-ons. Those that kops does not manage need its webhook to use IRSA."""
-    design = draft.design
-    optional = {
-        "cert-manager": design.addons.cert_manager,
-        "external-dns": uses_external_dns(design),
-    }
-    has_roles = uses_irsa(design) and design.addons.pod_identity_webhook
-    target = Target(
-        Distribution.KOPS,
-        Credentials.IRSA if has_roles else Credentials.NODE,
-        native=frozenset((*_ALWAYS_NATIVE, *(name for name, on in optional.items() if on))),
-        interruption_queue=True,
-    )
-    return resolve_installation(draft, target)
 
 
 def describe_deployment(draft: KopsExportContext) -> Deployment:
@@ -92,7 +56,7 @@ def describe_deployment(draft: KopsExportContext) -> Deployment:
         tools={"kops": draft.kops},
         guard=ContextGuard("name", '"$CLUSTER"', f"Run: {_format_login_command(draft)}"),
         lookups={},
-        granted=frozenset(each.name for each in installation.addons if each.native),
+        granted=list_granted_addons(draft),
         buckets=(state, *list_oidc_buckets(design)),
     )
 
@@ -128,7 +92,7 @@ def list_delete_steps(draft: KopsExportContext) -> list[str]:
 
 def _list_operating_notes(draft: KopsExportContext) -> Iterator[str]:
     if draft.design.security.secrets_encryption:
-        yield "encryption.yaml holds the key for Secrets. kops has a copy; do not commit it."
+        yield "The key that encrypts Secrets is in the state store. An etcd backup needs it too."
     if draft.design.identity.authentication == UserAuthentication.IAM:
         yield (
             "No IAM role can log in yet. Create an IAMIdentityMapping for each role, with its ARN, "
@@ -161,17 +125,21 @@ def _build_apply_commands(draft: KopsExportContext) -> list[str]:
         lines.append(Command("export KOPS_FEATURE_FLAGS=APIServerNodes"))
     lines.append(Command(f"kops create -f {file}"))
     if design.security.secrets_encryption:
-        lines.append(Command(_ENCRYPTION))
         lines.append(
-            Command(f"kops create secret encryptionconfig -f encryption.yaml --name {name}")
+            Command(f"{_ENCRYPTION} | kops create secret encryptionconfig -f - --name {name}")
         )
     if needs_cilium_ipsec_secret(draft):
-        lines.append(Command(_IPSEC_KEYS))
-        lines.append(Command(f"kops create secret ciliumpassword -f ipsec-keys --name {name}"))
+        lines.append(
+            Command(f"{_IPSEC_KEYS} | kops create secret ciliumpassword -f - --name {name}")
+        )
     if design.security.ssh_cidrs:
         lines.append(Command(f"kops create sshpublickey {name} -i {_SSH_KEY}"))
-    lines += [
-        Command(f"kops update cluster --name {name} --yes --admin"),
-        Command(f"kops validate cluster --name {name} --wait 15m"),
-    ]
+    lines.append(Command(f"kops update cluster --name {name} --yes --admin"))
+    if uses_cilium_gateway(design):
+        lines.append(
+            "kops cannot finish installing Cilium without the Gateway API CRDs. This waits for the "
+            "API server and applies them."
+        )
+        lines.append(Command(f"API_WAIT_SECONDS=900 ./{INSTALL} gateway-api-crds"))
+    lines.append(Command(f"kops validate cluster --name {name} --wait 15m"))
     return lines

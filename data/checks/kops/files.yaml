@@ -111,7 +111,7 @@
     message: containerd.version is {value!r}; kops requires {limit.containerd} or later.
   remedy: Remove containerd.version to use the kops default.
   fires: {containerd: {version: 1.2.0, runc: {version: 1.3.5}}}
-  quiet: {containerd: {version: 2.3.4, runc: {version: 1.4.3}}}
+  quiet: {containerd: {version: 2.3.4, runc: {version: 1.4.2}}}
 - refused: KOPS-293 containerd NRI requires an explicit, supported version
   at: "{,groups.*.}containerd"
   when: value.nri.enabled && !has_nri(value.version)
@@ -161,6 +161,22 @@
   message: containerd.version is {value}, but no runc version is set.
   remedy: Set containerd.runc.version.
   fires: 2.3.4
+- refused: KOPS-297 kops has no checksum for the pinned runc version
+  source: pkg/assets/builder.go findHash
+  at: containerd
+  when: >-
+    value.version != "" && value.runc.version != "" && !value.skipInstall && size(limit.runc) > 0
+    && !has_patch(value.runc.version, limit.runc) && spec.assets.fileRepository == ""
+    && !["urlAmd64", "hashAmd64", "urlArm64", "hashArm64"].all(key, key in value.runc.packages.stated)
+  place: runc.version
+  message: >-
+    kops {release} has no checksum for runc {value.runc.version}, and runc publishes none that kops
+    can read.
+  remedy: >-
+    Remove containerd.version and containerd.runc to use the kops defaults, or set
+    containerd.runc.version to {limit.runc[size(limit.runc) - 1]}.
+  fires: {containerd: {version: 2.3.8, runc: {version: 1.4.4}}}
+  quiet: {containerd: {version: 2.3.8, runc: {version: 1.4.2}}}
 - refused: KOPS-295 gVisor is enabled on a non-worker instance group
   source: pkg/apis/kops/validation/validation.go validateContainerdConfig
   at: groups.*.containerd.gvisor

@@ -2,7 +2,7 @@
 # Highly available cluster on kops
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   identity.discovery_store (example-com-ha-kops-oidc): Set a bucket that you own, or a
@@ -53,10 +53,12 @@
 # Alerts go to the SNS topic ha-kops-alerts. Put ALERT_EMAIL=ADDRESS before this command, or
 #   subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/ha-kops/addons/. Commit that
+#   folder at the same path of your Git repository, now and after each later run.
 # Point the DNS record *.YOUR-DOMAIN at this load balancer:
 #   $ kubectl --kubeconfig ha-kops.kubeconfig --namespace ingress get gateway.gateway.networking.k8s.io/public '--output=jsonpath={.status.addresses[0].value}'
 # Cluster Autoscaler scales Cluster API objects, so it runs in the management cluster:
-#   $ helm upgrade --install ha-kops-autoscaler cluster-autoscaler --repo https://kubernetes.github.io/autoscaler --version 9.59.0 --values addons/values/cluster-autoscaler.yaml --wait
+#   $ helm upgrade --install ha-kops-autoscaler cluster-autoscaler --repo https://kubernetes.github.io/autoscaler --version 9.59.0 --values addons/values/cluster-autoscaler.yaml --values addons/overrides/cluster-autoscaler.yaml --wait
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -85,7 +87,7 @@
 #     balancer
 #   nodes.pools[workers].kind -> MachineDeployment: the export uses MachineDeployment for this
 #     node group, because the design's node group type (kops) is not available for this cluster
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/ha-kops in the
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/ha-kops to the
 #     Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (6):

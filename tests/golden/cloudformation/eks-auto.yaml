@@ -2,7 +2,7 @@
 # EKS Auto Mode
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -37,6 +37,8 @@
 # Alerts go to the SNS topic eks-auto-alerts. Put ALERT_EMAIL=ADDRESS before this command, or
 #   subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/eks-auto/addons/. Commit that
+#   folder at the same path of your Git repository, now and after each later run.
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -66,7 +68,7 @@
 #     follows your actual load
 #   identity.pod_identity -> Cluster.ComputeConfig: add-ons and controllers get their IAM roles
 #     through EKS Pod Identity, whose agent is built into Auto Mode
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/eks-auto in the
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/eks-auto to the
 #     Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (4):

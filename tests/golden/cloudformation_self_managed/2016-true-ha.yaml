@@ -5,7 +5,7 @@
 #   cluster. For production, use kops, which is a maintained equivalent.
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.dns_zone (2016-true-ha.example.com): Set the domain of your Route 53 hosted
 #     zone.
 # Replace these values in the commands below:

@@ -2,7 +2,7 @@
 # EKS Auto Mode
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -35,6 +35,8 @@
 # Alerts go to the SNS topic eks-auto-alerts. Put ALERT_EMAIL=ADDRESS before this command, or
 #   subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/eks-auto/addons/. Commit that
+#   folder at the same path of your Git repository, now and after each later run.
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -66,7 +68,7 @@
 #     instance types from the C, M and R families
 #   nodes.pools[general-purpose].desired -> smoke.sh: the pods decide the capacity, so the cost
 #     follows your actual load
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/eks-auto in the
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/eks-auto to the
 #     Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (4):

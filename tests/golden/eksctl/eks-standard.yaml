@@ -2,7 +2,7 @@
 # Production cluster on EKS
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -35,6 +35,8 @@
 # Alerts go to the SNS topic eks-standard-alerts. Put ALERT_EMAIL=ADDRESS before this command,
 #   or subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/eks-standard/addons/. Commit
+#   that folder at the same path of your Git repository, now and after each later run.
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -64,7 +66,7 @@
 #     53 hosted zone for YOUR-DOMAIN or a parent domain exists in this account.
 #   security.network_policy -> addons[vpc-cni]: the export enables network policy enforcement
 #     but defines no policies; create the NetworkPolicy objects separately
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/eks-standard in
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/eks-standard to
 #     the Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (4):

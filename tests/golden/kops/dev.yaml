@@ -2,7 +2,7 @@
 # Small development cluster on kops
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   provisioner.state_store (YOUR-STATE-BUCKET): Set a bucket that you own, or a globally unique
@@ -22,8 +22,7 @@
 # Step 2: Create the cluster:
 #   $ export KOPS_STATE_STORE=s3://YOUR-STATE-BUCKET
 #   $ kops create -f dev.yaml
-#   $ printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$(head -c 32 /dev/urandom | base64)" > encryption.yaml
-#   $ kops create secret encryptionconfig -f encryption.yaml --name dev
+#   $ printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$(head -c 32 /dev/urandom | base64)" | kops create secret encryptionconfig -f - --name dev
 #   $ kops update cluster --name dev --yes --admin
 #   $ kops validate cluster --name dev --wait 15m
 #
@@ -42,7 +41,7 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
-# encryption.yaml holds the key for Secrets. kops has a copy; do not commit it.
+# The key that encrypts Secrets is in the state store. An etcd backup needs it too.
 # No IAM role can log in yet. Create an IAMIdentityMapping for each role, with its ARN, a user
 #   name and its groups.
 # Admin credentials last 18 hours. To renew them, run:
@@ -154,11 +153,6 @@ spec:
     enableAWSOIDCProvider: true
   kubelet:
     anonymousAuth: false
-  # Pinned to a maintained release. The kops default, 2.2.4, is not maintained.
-  containerd:
-    version: "2.3.8"
-    runc:
-      version: "1.4.4"
   kubeDNS:
     provider: CoreDNS
     memoryLimit: 170Mi

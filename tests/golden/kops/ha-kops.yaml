@@ -2,7 +2,7 @@
 # Highly available cluster on kops
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   provisioner.state_store (example-com-kops-state): Set a bucket that you own, or a globally
@@ -26,8 +26,7 @@
 # Step 2: Create the cluster:
 #   $ export KOPS_STATE_STORE=s3://example-com-kops-state
 #   $ kops create -f ha-kops.yaml
-#   $ printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$(head -c 32 /dev/urandom | base64)" > encryption.yaml
-#   $ kops create secret encryptionconfig -f encryption.yaml --name ha-kops
+#   $ printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$(head -c 32 /dev/urandom | base64)" | kops create secret encryptionconfig -f - --name ha-kops
 #   $ kops update cluster --name ha-kops --yes --admin
 #   $ kops validate cluster --name ha-kops --wait 15m
 #
@@ -38,6 +37,8 @@
 # Alerts go to the SNS topic ha-kops-alerts. Put ALERT_EMAIL=ADDRESS before this command, or
 #   subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/ha-kops/addons/. Commit that
+#   folder at the same path of your Git repository, now and after each later run.
 # Point the DNS record *.YOUR-DOMAIN at this load balancer:
 #   $ kubectl --namespace ingress get gateway.gateway.networking.k8s.io/public '--output=jsonpath={.status.addresses[0].value}'
 #
@@ -47,7 +48,7 @@
 #   $ ./smoke.sh
 #
 # Operating notes:
-# encryption.yaml holds the key for Secrets. kops has a copy; do not commit it.
+# The key that encrypts Secrets is in the state store. An etcd backup needs it too.
 # No IAM role can log in yet. Create an IAMIdentityMapping for each role, with its ARN, a user
 #   name and its groups.
 # Admin credentials last 18 hours. To renew them, run:
@@ -66,7 +67,7 @@
 #     default StorageClass kops-csi-1-21 (gp3)
 #   identity.authentication -> Cluster.spec.authentication.aws: kops installs aws-iam-
 #     authenticator, but no IAM role can log in until you create an IAMIdentityMapping for it
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/ha-kops in the
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/ha-kops to the
 #     Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (3):
@@ -227,11 +228,6 @@ spec:
           - level: Metadata
   kubelet:
     anonymousAuth: false
-  # Pinned to a maintained release. The kops default, 2.2.4, is not maintained.
-  containerd:
-    version: "2.3.8"
-    runc:
-      version: "1.4.4"
   kubeDNS:
     provider: CoreDNS
     memoryLimit: 170Mi

@@ -2,7 +2,7 @@
 # October 2016, "true HA" on eight instances
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.dns_zone (2016-true-ha.example.com): Set the domain of your Route 53 hosted
 #     zone.
 #

@@ -2,7 +2,7 @@
 # Highly available cluster on kops
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   identity.discovery_store (example-com-ha-kops-oidc): Set a bucket that you own, or a
 #     globally unique name for a new one.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -84,6 +84,8 @@
 # Alerts go to the SNS topic ha-kops-alerts. Put ALERT_EMAIL=ADDRESS before this command, or
 #   subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/ha-kops/addons/. Commit that
+#   folder at the same path of your Git repository, now and after each later run.
 # Point the DNS record *.YOUR-DOMAIN at this load balancer:
 #   $ kubectl --namespace ingress get gateway.gateway.networking.k8s.io/public '--output=jsonpath={.status.addresses[0].value}'
 #
@@ -114,7 +116,7 @@
 #     DNS name for the API server; create the DNS record yourself
 #   addons.metrics_server_insecure -> addons/: metrics-server skips TLS verification, because
 #     kubeadm's kubelets use self-signed certificates
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/ha-kops in the
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/ha-kops to the
 #     Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (31):

@@ -71,6 +71,7 @@ _FUNCTIONS: Final[Mapping[str, Callable[..., Any]]] = {
     "quoted": format_value,
     # Versions and durations
     "has_nri": lambda text: (parse_semver(text) or (0,)) >= (1, 7, 0),
+    "has_patch": parsers.is_patch_release_listed,
     "is_before": lambda text, other: (
         (parse_kubernetes_version(text) or (9,)) < (parse_kubernetes_version(other) or ())
     ),
@@ -185,6 +186,7 @@ def _to_document_location(cluster: DecodedKopsCluster, place: Place) -> Place:
 
 def _build_check_variables(cluster: DecodedKopsCluster, tree: Tree) -> Tree:
     limit = cluster.catalog.limit
+    runc = cluster.catalog.limits.find("kops.runc_checksums", cluster.release)
     zones = [each.zone for each in cluster.subnets if len(each.zone) > 2]
     return {
         "spec": tree,
@@ -205,6 +207,7 @@ def _build_check_variables(cluster: DecodedKopsCluster, tree: Tree) -> Tree:
             "cilium": limit("kops.cilium", KOPS).text,
             "containerd": limit("kops.containerd_min").text,
             "etcd": cluster.etcd_default,
+            "runc": runc.text.split() if runc else [],
             "size": limit("kops.default_group_size").integer,
         },
         "subnet_names": list(dict.fromkeys(each.name for each in cluster.subnets)),

@@ -415,3 +415,10 @@ def resolve_int_or_percent(value: Any, of: int, *, up: bool) -> int | None:
 
 ARCHITECTURE: Final = re.compile(r"(?<![a-z0-9])(amd64|x86_64|x86-64|arm64|aarch64)(?![a-z0-9])")
 """Matches the CPU architecture in an AMI name."""
+
+
+def is_patch_release_listed(version: str, newest: list[str]) -> bool:
+    """Return whether ``version`` is one of ``newest`` or an earlier patch release of one."""
+    wanted = parse_semver(version) or ()
+    releases = (parse_semver(text) or () for text in newest)
+    return any(wanted[:2] == release[:2] and wanted <= release for release in releases)

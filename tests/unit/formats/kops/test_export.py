@@ -427,13 +427,15 @@ def test_images_fit_the_architecture() -> None:
     assert groups(of(own))["workers-eu-central-1a"]["image"] == "ami-0a1b"
 
 
-def test_containerd_is_never_pinned_without_runc() -> None:
-    pinned = cluster(of())["containerd"]
-    assert pinned == {"version": "2.3.8", "runc": {"version": "1.4.4"}}
-    older = groups(of({"nodes.pools[0].runtime_version": "2.2.4"}), "Node")
-    assert older["workers-eu-central-1a"]["containerd"]["runc"] == {"version": "1.3.5"}
-    unknown = groups(of({"nodes.pools[0].runtime_version": "2.0.1"}), "Node")
-    assert "containerd" not in unknown["workers-eu-central-1a"]
+def test_containerd_is_pinned_for_the_whole_cluster_with_a_runc_that_kops_knows() -> None:
+    documents = of({"nodes.pools[0].runtime_version": "2.3.8"})
+    assert cluster(documents)["containerd"] == {"version": "2.3.8", "runc": {"version": "1.3.5"}}
+    assert "containerd" not in groups(documents, "Node")["workers-eu-central-1a"]
+
+
+@pytest.mark.parametrize("version", [None, "2.0.1", "2.2", "2.3.3"])
+def test_kops_chooses_containerd_unless_the_pin_is_usable(version: str | None) -> None:
+    assert "containerd" not in cluster(of({"nodes.pools[0].runtime_version": version}))
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,72 @@
+"""Which add-ons kops installs, and which of them it gives IAM permissions."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.addons.addon import Installation
+from advisor.addons.target import Credentials, Distribution, Target
+from advisor.formats.deployment_model.description import resolve_installation
+from advisor.formats.export_draft import uses_irsa
+from advisor.formats.kops.capabilities import uses_external_dns
+from advisor.formats.kops.draft import KopsExportContext
+
+_CNI_ADDONS: Final = ("aws-vpc-cni", "calico", "calico-crds", "cilium", "flannel")
+_ALWAYS_NATIVE: Final = (
+    *_CNI_ADDONS,
+    "aws-cloud-controller-manager",
+    "aws-ebs-csi-driver",
+    "aws-load-balancer-controller",
+    "aws-node-termination-handler",
+    "cluster-autoscaler",
+    "coredns",
+    "karpenter",
+    "kube-proxy",
+    "metrics-server",
+    "pod-identity-webhook",
+    "snapshot-controller",
+)
+"""The add-ons that the cluster spec enables if the design uses them."""
+
+_ALWAYS_GRANTED: Final = (
+    "aws-cloud-controller-manager",
+    "aws-ebs-csi-driver",
+    "aws-load-balancer-controller",
+    "aws-node-termination-handler",
+    "aws-vpc-cni",
+    "cilium",
+    "cluster-autoscaler",
+    "external-dns",
+    "karpenter",
+)
+"""The add-ons for which kops writes IAM permissions whenever it installs them."""
+
+
+def resolve_kops_installation(draft: KopsExportContext) -> Installation:
+    """Return the add-ons. Those that kops does not manage need its webhook to use IRSA."""
+    design = draft.design
+    optional = {
+        "cert-manager": design.addons.cert_manager,
+        "external-dns": uses_external_dns(design),
+    }
+    has_roles = uses_irsa(design) and design.addons.pod_identity_webhook
+    target = Target(
+        Distribution.KOPS,
+        Credentials.IRSA if has_roles else Credentials.NODE,
+        native=frozenset((*_ALWAYS_NATIVE, *(name for name, on in optional.items() if on))),
+        interruption_queue=True,
+    )
+    return resolve_installation(draft, target)
+
+
+def list_granted_addons(draft: KopsExportContext) -> frozenset[str]:
+    """Return the add-ons that need IAM permissions and get them from the cluster spec.
+
+    kops has a role for cert-manager only with IRSA.
+    """
+    known = (*_ALWAYS_GRANTED, *(["cert-manager"] if uses_irsa(draft.design) else []))
+    return frozenset(
+        addon.name
+        for addon in resolve_kops_installation(draft).addons
+        if addon.native and addon.credentials and addon.name in known
+    )
