@@ -6,8 +6,10 @@ mock of kops. Only ``make conformance-full`` runs 1.37, which takes minutes to c
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from datetime import date
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -16,12 +18,16 @@ from advisor import presets
 from advisor.actions.export import is_rejected_by_tool
 from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
+from advisor.formats.deployment_model.description import Deployment
+from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.instructions import build_header, describe_deployment
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.rules import RuleBook
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
+from tests.support.kops_rendering import list_addon_objects, list_policy_actions
 from tests.support.oracles import Verdict
 
 CATALOG = bundled()
@@ -34,6 +40,14 @@ pytestmark = [
 ]
 
 _WORKERS = "nodes.pools[workers]"
+_KARPENTER = {
+    "autoscaling.engine": "karpenter",
+    "autoscaling.interruption": "karpenter",
+    f"{_WORKERS}.kind": "karpenter",
+    f"{_WORKERS}.group_per_zone": False,
+}
+_WITHOUT_IRSA = {"identity.irsa": False, "addons.pod_identity_webhook": False}
+_BUILT_IN_GROUP = re.compile(r"(apps/|batch/|policy/|(?!gateway\.|snapshot\.)[\w.]+\.k8s\.io/)?v1")
 
 DESIGNS: dict[str, Mapping[str, Any]] = {
     "as-it-is": {},
@@ -73,7 +87,18 @@ DESIGNS: dict[str, Mapping[str, Any]] = {
     },
     "api-for-nodes-too": {"control_plane.api_internal_through_load_balancer": True},
     "certificates": {"identity.authentication": "certificates"},
-    "without-irsa": {"identity.irsa": False, "addons.pod_identity_webhook": False},
+    "without-irsa": _WITHOUT_IRSA | {"load_balancing.tls": "cert-manager"},
+    "cert-manager": {"load_balancing.tls": "cert-manager"},
+    "karpenter": _KARPENTER,
+    "cilium-gateway": {"load_balancing.ingress": "gateway-api-cilium"},
+    "alb-gateway": {"load_balancing.ingress": "gateway-api-alb", "load_balancing.kind": "alb"},
+    "cilium-eni": {"network.cni": "cilium-eni"},
+    "pinned-containerd": {f"{_WORKERS}.runtime_version": "2.3.8"},
+    "graviton-al2023": {
+        f"{_WORKERS}.instance_types": ["m7g.2xlarge"],
+        f"{_WORKERS}.architecture": "arm64",
+        f"{_WORKERS}.image_family": "al2023",
+    },
     "without-audit-and-encryption": {
         "security.audit_log": False,
         "security.secrets_encryption": False,
@@ -96,6 +121,7 @@ DESIGNS: dict[str, Mapping[str, Any]] = {
         "control_plane.dns": "public",
         "control_plane.dns_zone": "example.com",
         "control_plane.dedicated_apiservers": 2,
+        "load_balancing.dns": "external-dns",
     },
     "single-nat-that-kops-does-not-know": {"network.nat.mode": "single"},
     "main-etcd-only": {"etcd.clusters": [{"name": "main"}]},
@@ -129,14 +155,35 @@ def evaluations(release: str) -> dict[str, Evaluation]:
 
 
 @pytest.fixture(scope="module")
+def workspace(release: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp(f"kops-{release}")
+
+
+@pytest.fixture(scope="module")
 def verdicts(
-    evaluations: dict[str, Evaluation], release: str, tmp_path_factory: pytest.TempPathFactory
+    evaluations: dict[str, Evaluation], release: str, workspace: Path
 ) -> dict[str, Verdict]:
     """What kops says to the export of each design."""
     exports = {
         name: export("kops", evaluation.design, CATALOG) for name, evaluation in evaluations.items()
     }
-    return oracles.kops(exports, tmp_path_factory.mktemp("kops"), release)
+    return oracles.kops(exports, workspace, release)
+
+
+@pytest.fixture(scope="module")
+def clusters(
+    evaluations: dict[str, Evaluation], verdicts: dict[str, Verdict], release: str, workspace: Path
+) -> list[tuple[str, Deployment, Path]]:
+    """The name, our description and the rendering of each cluster that kops accepts."""
+    return [
+        (
+            name,
+            describe_deployment(KopsExportContext(evaluation.design, CATALOG, release)),
+            workspace / "files" / name,
+        )
+        for name, evaluation in evaluations.items()
+        if verdicts[name].accepted
+    ]
 
 
 def test_kops_takes_each_and_no_rule_says_otherwise(
@@ -162,3 +209,56 @@ def test_the_plan_counts_what_kops_renders(
             for role in (ResourceRole.API, ResourceRole.OPERATIONS)
         )
         assert balancers == verdict.resources.get("aws_lb", 0), name
+
+
+def test_the_install_script_names_only_workloads_that_kops_creates(clusters) -> None:
+    missing = set()
+    for name, deployment, folder in clusters:
+        created = {(o.namespace, f"{o.kind.lower()}/{o.name}") for o in list_addon_objects(folder)}
+        missing |= {
+            (name, addon.namespace, word)
+            for addon in deployment.addons
+            if addon.native
+            for command in (*addon.prepare, *addon.ready, *addon.finish)
+            for word in command
+            if "/" in word and word[0] != "-" and (addon.namespace, word) not in created
+        }
+    assert clusters
+    assert missing == set()
+
+
+def test_kops_has_the_crds_for_its_own_objects_and_for_ours(clusters) -> None:
+    missing = set()
+    for name, deployment, folder in clusters:
+        objects = list(list_addon_objects(folder))
+        served = {kind for crd in objects for kind in crd.serves}
+        groups = {version.partition("/")[0] for version, _ in served}
+        ours = {
+            (manifest["apiVersion"], manifest["kind"])
+            for addon in deployment.addons
+            for manifest in (*addon.before, *addon.after)
+            if manifest["apiVersion"].partition("/")[0] in groups
+        }
+        own = {(o.api_version, o.kind) for o in objects if o.kind}
+        header = "\n".join(build_header(deployment.draft, deployment))
+        if "install.sh gateway-api-crds" in header.partition("kops validate cluster")[0]:
+            served.add(("gateway.networking.k8s.io/v1", "GatewayClass"))
+        missing |= {
+            (name, *kind)
+            for kind in (own | ours) - served
+            if not _BUILT_IN_GROUP.fullmatch(kind[0])
+        }
+    assert missing == set()
+
+
+def test_kops_has_a_role_for_each_addon_that_counts_as_granted(clusters) -> None:
+    """kops bundles other releases than the catalog, so half of the actions are enough."""
+    missing = set()
+    for name, deployment, folder in clusters:
+        roles = list(list_policy_actions(folder))
+        for addon in deployment.addons:
+            needed = {action for statement in addon.statements for action in statement["Action"]}
+            has_role = any(2 * len(needed & role) >= len(needed) for role in roles)
+            if addon.name in deployment.granted and not has_role:
+                missing.add((name, addon.name))
+    assert missing == set()

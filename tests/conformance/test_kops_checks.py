@@ -40,7 +40,7 @@ pytestmark = [
 
 SURROUNDINGS: Final = re.compile(
     "hosted zone|could not find Image|NoSuchEntity|operation error S3|gs://|not cluster readable"
-    "|cannot determine hash|no such host|ciliumpassword"
+    "|cannot determine hash(?!.*/runc)|no such host|ciliumpassword"
     "|GCS client|parsing secret from|S3_ENDPOINT"
     "|must configure at least one InstanceGroup"
 )
@@ -108,7 +108,6 @@ def _run_oracle(oracle: Path, module: str, given: Path) -> list[dict[str, Any]]:
         "KOPS_MODULE": module,
         "KOPS_ORACLE_INPUT": str(given),
         "KOPS_ORACLE_OUTPUT": str(output),
-        "KOPS_ORACLE_AS_IS": "yes",
     }
     command = [str(oracle), "-test.run", "TestOracle", "-test.timeout", "2h"]
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)

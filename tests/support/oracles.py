@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from advisor.actions.export_folder import write_export_directory
+from advisor.catalog import bundled
 from advisor.formats.writing import Export, ExportFile
 from tests.support import cloudformation_templates
 from tests.support.go_oracles import KOPS_MODFILES, KUBEADM_VERSION, build_oracle, download_source
@@ -40,12 +41,43 @@ Oracle = Callable[[Mapping[str, Export], Path], dict[str, Verdict]]
 """Checks exports by name, in an empty working directory."""
 
 
+def _describe_aws() -> dict[str, Any]:
+    """Return the AZs of each Region, and each instance type as DescribeInstanceTypes has it."""
+    catalog = bundled()
+    types = {
+        instance.name: {
+            "ProcessorInfo": {
+                "SupportedArchitectures": ["arm64" if instance.arch == "arm64" else "x86_64"]
+            },
+            "VCpuInfo": {"DefaultVCpus": instance.vcpus},
+            "MemoryInfo": {"SizeInMiB": int(instance.memory_gib * 1024)},
+            "NetworkInfo": {
+                "MaximumNetworkInterfaces": instance.max_enis,
+                "Ipv4AddressesPerInterface": instance.ipv4_per_eni,
+            },
+            "GpuInfo": {} if instance.accelerator_kind == "gpu" else None,
+        }
+        for instance in map(catalog.require_instance_type, catalog.instance_type_names())
+    }
+    zones = {
+        region: [region + letter for letter in "abcdefgh"[: len(catalog.zone_ids(region))]]
+        for region in catalog.region_names()
+    }
+    return {"Zones": zones, "InstanceTypes": types}
+
+
 def kops(exports: Mapping[str, Export], folder: Path, release: str = "1.36") -> dict[str, Verdict]:
-    """That release of kops: creates the cluster and renders Terraform, against its mock of AWS."""
+    """That release of kops: creates the cluster and renders Terraform, against its mock of AWS.
+
+    What it renders for an export stays in ``folder/files/NAME``.
+    """
+    facts = folder / "aws.json"
+    facts.write_text(json.dumps(_describe_aws()), encoding="utf-8")
     manifests = _write(exports, folder)
     output = folder / "verdicts.jsonl"
     environment = os.environ | {
         "KOPS_MODULE": str(download_source("kops", "k8s.io/kops", KOPS_MODFILES[release])),
+        "KOPS_ORACLE_FACTS": str(facts),
         "KOPS_ORACLE_INPUT": str(manifests),
         "KOPS_ORACLE_OUTPUT": str(output),
     }

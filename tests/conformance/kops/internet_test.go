@@ -12,22 +12,25 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 )
 
-// release is the address of a program of Kubernetes with the whole version in it; there are none
-// under a shorter one.
-var release = regexp.MustCompile(`/release/v\d+\.\d+\.\d+(-[a-z]+\.\d+)?/`)
+// published matches the checksum files that upstream has beside a download. runc has none: it
+// publishes one runc.sha256sum for all files, which kops does not read.
+var published = regexp.MustCompile(`^https://(?:` +
+	`dl\.k8s\.io/release/v\d+\.\d+\.\d+(?:-[a-z]+\.\d+)?/bin/linux/\w+/[\w.-]+\.sha256|` +
+	`github\.com/containerd/containerd/releases/download/v\d+\.\d+\.\d+/containerd-[\d.]+-linux-\w+\.tar\.gz\.sha256sum|` +
+	`github\.com/containernetworking/plugins/releases/download/v[\d.]+/[\w.-]+\.tgz\.sha256|` +
+	`github\.com/kubernetes-sigs/cri-tools/releases/download/v[\d.]+/[\w.-]+\.tar\.gz\.sha256|` +
+	`artifacts\.k8s\.io/binaries/cloud-provider-aws/v[\d.]+/linux/\w+/[\w-]+\.sha256)$`)
 
 // web stands for the servers kops asks for the newest version and for checksums.
 type web struct{}
 
 func (web) RoundTrip(request *http.Request) (*http.Response, error) {
-	path := request.URL.Path
 	response := &http.Response{StatusCode: http.StatusNotFound, Request: request}
 	body := ""
-	switch {
-	case request.URL.Host == "dl.k8s.io" && path == "/release/stable.txt":
+	switch url := request.URL.String(); {
+	case url == "https://dl.k8s.io/release/stable.txt":
 		response.StatusCode, body = http.StatusOK, "v1.36.0"
-	case request.URL.Host == "dl.k8s.io" && !release.MatchString(path):
-	case strings.HasSuffix(path, ".sha256"):
+	case published.MatchString(url):
 		response.StatusCode, body = http.StatusOK, strings.Repeat("0", 64)
 	}
 	response.Body = io.NopCloser(strings.NewReader(body))

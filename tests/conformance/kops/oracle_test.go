@@ -6,8 +6,9 @@
 //
 // It is a test binary because the mock wants a *testing.T. It reads KOPS_ORACLE_INPUT, a folder of
 // *.yaml files, and writes KOPS_ORACLE_OUTPUT; KOPS_MODULE is the folder of the kops module, whose
-// channel files the mock looks up relative to the working folder. With KOPS_ORACLE_AS_IS set the
-// manifests are checked as they are: written for the mock, not for AWS.
+// channel files the mock looks up relative to the working folder. No manifest is changed. With
+// KOPS_ORACLE_FACTS, the mock has the Regions, instance types and buckets of AWS, and what kops
+// renders is kept in a folder beside each manifest. Without it, manifests are written for the mock.
 package kops
 
 import (
@@ -50,20 +51,9 @@ import (
 
 const sshKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl oracle"
 
-// The mock knows one region, one image and a handful of instance types; what is checked is how
-// the manifest is built, so these are put in place of the design's own.
 var (
-	region     = regexp.MustCompile(`\b(?:us|eu|ap|sa|ca|me|af|il|mx)-(?:[a-z]+-)+\d([a-z]?)\b`)
-	image      = regexp.MustCompile(`(?m)^  image:.*$`)
-	patch      = regexp.MustCompile(`(?m)^(  kubernetesVersion: "?1\.\d+)(\.\d+)?"?$`)
-	containerd = regexp.MustCompile(`(?m)(^|
-)  containerd:
-(?:    .*
-)+`)
 	privateZone = regexp.MustCompile(`(?m)^    dns:\n(?:\s*#.*\n)*      type: Private$`)
-	role        = regexp.MustCompile(`(?m)^  role:`)
-	machine     = regexp.MustCompile(`\b[a-z][a-z0-9-]*\d[a-z0-9-]*\.(?:nano|micro|small|medium|large|metal|\d*xlarge)\b`)
-	testImage   = "099720109477/images/hvm-ssd-gp3/ubuntu-resolute-26.04-amd64-server-20220404"
+	stateStore  = regexp.MustCompile(`(?m)^  configBase: "?(s3://.+)/[^/\n]+$`)
 )
 
 type verdict struct {
@@ -82,6 +72,7 @@ func TestOracle(t *testing.T) {
 	if err := os.Chdir(filepath.Join(os.Getenv("KOPS_MODULE"), "cmd", "kops")); err != nil {
 		t.Fatal(err)
 	}
+	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 	debug.SetGCPercent(500) // a quarter of the time, for some memory
 	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: nameServer}
 	http.DefaultClient.Transport = web{}
@@ -98,15 +89,19 @@ func TestOracle(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer out.Close()
+	var facts *awsFacts
+	if !isForMock() {
+		facts = readFacts(t)
+	}
 	lines := json.NewEncoder(out)
 	for _, file := range files {
-		if err := lines.Encode(checkOneFile(t, file)); err != nil {
+		if err := lines.Encode(checkOneFile(t, file, facts)); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-func checkOneFile(t *testing.T, file string) (result verdict) {
+func checkOneFile(t *testing.T, file string, facts *awsFacts) (result verdict) {
 	result = verdict{File: filepath.Base(file), Verdict: "reject"}
 	defer func() {
 		if crash := recover(); crash != nil {
@@ -121,8 +116,8 @@ func checkOneFile(t *testing.T, file string) (result verdict) {
 	defer harness.Close()
 	t.Setenv("KOPS_BASE_URL", "file://"+binaries(t, harness.TempDir))
 	featureflag.ParseFlags("+APIServerNodes")
-	cloud := harness.SetupMockAWS()
-	mock := cloud.MockEC2.(*mockec2.MockEC2)
+	services := harness.SetupMockAWS()
+	mock := services.MockEC2.(*mockec2.MockEC2)
 	mock.Images = append(mock.Images, &ec2types.Image{
 		CreationDate:   aws.String("2022-04-04T00:00:00.000Z"),
 		ImageId:        aws.String("ami-87654321"),
@@ -142,30 +137,40 @@ func checkOneFile(t *testing.T, file string) (result verdict) {
 	})
 	if privateZone.Match(data) {
 		// The mock has example.com in public only.
-		cloud.MockRoute53.(*mockroute53.MockRoute53).MockCreateZone(&route53types.HostedZone{
+		services.MockRoute53.(*mockroute53.MockRoute53).MockCreateZone(&route53types.HostedZone{
 			Id:     aws.String("/hostedzone/Z4AFAKE1ZONE"),
 			Name:   aws.String("example.com."),
 			Config: &route53types.HostedZoneConfig{PrivateZone: true},
 		}, nil)
 	}
-	base, err := vfs.Context.BuildVfsPath("memfs://tests")
+	manifest, store := string(data), "memfs://tests"
+	folder := filepath.Join(harness.TempDir, "out")
+	var cloud awsup.AWSCloud = services
+	if facts != nil {
+		if cloud, err = openAccount(services, facts, manifest); err != nil {
+			result.Stage, result.Message = "create", err.Error()
+			return result
+		}
+		t.Setenv("AWS_REGION", cloud.Region())
+		installObjectStore(cloud.Region())
+		store, folder = "s3://state", strings.TrimSuffix(file, ".yaml")
+		if match := stateStore.FindStringSubmatch(manifest); match != nil {
+			store = match[1]
+		}
+	}
+	base, err := vfs.Context.BuildVfsPath(store)
 	if err != nil {
 		t.Fatal(err)
 	}
 	clientset := vfsclientset.NewVFSClientset(vfs.Context, base)
 	ctx := context.Background()
 
-	manifest := string(data)
-	if !asIs() {
-		manifest = forMock(manifest)
-	}
 	narrow(manifest)
 	cluster, err := create(ctx, clientset, cloud, manifest)
 	if err != nil {
 		result.Stage, result.Message = "create", err.Error()
 		return result
 	}
-	folder := filepath.Join(harness.TempDir, "out")
 	if err := update(ctx, clientset, cloud, cluster, folder); err != nil {
 		result.Stage, result.Message = "update", err.Error()
 		return result
@@ -201,23 +206,9 @@ func binaries(t *testing.T, parent string) string {
 	return root + "/"
 }
 
-// forMock puts the mock's region, image, machine types and state store into the manifest.
-func forMock(manifest string) string {
-	manifest = region.ReplaceAllString(manifest, "us-test-1$1")
-	// A group without an image takes the channel's, which the mock does not know either.
-	manifest = image.ReplaceAllString(manifest, "")
-	manifest = role.ReplaceAllString(manifest, `  image: "`+testImage+`"`+"\n$0")
-	// Checksums of later patches are on the network; those of the first, and of the container
-	// runtime that kops takes by itself, are in kops.
-	manifest = patch.ReplaceAllString(manifest, "$1.0\"")
-	manifest = containerd.ReplaceAllString(manifest, "$1")
-	manifest = machine.ReplaceAllString(manifest, "m5.large")
-	return regexp.MustCompile(`s3://[^/"\s]+`).ReplaceAllString(manifest, "memfs://tests")
-}
-
-// asIs says whether manifests are written for the mock.
-func asIs() bool {
-	return os.Getenv("KOPS_ORACLE_AS_IS") != ""
+// isForMock says whether manifests are written for the mock of kops, not for AWS.
+func isForMock() bool {
+	return os.Getenv("KOPS_ORACLE_FACTS") == ""
 }
 
 func create(
@@ -344,7 +335,7 @@ func update(
 	// Against a mock nothing gets better by waiting.
 	command.RunTasksOptions.MaxTaskDuration = 3 * time.Second
 	command.RunTasksOptions.WaitAfterAllTasksFailed = time.Second
-	if asIs() {
+	if isForMock() {
 		command.RunTasksOptions.MaxTaskDuration = 50 * time.Millisecond
 		command.RunTasksOptions.WaitAfterAllTasksFailed = 10 * time.Millisecond
 	}

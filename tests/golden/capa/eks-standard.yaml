@@ -2,7 +2,7 @@
 # Production cluster on EKS
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   control_plane.endpoint.public_cidrs (203.0.113.0/24): The example CIDR would lock you out of
 #     the API. Set your office and CI CIDRs.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -50,6 +50,8 @@
 # Alerts go to the SNS topic eks-standard-alerts. Put ALERT_EMAIL=ADDRESS before this command,
 #   or subscribe your paging service afterwards.
 #   $ ./addons/install.sh
+# The script writes the add-ons that GitOps manages to clusters/eks-standard/addons/. Commit
+#   that folder at the same path of your Git repository, now and after each later run.
 #
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
@@ -80,7 +82,7 @@
 #     repair-config enabled=true
 #   security.network_policy: the CNI enforces network policies; write the NetworkPolicy
 #     resources yourself
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/eks-standard in
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/eks-standard to
 #     the Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (6):

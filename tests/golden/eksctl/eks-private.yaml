@@ -2,7 +2,7 @@
 # Fully private EKS cluster
 #
 # Fill in before you start:
-# Set these fields in the design and export again, or replace the values in all files:
+# Set these fields in the design and export again:
 #   network.peer_cidrs: Set the CIDR of your VPN clients or office, which the private API must
 #     admit.
 #   load_balancing.domain (YOUR-DOMAIN): Set the domain of your applications.
@@ -74,7 +74,7 @@
 #     the instructions enables it after creation
 #   security.network_policy -> addons[vpc-cni]: the export enables network policy enforcement
 #     but defines no policies; create the NetworkPolicy objects separately
-#   platform.git_url -> addons/values/argo-cd.yaml: Create the folder clusters/eks-private in
+#   platform.git_url -> addons/values/argo-cd.yaml: Commit the folder clusters/eks-private to
 #     the Git repository. If the repository is private, add its credentials with argocd repo add.
 #
 # Not exported; set these up separately (7):
