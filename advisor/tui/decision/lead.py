@@ -31,8 +31,8 @@ def render_lead(
     if question.kind is QuestionKind.ONE and not previews.is_complete:
         return [Content.styled("Comparing the options…", MUTED), Content()][:height]
     note = wrap_text(Content(advice.note), width, min(2, height)) if advice and advice.note else []
-    if compact and question.choices:
-        height = min(height, 2)
+    if question.choices:
+        height = min(height, 2 if compact else 3)
     why = Content.styled(question.why, MUTED)
     lines = [*note, *wrap_text(why, width, min(4, height) - len(note))]
     if question.kind is QuestionKind.SUBNETS:

@@ -20,12 +20,13 @@ from advisor.tui.decision.consequences import (
 from advisor.tui.decision.state import Previews
 from advisor.tui.node_groups import PoolAction
 from advisor.tui.outcomes import name_failure, render_outcome
-from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
+from advisor.tui.questions import LONG_LIST, QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.theme import (
     CHOSEN,
     CURSOR,
     CURSOR_LINE,
     FAINT,
+    FRAME,
     MUTED,
     OPEN,
     RECOMMENDED,
@@ -44,6 +45,7 @@ MAX_ROW_HEIGHT: Final = 2
 _CHEAPEST_ROW_HEIGHT: Final = 3
 _WRAPPING_NOTES_WIDTH: Final = 40
 _MIN_NOTES_WIDTH: Final = 32
+_MAX_BAR_LENGTH: Final = 30
 _INDENT: Final = 6
 """Where notes start that have a line to themselves."""
 
@@ -101,6 +103,7 @@ class OptionTable:
         self._scenarios_in_notes = set(ScenarioId)
         self._add_scenario_columns(wrap_headings=wrap_headings)
         self.heading_height = 2 if any(column.upper_heading for column in self._columns) else 1
+        self._add_cost_bars()
         self._notes: dict[int, list[Content]] = {}
 
     @property
@@ -145,7 +148,12 @@ class OptionTable:
         return columns
 
     def _add_scenario_columns(self, *, wrap_headings: bool) -> None:
-        changes = [change for row in self._rows.values() for change in row.scenario_changes]
+        changes = [
+            change
+            for position, row in self._rows.items()
+            for change in row.scenario_changes
+            if not self._question.choices[position].switch and not (row.removes or row.needs)
+        ]
         if not changes:
             return
         changes = sort_scenario_changes(changes, next(iter(self._rows.values())).baseline)
@@ -164,6 +172,19 @@ class OptionTable:
                 return
             self._columns.append(column)
             self._scenarios_in_notes.remove(scenario)
+
+    def _add_cost_bars(self) -> None:
+        """Draw the costs as bars if the list is too long to compare by reading."""
+        costs = {at: row.monthly_usd for at, row in self._rows.items() if row.monthly_usd}
+        length = min(_MAX_BAR_LENGTH, self._notes_width - _MIN_NOTES_WIDTH)
+        if len(self._question.choices) <= LONG_LIST or not costs or length < _INDENT:
+            return
+        highest = max(costs.values())
+        bars = {
+            at: Content.styled("━" * round(length * usd / highest), "$primary" if self._rows[at].is_current else FRAME)
+            for at, usd in costs.items()
+        }
+        self._columns.append(_Column("", bars))
 
     def _list_notes(self, position: int) -> list[Content]:
         """List what the last column says: the consequences, or else the general trade-off."""
@@ -192,7 +213,9 @@ class OptionTable:
 
     def count_extra_lines_of_cheapest(self) -> int:
         """Return the further lines that the cheapest option needs to say what it gives up."""
-        return self._measure_row(self._by_cost[0], MAX_ROW_HEIGHT) - 1 if self._rows else 0
+        cheapest = self._by_cost[0]
+        limit = min(MAX_ROW_HEIGHT, self._limit_row_height(cheapest, 1))
+        return self._measure_row(cheapest, limit) - 1 if self._rows else 0
 
     @cached_property
     def _by_cost(self) -> list[int]:
@@ -207,7 +230,11 @@ class OptionTable:
         return sorted(range(len(self._question.choices)), key=rank)
 
     def _limit_row_height(self, position: int, usual: int) -> int:
-        return _CHEAPEST_ROW_HEIGHT if position == self._by_cost[0] else usual
+        """Return the lines that a row may take. General text is cut, because details repeat it."""
+        row, choice = self._previews.rows.get(position), self._question.choices[position]
+        if position == self._by_cost[0] and not choice.chosen:
+            return _CHEAPEST_ROW_HEIGHT
+        return usual if row is not None and has_grave_consequence(row) and not choice.switch else 1
 
     def _measure_row(self, position: int, limit: int) -> int:
         return len(self._fit_notes(position, limit))

@@ -63,7 +63,7 @@ class ZoneColumns:
         sign = {Change.ADDED: "+ ", Change.REMOVED: "- "}.get(column.change, "")
         names = [f" {sign}{column.name} ", f" {sign}AZ {short} ", f" {sign}{short} "]
         if column.is_down:
-            names = [f" ✖ {column.name} down ", f" ✖ {short} down ", f"✖{short}"]
+            names = [f" ✖ {column.name} down ", f" ✖ {short} down ", f" {short} down ", f"✖{short}"]
         return next((name for name in names if len(name) <= self._inner), short[-self._inner :])
 
     def draw_bottom(self) -> Content:

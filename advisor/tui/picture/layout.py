@@ -17,7 +17,7 @@ from advisor.tui.picture.rows import Change, Picture, Row
 from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS, WARNING
 
 _COST_WIDTH: Final = 7
-_CHANGE_WIDTH: Final = 7
+_CHANGE_WIDTH: Final = 6
 _WIDTH_WITH_CHANGES: Final = 58
 _MAX_ZONE_WIDTH: Final = 24
 _LABEL_WIDTHS: Final = (14, 27)
@@ -59,7 +59,7 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
     for detail in details:
         if _count_lines(picture, chosen | {detail}) <= height:
             chosen.add(detail)
-        elif detail is _Detail.BOTTOM:
+        elif detail in (_Detail.BOTTOM, _Detail.TOTAL):
             break
     rows = _select_rows(picture, chosen)
     if (excess := _count_lines(picture, chosen) - height) > 0:
@@ -71,7 +71,8 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
 
 
 def _is_core(row: Row) -> bool:
-    return bool(row.part.key in _CORE_PARTS or row.part.node_groups or row.part.region)
+    part = row.part
+    return bool(part.key in _CORE_PARTS or part.node_groups or part.place is Area.OTHER_CLUSTER)
 
 
 def _rank_row(row: Row) -> tuple[bool, int]:
