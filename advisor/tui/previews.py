@@ -52,7 +52,7 @@ class OptionPreviewer:
 
         def prepare_next() -> None:
             if (following := find_next()) is not None and following.kind is not QuestionKind.LIST:
-                self._run(self._evaluate_options(following, 0), lambda _: None)
+                self._run(iter_previews(self._session, following, 0), lambda _: None)
 
         def show(previews: Previews) -> None:
             # A short table appears at once, so that its columns do not move.
@@ -61,7 +61,7 @@ class OptionPreviewer:
             if previews.is_complete:
                 self._timer = self._owner.set_timer(IDLE_SECONDS, prepare_next)
 
-        self._run(self._evaluate_options(question, cursor), show)
+        self._run(iter_previews(self._session, question, cursor), show)
 
     def preview_typed(
         self, question: WizardQuestion, text: str, show: Callable[[OptionRow | None], None]
@@ -102,24 +102,26 @@ class OptionPreviewer:
 
         run_slice()
 
-    def _evaluate_options(self, question: WizardQuestion, cursor: int) -> Iterator[Previews]:
-        decision, rows = question.decision, {}
-        if decision is None or not question.choices:
-            yield Previews(is_complete=True)
-            return
-        nearest = sorted(range(len(question.choices)), key=lambda position: abs(position - cursor))
-        for position in nearest[:_MAX_PREVIEWED_OPTIONS]:
-            value = get_value_after_choice(question, question.choices[position])
-            rows[position] = self._session.preview(decision, value, question.pool)
-            yield Previews(dict(rows))
-        if question.kind in (QuestionKind.ENTRY, QuestionKind.MANY):
-            yield Previews(rows, is_complete=True)
-            return
-        advice = self._session.advise(decision, question.pool)
-        yield Previews(rows, advice, find_recommended(question, advice), is_complete=True)
+
+def iter_previews(session: Session, question: WizardQuestion, cursor: int) -> Iterator[Previews]:
+    """Yield the previews so far after each option, and at last with the recommendation."""
+    decision, rows = question.decision, {}
+    if decision is None or not question.choices:
+        yield Previews(is_complete=True)
+        return
+    nearest = sorted(range(len(question.choices)), key=lambda position: abs(position - cursor))
+    for position in nearest[:_MAX_PREVIEWED_OPTIONS]:
+        value = get_value_after_choice(question, question.choices[position])
+        rows[position] = session.preview(decision, value, question.pool)
+        yield Previews(dict(rows))
+    if question.kind in (QuestionKind.ENTRY, QuestionKind.MANY):
+        yield Previews(rows, is_complete=True)
+        return
+    advice = session.advise(decision, question.pool)
+    yield Previews(rows, advice, _find_recommended(question, advice), is_complete=True)
 
 
-def find_recommended(question: WizardQuestion, advice: Advice) -> int | None:
+def _find_recommended(question: WizardQuestion, advice: Advice) -> int | None:
     """Return the position of the recommended option among the question's choices."""
     if advice.recommendation is None:
         return None

@@ -7,6 +7,7 @@ import os
 import re
 import select
 import signal
+import statistics
 import struct
 import subprocess
 import sys
@@ -29,16 +30,18 @@ WIZARD = ("-m", "advisor", "ha-kops")
 
 _UP, _DOWN = b"\x1b[A", b"\x1b[B"
 _BARE_PAINTED = b"ready"
-WIZARD_PAINTED = b"Frankfurt"
-"""An answer to the first question: no frame without it counts."""
+WIZARD_PAINTED = b"m6i.2xlarge"
+"""The worker nodes in the picture: no frame without them counts."""
 
 
+_QUESTIONS = (b"/control plane node count\r", b"/NAT gateways\r", b"/CNI plugin\r")
+"""The keys that open questions whose options change the picture."""
 TO_NUMBER_OF_NODES = b"/minimum node count\r"
-_PANEL = re.compile(rb"\x1b\[(?:[4-9]|[12]\d|3[0-6]);(?:8[5-9]|9\d|1[01]\d)H")
-"""The cursor goes into the panel at the right, to write figures."""
+_PICTURE = re.compile(rb"Total")
+"""The last line of the picture, which is painted after the table."""
 
 MOST_FIRST_PAINT = 2.5
-MOST_PANEL_MILLISECONDS = 60.0
+MOST_REPAINT_MILLISECONDS = 60.0
 REST_SECONDS = 5.0
 MOST_IDLE_PERCENT = 1.0
 
@@ -159,10 +162,16 @@ def measure(home: Path) -> list[Measurement]:
         )
         for name, times in (first | keys).items()
     ]
-    panel, idle = _answers(home)
+    repaints = _move_cursor(home)
+    answers, idle = _answers(home)
     return [
         *found,
-        Measurement("key to repainted panel", panel, most=MOST_PANEL_MILLISECONDS),
+        Measurement(
+            "key to repainted table and picture, p95",
+            (statistics.quantiles(repaints, n=20)[-1],),
+            most=MOST_REPAINT_MILLISECONDS,
+        ),
+        Measurement("answer to repainted picture", answers, most=MOST_REPAINT_MILLISECONDS),
         Measurement("processor at rest", (idle,), most=MOST_IDLE_PERCENT, unit="%"),
     ]
 
@@ -183,8 +192,23 @@ def _keys(arguments: tuple[str, ...], text: bytes, home: Path) -> tuple[float, .
     return tuple(found)
 
 
+def _move_cursor(home: Path) -> list[float]:
+    """Milliseconds from each move of the cursor to the picture of that option."""
+    times = []
+    with screen(WIZARD, home) as shown:
+        shown.painted(WIZARD_PAINTED)
+        for keys in _QUESTIONS:
+            for key in keys:
+                shown.settle()
+                shown.press(bytes((key,)))
+            for number in range(KEYS):
+                shown.settle()
+                times.append(shown.until(_UP if number % 2 else _DOWN, _PICTURE) * 1000)
+    return times
+
+
 def _answers(home: Path) -> tuple[tuple[float, ...], float]:
-    """Milliseconds from an answer to the panel with its figures; then the percentage at rest."""
+    """Milliseconds from an answer to the picture with its cost; then the percentage at rest."""
     found = []
     with screen(WIZARD, home) as shown:
         shown.painted(WIZARD_PAINTED)
@@ -193,7 +217,7 @@ def _answers(home: Path) -> tuple[tuple[float, ...], float]:
             shown.press(bytes((key,)))
             shown.settle()
         for number in range(KEYS):
-            found.append(shown.until(b"-" if number % 2 else b"+", _PANEL) * 1000)
+            found.append(shown.until(b"-" if number % 2 else b"+", _PICTURE) * 1000)
             shown.settle()
         before = shown.busy_seconds()
         time.sleep(REST_SECONDS)

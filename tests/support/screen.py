@@ -15,6 +15,7 @@ from textual.pilot import Pilot
 _STEP_SECONDS = 0.04
 """Longer than the pause after which a change is drawn."""
 _MOST_STEPS = 100
+_COMPARING = "Comparing the options"
 
 
 def screen_text(app: App[Any]) -> str:
@@ -37,7 +38,7 @@ async def settled(pilot: Pilot[Any]) -> str:
     for _ in range(_MOST_STEPS):
         await pilot.pause(_STEP_SECONDS)
         text = screen_text(pilot.app)
-        same = same + 1 if text == before else 0
+        same = same + 1 if text == before and _COMPARING not in text else 0
         if same == 2:
             break
         before = text

@@ -10,7 +10,7 @@ import pytest
 from textual import events
 from textual.events import Key
 from textual.pilot import Pilot
-from textual.widgets import Digits
+from textual.widgets import OptionList
 
 from advisor import presets
 from advisor.decisions import STEPS, Step
@@ -57,21 +57,8 @@ async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
         assert after < before
         text = screen_text(app)
         assert "not saved" in text
-        figure = shown(app).query_one("#dollars", Digits).value
-        assert figure == f"${after.quantize(Decimal(1)):,}"
-        assert "All zones leave through one" in text
-        assert f"-${(before - after).quantize(Decimal(1))}/month" in text
-
-
-async def test_options_show_what_they_would_change(wizard: Wizard) -> None:
-    app = wizard("eks-standard")
-    async with app.run_test(size=WIDE) as pilot:
-        await at(pilot, app, Step.NETWORK, "nat")
-        await until(pilot, lambda text: "1 finding" in _beside(text, "○ Single NAT gateway"))
-        lines = screen_text(app).splitlines()
-        assert "/month" in _beside(screen_text(app), "○ Single NAT gateway")
-        assert any("current answer" in line for line in lines)
-        assert shown(app).work.is_saved, "looking changes nothing"
+        assert f"${after.quantize(Decimal(1)):,}/month" in text
+        assert "Findings ▲1" in text
 
 
 async def test_undo_and_redo(wizard: Wizard) -> None:
@@ -110,9 +97,9 @@ async def test_an_assumed_answer_is_marked_until_somebody_confirms_it(
     design = paths.replace(presets.load("ha-kops"), {"origin": origin})
     app = AdvisorApp(opening(None, source=LoadedDesign(InputKind.PRESET, design, None)))
     async with app.run_test(size=WIDE) as pilot:
-        assert "assumed, Enter to confirm" in screen_text(app)
+        assert "Assumed, Enter to confirm" in screen_text(app)
         await pilot.press("enter")
-        assert "current answer" in await until(pilot, lambda text: "Enter to confirm" not in text)
+        assert "Enter to confirm" not in await until(pilot, lambda text: "to confirm" not in text)
         assert not shown(app).work.design.origin.assumed
 
 
@@ -127,20 +114,20 @@ async def test_a_digit_shows_the_option_in_that_place_and_answers_nothing(wizard
 
 
 @pytest.mark.slow
-async def test_enter_alone_goes_on_from_lists_pools_and_notes(wizard: Wizard) -> None:
+async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         screen = shown(app)
         for step, key, keys in (
-            (Step.WHERE, "region", ["enter", "enter"]),
+            (Step.WHERE, "region", ["enter"]),
             (Step.NODES, "pools", ["enter"]),
-            (Step.REVIEW, "one-way-doors", ["enter"]),
+            (Step.WHAT_FOR, "pods", ["enter"]),
+            (Step.NETWORK, "vpc", ["enter"]),
         ):
             await at(pilot, app, step, key)
             await pilot.press(*keys)
             await pilot.pause()
-            assert current(app) != key or screen.look.view == "export"
-        assert screen.look.view == "export"
+            assert current(app) != key
         assert screen.work.is_saved
 
 
@@ -168,7 +155,8 @@ async def test_a_number_shows_what_it_would_change_while_it_is_typed(wizard: Wiz
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.NODES, "pool-min@workers")
         await pilot.press("9")
-        await until(pilot, lambda text: "/month" in text.partition("+ 7 nodes")[2].split("│")[0])
+        text = await until(pilot, lambda text: "Preview: 9 nodes" in text)
+        assert re.search(r"9 nodes: \$[\d,]+/month \(\+\$", text)
         assert shown(app).work.is_saved
 
 
@@ -202,7 +190,6 @@ async def test_what_the_model_refuses_is_said_in_place(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         shown(app).action_more()
         await at(pilot, app, Step.NETWORK, "vpc-range")
-        await pilot.press("enter")
         type_text(app, "10.0.0.1/16")
         await pilot.press("enter")
         text = screen_text(app)
@@ -214,7 +201,7 @@ async def test_what_the_model_refuses_is_said_in_place(wizard: Wizard) -> None:
 async def test_several_zones_are_switched_one_by_one(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        await at(pilot, app, Step.WHERE, "zones")
+        shown(app).open_question("zones")
         await pilot.press("space")
         await settled(pilot)
         zones = shown(app).work.design.placement.zones
@@ -227,11 +214,11 @@ async def test_a_long_list_is_filtered_and_chosen_from(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.WHERE, "region")
-        await pilot.press("enter")
+        await pilot.press("right")
         type_text(app, "irel")
         text = await settled(pilot)
         assert "eu-west-1 (Ireland)" in text
-        assert "eu-north-1" not in text
+        assert len(app.screen.query_one(OptionList).options) == 1
         await pilot.press("enter")
         await settled(pilot)
         assert shown(app).work.design.placement.region == "eu-west-1"
@@ -244,7 +231,7 @@ async def test_etcd_topology_is_visible_on_eks(wizard: Wizard) -> None:
         await pilot.press("right_square_bracket")
         text = await settled(pilot)
         assert "● Managed by AWS" in text
-        assert "○ Stacked (switches to kops)" in text
+        assert re.search("○ Stacked .* Switches to kops", text)
 
 
 async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizard) -> None:
@@ -295,15 +282,19 @@ async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> 
 async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        lines = screen_text(app).splitlines()
+        lines = (await settled(pilot)).splitlines()
         y = next(i for i, line in enumerate(lines) if "○ Staging" in line)
+        await pilot.click(offset=(lines[y].index("Staging"), y))
+        lines = (await settled(pilot)).splitlines()
+        assert shown(app).work.is_saved, "the first click only previews"
+        y = next(i for i, line in enumerate(lines) if "▸ ○ Staging" in line)
         await pilot.click(offset=(lines[y].index("Staging"), y))
         assert shown(app).work.design.goals.environment == "staging"
         lines = (await settled(pilot)).splitlines()
-        y = next(i for i, line in enumerate(lines) if "Maximum pod count" in line)
-        await pilot.click(offset=(lines[y].index("Maximum pod"), y))
+        y = next(i for i, line in enumerate(lines) if "Availability target" in line)
+        await pilot.click(offset=(lines[y].index("Availability target"), y))
         await pilot.pause()
-        assert current(app) == "pods"
+        assert current(app) == "availability-target"
         await pilot.click(offset=(lines[1].index("Topology") + 2, 1))
         assert "VPC 10.0.0.0/16" in await settled(pilot)
 
@@ -314,23 +305,16 @@ async def test_plus_and_minus_move_a_number_and_show_what_that_costs(wizard: Wiz
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.NODES, "pool-min@workers")
         lines = (
-            await until(pilot, lambda text: "$" in text.partition("+ 7 nodes")[2])
+            await until(pilot, lambda text: "+$" in text.partition("+ 7 nodes")[2])
         ).splitlines()
         more = next(line for line in lines if "+ 7 nodes" in line)
-        assert "/month" in more
+        assert "+$" in more
         await pilot.press("plus")
         await settled(pilot)
         assert shown(app).work.design.nodes.pools[0].min == 7
         await pilot.press("minus", "minus")
         await settled(pilot)
         assert shown(app).work.design.nodes.pools[0].min < 7
-
-
-def _beside(text: str, option: str) -> str:
-    """The line of an option and the one below, where its effect stands."""
-    lines = text.splitlines()
-    here = next((i for i, line in enumerate(lines) if option in line), None)
-    return "" if here is None else " ".join(lines[here : here + 2])
 
 
 async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizard) -> None:
@@ -363,11 +347,12 @@ async def test_enter_leads_from_the_first_question_to_the_export(wizard: Wizard)
 async def test_steps_are_not_cut_where_they_have_room(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
+        await pilot.press("left")
         for size in (WIDE, (80, 24)):
             await pilot.resize_terminal(*size)
             text = await settled(pilot)
             for step in STEPS:
-                assert re.search(rf"^ \S {step.title}\s", text, re.MULTILINE), (step.title, size)
+                assert re.search(rf"^│ . {step.title}\s", text, re.MULTILINE), (step.title, size)
 
 
 async def test_the_way_to_a_newer_kubernetes_is_a_key_away(wizard: Wizard) -> None:

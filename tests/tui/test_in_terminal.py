@@ -36,8 +36,8 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
 
 def test_a_kill_loses_at_most_the_last_second(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal((*WIZARD, "dev"), tmp_path) as shown:
-        shown.shows("Prices differ by up to a third")
-        shown.press("]", "Up", "Enter")
+        shown.shows("Architecture")
+        shown.press("1", "Enter")
         shown.shows("not saved")
         time.sleep(1)
         shown.kill()

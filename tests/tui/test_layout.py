@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from functools import partial
 
 import pytest
 from hypothesis import given
@@ -12,7 +11,7 @@ from hypothesis import strategies as st
 
 from advisor import cost, decisions, plan, presets
 from advisor.catalog import bundled
-from advisor.decisions import Step, StepInfo
+from advisor.decisions import Step
 from advisor.report.cost_estimate import count_stale_lines
 from advisor.tui.answers import InvalidAnswerError, get_value_after_choice, parse_typed_answer
 from advisor.tui.field_lookup import locate_question
@@ -21,14 +20,11 @@ from advisor.tui.node_groups import (
     build_node_group_action_changes,
     find_unused_node_group_name,
 )
-from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
+from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.screens.start import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
-from advisor.tui.widgets.frame import make_step_header_renderer
-from advisor.tui.widgets.question_card import CardState, lay_out_card
-from advisor.tui.widgets.topology import render_topology_diagram
 
 CATALOG = bundled()
 DESIGNS = {name: presets.load(name) for name in presets.names()}
@@ -48,20 +44,6 @@ def every_question(preset: str) -> list[WizardQuestion]:
     ]
 
 
-@pytest.mark.parametrize("info", decisions.STEPS, ids=lambda info: info.title)
-@pytest.mark.parametrize("width", [36, 54, 56, 96])
-def test_the_head_of_a_step_is_never_cut(info: StepInfo, width: int) -> None:
-    for tight in (True, False):
-        drawn = make_step_header_renderer(
-            "13/13", info.title, info.intro, tight=partial(bool, tight)
-        )(width)
-        lines = drawn.plain.split("\n")
-        assert len(lines) <= (1 if tight else 2)
-        assert info.title in lines[0]
-        assert len(lines[0]) <= width
-        assert tight or width < 54 or info.intro in drawn.plain
-
-
 @pytest.mark.parametrize("preset", presets.names())
 @pytest.mark.parametrize("width", [58, 78, 118])
 def test_the_head_of_the_bill_is_never_cut(preset: str, width: int) -> None:
@@ -76,30 +58,6 @@ def test_the_head_of_the_bill_is_never_cut(preset: str, width: int) -> None:
     assert ("outdated" in drawn) == (count_stale_lines(bill, today) > 0)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("preset", presets.names())
-@pytest.mark.parametrize("width", [36, 54, 96])
-def test_no_line_of_a_question_is_wider_than_its_card(preset: str, width: int) -> None:
-    for each in every_question(preset):
-        effects = dict.fromkeys(range(len(each.choices)), "-$1,234/month · downtime +4.8 min/yr")
-        for state in (
-            CardState(),
-            CardState(active=True, roomy=True, effects=effects, problem="too much " * 9),
-        ):
-            layout = lay_out_card(each, state, width)
-            wide = [line.plain for line in layout.lines if line.cell_length > width]
-            assert not wide, (each.key, wide)
-            assert len(layout.lines) == len(layout.choices)
-
-
-@pytest.mark.parametrize("preset", presets.names())
-def test_every_choice_can_be_reached_with_the_mouse(preset: str) -> None:
-    for each in every_question(preset):
-        if each.kind in (QuestionKind.ONE, QuestionKind.MANY, QuestionKind.POOLS):
-            owners = lay_out_card(each, CardState(active=True), 60).choices
-            assert set(range(len(each.choices))) <= set(owners), each.key
-
-
 @pytest.mark.parametrize("preset", presets.names())
 def test_every_question_that_applies_is_shown_in_its_step(preset: str) -> None:
     design = DESIGNS[preset]
@@ -107,20 +65,10 @@ def test_every_question_that_applies_is_shown_in_its_step(preset: str) -> None:
     first = design.nodes.pools[0].name
     expected = {
         each.id
-        for each in decisions.list_offered_decisions(design)
+        for each in decisions.list_wizard_decisions(design)
         if not each.pool or decisions.applies_to(each, design, first)
     }
     assert shown == expected
-
-
-@pytest.mark.parametrize("preset", presets.names())
-@pytest.mark.parametrize("width", [56, 78, 120])
-def test_the_picture_of_a_plan_has_straight_edges(preset: str, width: int) -> None:
-    design = DESIGNS[preset]
-    lines = render_topology_diagram(design, plan.build(design, bundled()), width).plain.split("\n")
-    assert {len(line) for line in lines} == {width}
-    machines = [line for line in lines if "▪" in line]
-    assert machines
 
 
 def test_one_of_many_is_switched_and_the_others_stay() -> None:

@@ -12,7 +12,6 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 from textual.widgets import Input
 
-from advisor.decisions import Step
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
 from tests.support.screen import settled, until
@@ -24,20 +23,19 @@ SMALL, USUAL = (80, 24), (120, 40)
 
 @pytest.fixture(autouse=True)
 def _still(monkeypatch: pytest.MonkeyPatch) -> None:
-    """No blinking cursor, and no effects that come a moment later."""
+    """No blinking cursor."""
     monkeypatch.setattr(Input, "cursor_blink", False)
-    monkeypatch.setattr("advisor.tui.previews.AnswerPreviews.start", lambda *_: None)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
-async def test_every_step(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
-    app = wizard("2016-true-ha")
+async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
+    app = wizard("ha-kops", short_path=True)
     async with app.run_test(size=size) as pilot:
         assert isinstance(app.screen, DesignScreen)
-        for step in Step:
-            app.screen.go_to(step)
-            assert await settled(pilot) == screens(name=step.value), step
+        for question in ("zone-count", "control-plane-count", "etcd-topology", "nat", "vpc"):
+            app.screen.open_question(question)
+            assert await settled(pilot) == screens(name=question), question
 
 
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
@@ -72,13 +70,13 @@ async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
         before = await settled(pilot)
         await pilot.resize_terminal(80, 24)
         narrow = await settled(pilot)
-        assert "/month   Downtime" in narrow, "the panel has become a line"
+        assert "/month   ✓ Survive an AZ outage: met" in narrow, "the panel has become a line"
         await pilot.resize_terminal(64, 20)
-        assert "What the cluster is used for." in await settled(pilot)
+        assert "● Production" in await settled(pilot)
         await pilot.resize_terminal(40, 12)
         tiny = await settled(pilot)
         assert "needs at least 60 x 16" in tiny
-        assert "What the cluster" not in tiny
+        assert "Production" not in tiny
         await pilot.resize_terminal(*USUAL)
         assert await settled(pilot) == before
         await pilot.press("3", "space")

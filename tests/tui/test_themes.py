@@ -19,7 +19,7 @@ LEAST, LEAST_IDLE = 4.5, 3.0
 STATES = {
     "start": (None, ()),
     "form": (None, ("enter",)),
-    "decide": ("2016-true-ha", ("right_square_bracket",)),
+    "decide": ("ha-kops", ("right_square_bracket", "tab", "up", "z")),
     "steps": ("2016-true-ha", ("left", "down")),
     "findings": ("2016-true-ha", ("f",)),
     "bill": ("ha-kops", ("b", "down")),

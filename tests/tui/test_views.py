@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -128,35 +129,33 @@ async def test_a_zone_is_lost_on_purpose_and_comes_back(wizard: Wizard) -> None:
         text = await until(pilot, lambda text: "down at peak load" in text)
         assert "AZ eu-central-1a down at peak load" in text
         assert "✓ Healthy: API" in text
-        assert "✖ eu-central-1a" in text
+        assert "1a down ─" in text
         await pilot.press("escape")
         text = await until(pilot, lambda text: "down at peak load" not in text)
-        assert "Simulate failure: z AZ" in text
+        assert re.search(r"z AZ down +✓ survives", text)
 
 
 @pytest.mark.slow
-async def test_the_availability_view_lists_causes_and_contracts(wizard: Wizard) -> None:
+async def test_the_availability_view_leads_with_scenarios(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("a")
         text = await settled(pilot)
         assert "Workload downtime" in text
-        assert "Region outage" in text
-        assert "Evidence: assumed" in text
+        assert text.index("An AZ is down (required)") < text.index("Workload downtime")
+        assert "from assumed failure rates" in text
+        assert not re.search(r"99\.\d+%|[Tt]arget", text)
 
 
 async def test_the_topology_puts_zones_side_by_side(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("t")
-        await pilot.pause()
-        lines = screen_text(app).splitlines()
+        lines = (await settled(pilot)).splitlines()
         zones = next(line for line in lines if "eu-central-1a" in line)
         assert "eu-central-1b" in zones
         assert "eu-central-1c" in zones
-        assert (
-            sum(line.count("NAT gateway") for line in lines if "Simulate failure" not in line) == 3
-        )
+        assert next(line for line in lines if line.strip().startswith("NAT ")).count("■") == 3
 
 
 async def test_the_export_is_previewed_with_its_gaps_and_written(

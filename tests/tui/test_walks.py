@@ -93,7 +93,7 @@ def start(wizard, catalog, rules):
         )
         async with app.run_test(size=(80, 24)) as pilot:
             user = User(pilot)
-            await user.press("", then="1/7  Region and AZs")
+            await user.press("", then="Requirements 1/")
             yield user
 
     return run
@@ -179,17 +179,16 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
 
 async def test_one_key_shows_the_rest_of_the_questions(start):
     async with start("ha-kops") as user:
-        screen = await user.press("m", then="2/13  Region and AZs")
-        assert "Multi-region strategy" in screen
-        assert "e Export" in screen
-        assert "Multi-region strategy" not in await user.press("m", then="1/7")
+        await user.press("] end", then="Multi-region strategy")  # among those that are hidden
+        await user.press("m home", then="Region and AZs 1/5")
+        await user.press("m", then="Region and AZs 1/2")
 
 
 async def test_search_and_enter_lead_to_each_findings_own_field(start):
     changes = {"network.vpc_id": VPC, "provisioner.state_store": "s3://acme-state"}
     async with start("ha-kops", changes) as user:
         await user.find("NET-044", then="but lists no subnets")
-        await user.press("enter", then="Enter: edit the subnets")
+        await user.press("enter", then="⏎ edit")
         await user.find("STO-016", then="Bucket names are global")
         await user.press("enter", then="bucket that publishes")
 
@@ -241,7 +240,7 @@ async def test_an_invalid_edit_changes_nothing(start, editor):
     editor("mesh: {verison: '1.28'}")
     async with start("ha-kops") as user:
         assert "verison" in await user.press("E", then="The edited design is invalid.")
-        await user.press("d", then="1/7")
+        await user.press("d", then="Requirements 1/")
         assert user.design == presets.load("ha-kops")
 
 

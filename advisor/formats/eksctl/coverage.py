@@ -43,6 +43,7 @@ from advisor.formats.eksctl.coverage_network import build_network_coverage
 from advisor.formats.eksctl.coverage_nodes import build_node_coverage
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.storage_class import storage_class_coverage
+from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import (
     ControlPlaneTier,
@@ -305,7 +306,7 @@ def build_operations_coverage(draft: EksctlExportContext) -> CoverageTable:
         **_build_security_coverage(draft),
         "observability.log_retention_days": lambda field: _assess_log_retention(field, draft),
         "addons.metrics_server": expressed(format_addon_path("metrics-server")),
-        **_build_upgrade_coverage(),
+        **_build_upgrade_coverage(draft),
     }
 
 
@@ -406,10 +407,11 @@ def _assess_log_retention(field: Field, draft: EksctlExportContext) -> Verdict:
     )
 
 
-def _build_upgrade_coverage() -> CoverageTable:
+def _build_upgrade_coverage(draft: EksctlExportContext) -> CoverageTable:
+    is_chosen = not is_assumed(draft.design.origin.assumed, "upgrades.nodes")
     return {
         "upgrades.nodes": only_when(
-            lambda way: way == NodeUpgrade.ROLLING_UPDATE,
+            lambda way: is_chosen and way == NodeUpgrade.ROLLING_UPDATE,
             not_expressible(
                 "rolling-update is a kops command; use `eksctl upgrade nodegroup` to replace nodes"
             ),

@@ -113,7 +113,7 @@ class OptionTable:
     def _render_label(self, position: int, choice: QuestionChoice) -> Content:
         star = f" {RECOMMENDED}" if position == self._previews.recommended else ""
         label = Content(choice.short_label)
-        room = max(20, self._width * 3 // 10)
+        room = max(20, self._width * 3 // 10, min(48, self._width - 70))
         if label.cell_length > room:
             label = label.split(" (")[0].truncate(room + 4, ellipsis=True)
         return Content.assemble(
@@ -181,7 +181,10 @@ class OptionTable:
             return
         highest = max(costs.values())
         bars = {
-            at: Content.styled("━" * round(length * usd / highest), "$primary" if self._rows[at].is_current else FRAME)
+            at: Content.styled(
+                "━" * round(length * usd / highest),
+                "$primary" if self._rows[at].is_current else FRAME,
+            )
             for at, usd in costs.items()
         }
         self._columns.append(_Column("", bars))

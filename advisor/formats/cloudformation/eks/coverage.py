@@ -42,6 +42,7 @@ from advisor.formats.eks.logical_ids import API_CIDRS, VERSION, get_addon_logica
 from advisor.formats.eks.resource_selection import needs_oidc_provider
 from advisor.formats.export_draft import ExportDraft
 from advisor.formats.storage_class import storage_class_coverage
+from advisor.model.assumed_fields import is_assumed
 from advisor.model.vocabulary import (
     ControlPlaneTier,
     Interruption,
@@ -236,7 +237,7 @@ def build_operations_coverage(draft: ExportDraft) -> CoverageTable:
         **_assess_identity(draft),
         **_assess_security(draft),
         "observability.log_retention_days": lambda field: _assess_log_retention(field, draft),
-        **_assess_upgrades(),
+        **_assess_upgrades(draft),
     }
 
 
@@ -329,10 +330,11 @@ def _assess_log_retention(field: Field, draft: ExportDraft) -> Verdict:
     )
 
 
-def _assess_upgrades() -> CoverageTable:
+def _assess_upgrades(draft: ExportDraft) -> CoverageTable:
+    is_chosen = not is_assumed(draft.design.origin.assumed, "upgrades.nodes")
     return {
         "upgrades.nodes": only_when(
-            lambda way: way == NodeUpgrade.ROLLING_UPDATE,
+            lambda way: is_chosen and way == NodeUpgrade.ROLLING_UPDATE,
             not_expressible(
                 "rolling-update is a kops command; EKS replaces only the nodes of managed node "
                 "groups; see the operating notes for self-managed nodes"

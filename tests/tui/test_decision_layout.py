@@ -1,0 +1,116 @@
+"""The text of the decision pane with the real rules, without an app."""
+
+import re
+
+import pytest
+
+from advisor import decisions, presets
+from advisor.evaluate import evaluate
+from advisor.rules import RuleBook
+from advisor.session import Session
+from advisor.tui.decision.layout import DecisionLayout
+from advisor.tui.decision.state import DecisionState
+from advisor.tui.previews import iter_previews
+from advisor.tui.questions import build_question
+from advisor.tui.shortlists import shorten_option_list
+from tests.tui.conftest import TODAY
+
+SMALL, USUAL = (76, 12), (116, 18)
+"""The room within the pane's border on terminals of 80x24 and 120x40."""
+MAIN_QUESTIONS = (
+    *("zone-count", "control-plane", "tool", "control-plane-count", "etcd-topology"),
+    *("nat", "cni", "load-balancer", "ingress", "pool-types"),
+)
+
+
+@pytest.fixture(scope="module")
+def ask(catalog):
+    """Return a question of a preset with its evaluated options."""
+    rules = RuleBook.bundled(catalog)
+    sessions = {}
+
+    def run(preset, decision_id):
+        if preset not in sessions:
+            sessions[preset] = Session(
+                presets.load(preset), lambda design: evaluate(design, catalog, rules, TODAY)
+            )
+        session = sessions[preset]
+        offered = {each.id: each for each in decisions.list_wizard_decisions(session.design)}
+        decision = offered[decision_id]
+        pool = "workers" if decision.pool else None
+        question = build_question(decision, session.design, catalog, pool, None)
+        question = shorten_option_list(question, session, catalog)
+        *_, previews = iter_previews(session, question, 0)
+        return question, previews
+
+    return run
+
+
+def lay_out(asked, size, cursor=0):
+    question, previews = asked
+    state = DecisionState(cursor, previews)
+    return DecisionLayout(question, state, *size).draw(state)
+
+
+def read_row(lines, asked, label):
+    position = next(at for at, choice in enumerate(asked[0].choices) if label in choice.label)
+    return " ".join(" ".join(line.text.plain for line in lines if line.option == position).split())
+
+
+@pytest.mark.parametrize("size", [SMALL, USUAL], ids=["80x24", "120x40"])
+@pytest.mark.parametrize("decision_id", MAIN_QUESTIONS)
+def test_all_options_and_the_whole_reason_are_visible(ask, decision_id, size):
+    question, previews = asked = ask("ha-kops", decision_id)
+    lines = lay_out(asked, size)
+    assert {line.option for line in lines} - {None} == set(range(len(question.choices)))
+    recommendation = previews.advice.recommendation
+    text = " ".join(" ".join(line.text.plain for line in lines).split())
+    assert recommendation.reason in text
+    starred = [line.option for line in lines if "★" in line.text.plain]
+    assert starred == [None, previews.recommended]
+
+
+@pytest.mark.parametrize("size", [(56, 4), (56, 10), SMALL, USUAL, (164, 23)])
+@pytest.mark.parametrize("decision_id", ["zone-count", "nat", "cni", "zones", "pool-min"])
+def test_the_pane_fits_and_keeps_its_height_while_the_cursor_moves(ask, decision_id, size):
+    asked = ask("eks-standard", decision_id)
+    drawn = [lay_out(asked, size, cursor) for cursor in range(len(asked[0].choices))]
+    assert len({len(lines) for lines in drawn}) == 1
+    for cursor, lines in enumerate(drawn):
+        assert len(lines) <= size[1]
+        assert max(line.text.cell_length for line in lines) <= size[0]
+        assert cursor in {line.option for line in lines}
+
+
+def test_a_row_has_the_cost_its_change_the_scenario_and_the_problem(ask):
+    asked = ask("ha-kops", "control-plane-count")
+    row = read_row(lay_out(asked, SMALL), asked, "1 node")
+    assert re.match(r"▸ ○ 1 node \$[\d,]+ -\$\d+ ✖ API down ✖ etcd needs three members", row)
+    assert "✓ survives" in read_row(lay_out(asked, SMALL), asked, "3 nodes")
+
+
+def test_the_details_name_the_dependent_changes(ask):
+    text = "\n".join(
+        line.text.plain for line in lay_out(ask("ha-kops", "control-plane-count"), USUAL)
+    )
+    assert "Also changes  etcd member count: 3 members → 1 member" in text
+
+
+def test_an_option_with_unpriced_charges_shows_no_saving(ask):
+    asked = ask("eks-standard", "nat")
+    row = read_row(lay_out(asked, USUAL), asked, "Existing egress route")
+    assert re.search(r"\$[\d,]+\+ \+ usage", row)
+    assert "-$" not in row
+
+
+def test_instance_types_show_their_size_price_and_node_count(ask):
+    asked = ask("ha-kops", "pool-types")
+    assert "m6i.2xlarge 8 32 $0.460 6 $" in read_row(lay_out(asked, SMALL), asked, "m6i.2xlarge")
+
+
+def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
+    question, previews = asked = ask("dev", "region")
+    assert len(previews.rows) == len(question.choices)
+    lines = lay_out(asked, SMALL, cursor=len(question.choices) - 1)
+    assert re.match(r"▸ ○ us-west-2 \(Oregon\) \$\d+ -\$\d+", read_row(lines, asked, "us-west-2"))
+    assert re.fullmatch(r" +↑ \d+ more", lines[-1].text.plain)

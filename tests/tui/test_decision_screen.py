@@ -1,0 +1,115 @@
+"""The decision screen as a user meets it: previews, the recommendation and typed answers."""
+
+import re
+
+import pytest
+from textual import events
+
+from advisor import presets
+from advisor.inputs import InputKind, LoadedDesign
+from advisor.model import paths
+from advisor.tui.widgets.question_pane import QuestionPane
+from tests.support.screen import settled, until
+
+USUAL, SMALL = (120, 40), (80, 24)
+VPC = "vpc-0a1b2c3d4e5f60718"
+
+
+def load_changed(preset, changes):
+    return LoadedDesign(InputKind.PRESET, paths.replace(presets.load(preset), changes), None)
+
+
+def get_question_key(app):
+    return app.screen.query_one(QuestionPane).current.key
+
+
+async def test_the_picture_and_the_requirements_follow_the_cursor(wizard):
+    app = wizard(source=load_changed("ha-kops", {"goals.monthly_budget_usd": 2300}))
+    async with app.run_test(size=USUAL) as pilot:
+        app.screen.open_question("control-plane-count")
+        text = await settled(pilot)
+        assert re.search(r"✖ Budget \$2,300 .* missed", text)
+        assert re.search(r"✓ Survive an AZ outage +met", text)
+        await pilot.press("up")
+        text = await until(pilot, lambda text: "Preview: 1 node" in text)
+        assert re.search(r"Control plane.*■.*□ removed.*□ removed.* -\d+", text)
+        assert re.search(r"✓ Budget \$2,300 .* met", text)
+        assert re.search(r"✖ Survive an AZ outage +missed", text)
+        await pilot.press("z")
+        assert "✖ API  Down" in await until(pilot, lambda text: "is down ─" in text)
+        await pilot.press("down")
+        assert "✓ API  Unaffected" in await until(pilot, lambda text: "Preview" not in text)
+        await pilot.press("escape")
+        assert "is down ─" not in await settled(pilot)
+        assert app.work.is_saved
+
+
+async def test_the_requirements_are_visible_in_every_view_of_a_small_terminal(wizard):
+    app = wizard(source=load_changed("ha-kops", {"goals.monthly_budget_usd": 1500}))
+    async with app.run_test(size=SMALL) as pilot:
+        for key in "fd":
+            await pilot.press(key)
+            text = await until(pilot, lambda text: "Budget" in text)
+            assert "✖ Budget $1,500: missed   ✓ Survive an AZ outage: met" in text
+
+
+async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_design(wizard):
+    app = wizard()
+    async with app.run_test(size=SMALL) as pilot:
+        app.screen.open_question("zone-count")
+        await pilot.press("1", "space")
+        assert "Recommended  3 AZs (press y)" in await settled(pilot)
+        assert len(app.work.design.placement.zones) == 1
+        await pilot.press("y")
+        assert app.work.design.nodes == presets.load("ha-kops").nodes
+        assert app.work.design.placement == presets.load("ha-kops").placement
+        assert get_question_key(app) != "zone-count"
+
+
+async def test_help_has_the_background_that_the_table_leaves_out(wizard):
+    app = wizard()
+    async with app.run_test(size=USUAL) as pilot:
+        app.screen.open_question("nat")
+        assert "How private nodes reach" not in await settled(pilot)
+        await pilot.press("question_mark")
+        assert "How private nodes reach" in await settled(pilot)
+
+
+@pytest.mark.parametrize("how", ["type", "paste", "paste after Esc"])
+async def test_a_text_question_takes_text_at_once(wizard, how):
+    app = wizard("eks-private")
+    async with app.run_test(size=SMALL) as pilot:
+        app.screen.open_question("vpc")
+        await pilot.press(*(["escape"] if how.endswith("Esc") else []))
+        await pilot.pause()
+        for event in (
+            [events.Key(key, key) for key in VPC] if how == "type" else [events.Paste(VPC)]
+        ):
+            app.post_message(event)
+        assert VPC in await until(pilot, lambda text: VPC in text)
+        await pilot.press("enter")
+        assert app.work.design.network.vpc_id == VPC
+        assert app.work.design.nodes == presets.load("eks-private").nodes
+
+
+async def test_navigation_keys_work_until_a_text_is_typed(wizard):
+    app = wizard()
+    async with app.run_test(size=SMALL) as pilot:
+        app.screen.open_question("vpc-range")
+        await pilot.press(*"10.1.0.0/16", "right_square_bracket", "backspace", "down")
+        assert app.work.design.network.vpc_cidr == "10.1.0.0/16"
+        app.screen.open_question("vpc-range")
+        await pilot.press("right_square_bracket")
+        assert app.screen.look.step == "ingress"
+
+
+async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
+    saved = store.save("prod", presets.load("eks-standard"))
+    app = wizard(source=LoadedDesign(InputKind.SAVED, saved.design, saved))
+    async with app.run_test(size=USUAL) as pilot:
+        app.screen.open_question("cpu-requests")
+        await pilot.press("8", "0", "enter")
+        assert "N Resize nodes" in await until(pilot, lambda text: "Resize nodes" in text)
+        assert app.work.design.nodes.pools[0].min == 6
+        await pilot.press("N")
+        assert app.work.design.nodes.pools[0].min > 6

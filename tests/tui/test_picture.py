@@ -1,0 +1,87 @@
+"""The architecture as text: what it shows of a design, a change and a failure, at any size."""
+
+import re
+
+import pytest
+
+from advisor import presets
+from advisor.model import paths
+from advisor.report.architecture import describe_architecture
+from advisor.report.architecture.zone_failure import mark_zone_failure
+from advisor.tui.picture import build_picture, render_picture
+
+
+@pytest.fixture
+def describe(judge):
+    return lambda preset, changes=None: describe_architecture(
+        judge(paths.replace(presets.load(preset), changes or {}))
+    )
+
+
+def draw(architecture, baseline=None, width=90, height=None, subject=""):
+    picture = build_picture(architecture, baseline)._replace(subject=subject)
+    return [line.plain for line in render_picture(picture, width, height)]
+
+
+def find_line(lines, label):
+    return next(line for line in lines if line.startswith(label))
+
+
+def read_boxes(line):
+    return [box.strip() for box in re.findall(r"[│┆]([^│┆]+)[│┆]", line)]
+
+
+@pytest.mark.parametrize("preset", presets.names())
+def test_the_picture_fits_its_pane_and_its_costs_add_up(describe, judge, preset):
+    architecture, other = describe(preset), describe("dev")
+    for width, height in ((38, 3), (56, 6), (76, 12), (110, 32)):
+        for baseline in (None, other):
+            lines = draw(architecture, baseline, width, height)
+            assert len(lines) <= height
+            assert max(map(len, lines)) <= width
+    *rows, total = (re.search(r" ([\d,]+)$", line) for line in draw(architecture))
+    amounts = [int(row[1].replace(",", "")) for row in rows if row]
+    assert total[1] == f"{round(judge(presets.load(preset)).bill.total):,}"
+    assert sum(amounts) == pytest.approx(int(total[1].replace(",", "")), abs=len(amounts) / 2)
+
+
+def test_instances_are_drawn_in_their_azs(describe):
+    lines = draw(describe("ha-kops"))
+    assert read_boxes(find_line(lines, "workers m6i.2xlarge")) == ["■ ■"] * 3
+    assert read_boxes(find_line(lines, "etcd stacked")) == ["■"] * 3
+    assert "NLB, internet-facing" in find_line(lines, "Ingress")
+
+
+def test_a_change_is_marked_in_words_with_its_cost(describe):
+    single = describe("eks-standard", {"network.nat.mode": "single"})
+    per_zone = describe("eks-standard")
+    removed = find_line(draw(single, per_zone), "NAT")
+    assert read_boxes(removed) == ["■", "□ removed", "□ removed"]
+    assert re.search(r" -\d+ +\d+$", removed)
+    assert read_boxes(find_line(draw(per_zone, single), "NAT")) == ["■", "■ +1", "■ +1"]
+
+
+def test_the_azs_of_another_region_are_not_additions(describe):
+    ireland = describe("dev", {"placement.region": "eu-west-1", "placement.zones": ["eu-west-1a"]})
+    lines = draw(ireland, describe("dev"))
+    assert lines[0].count("╭") == 1
+    assert "removed" not in "".join(lines)
+
+
+def test_a_large_node_group_is_drawn_as_a_number(describe):
+    sizes = {f"nodes.pools[0].{size}": 90 for size in ("min", "desired", "max")}
+    assert read_boxes(find_line(draw(describe("ha-kops", sizes)), "workers")) == ["■ 30"] * 3
+
+
+def test_a_low_pane_keeps_the_subject_of_the_question(describe):
+    assert not any(line.startswith("etcd") for line in draw(describe("ha-kops"), height=5))
+    assert find_line(draw(describe("ha-kops"), height=5, subject="etcd"), "etcd")
+
+
+def test_a_failed_az_shows_its_losses_and_the_outcome(describe, judge):
+    zone = "eu-central-1a"
+    result = judge(presets.load("dev")).scenarios.fail_zone(zone)
+    lines = draw(mark_zone_failure(describe("dev"), zone, result))
+    assert lines[0].startswith("✖ Workloads  Down")
+    assert lines[1].startswith("✖ API  Down")
+    assert set(read_boxes(find_line(lines, "workers"))[0].split()) == {"✖"}
