@@ -29,6 +29,7 @@ nav:
   - Home: index.md
   - Tutorial: tutorial.md
   - Guides:
+      - wizard.md
       - check.md
       - import.md
       - ci.md

@@ -22,17 +22,17 @@ from advisor import presets
 from advisor.errors import AdvisorError, ExitCode
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.tui import WizardContext, WizardResult
-from advisor.tui.base_app import (
+from advisor.tui.base_app import BaseApp
+from advisor.tui.hangup import watch_for_hangup
+from advisor.tui.messages import DesignWanted, JumpWanted
+from advisor.tui.open_design import OpenDesign
+from advisor.tui.small_terminal import (
     MIN_COLUMNS,
     MIN_ROWS,
     TOO_FLAT,
     TOO_NARROW,
-    BaseApp,
     is_action_allowed,
 )
-from advisor.tui.hangup import watch_for_hangup
-from advisor.tui.messages import DesignWanted, JumpWanted
-from advisor.tui.open_design import OpenDesign
 from advisor.tui.theme import ANSI_16_COLOR, DARK, THEMES, ReverseCursorLineFilter
 
 if TYPE_CHECKING:
@@ -421,7 +421,7 @@ class AdvisorApp(BaseApp[WizardResult]):
 
         yield from list_palette_commands(self, screen)
         if isinstance(screen, DesignScreen):
-            from advisor.tui.keys import list_inactive_view_commands
+            from advisor.tui.view_commands import list_inactive_view_commands
 
             yield from list_inactive_view_commands(screen)
 

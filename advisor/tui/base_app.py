@@ -1,4 +1,4 @@
-"""A Textual app base class that serializes key presses and handles crashes and small terminals.
+"""A Textual app base class that serializes key presses and records crashes.
 
 Textual sends all pending keys to the focused widget at once and resolves bindings only after they
 bubble back up. Under load, a digit typed after Tab would answer the previous question, so this
@@ -10,23 +10,20 @@ An unexpected exception exits the app and is made available to the caller of ``r
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from functools import partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from textual import events
 from textual.app import App
-from textual.content import Content
 from textual.dom import DOMNode
 from textual.message import Message
-from textual.screen import ModalScreen
 from textual.timer import Timer
-from textual.widget import Widget
 from textual.worker import WorkerFailed
 
 if TYPE_CHECKING:
-    from textual.screen import Screen
+    pass
 
 R = TypeVar("R")
 
@@ -123,55 +120,3 @@ class BaseApp(App[R]):
         if self.crash is not None:
             self._exit_renderables.clear()
         super()._print_error_renderables()
-
-
-# --- terminals that are too small ----------------------------------------------------------------
-
-MIN_COLUMNS: Final = 60
-MIN_ROWS: Final = 16
-
-TOO_NARROW: Final = "-tiny"
-TOO_FLAT: Final = "-flat"
-"""CSS classes that hide a screen's content when the terminal is too small."""
-
-_QUIT_ACTIONS: Final = frozenset({"leave", "quit", "interrupt"})
-_HELP_ACTIONS: Final = frozenset({"keys", "explain"})
-
-
-def is_terminal_too_small(screen: Screen[Any]) -> bool:
-    """Return whether the terminal is too small to show ``screen``."""
-    return screen.has_class(TOO_NARROW) or screen.has_class(TOO_FLAT)
-
-
-def update_focus_after_resize(screen: Screen[Any], focus: Callable[[], object]) -> None:
-    """After a resize, clear the focus if the content is hidden, or restore it if visible."""
-    if is_terminal_too_small(screen):
-        screen.set_focus(None)
-    elif screen.focused is None:
-        focus()
-
-
-def is_action_allowed(action: str, screen: Screen[Any]) -> bool:
-    """Return whether ``action`` may run. Only quit and help work while content is hidden.
-
-    Dialogs are drawn at any terminal size, so their actions are always allowed.
-    """
-    if not is_terminal_too_small(screen) or isinstance(screen, ModalScreen):
-        return True
-    name = action.partition("(")[0].rpartition(".")[2]
-    return name in _QUIT_ACTIONS | _HELP_ACTIONS
-
-
-class TooSmall(Widget):
-    """A notice that replaces the screen's content when the terminal is too small."""
-
-    ALLOW_SELECT = False
-
-    def render(self) -> Content:
-        """Render the current and required terminal size."""
-        width, height = self.app.size
-        return Content(
-            f"This terminal is {width} x {height}.\n"
-            f"k8s-advisor needs at least {MIN_COLUMNS} x {MIN_ROWS}.\n\n"
-            "Enlarge it, or press q to quit.\nYour work is kept."
-        )

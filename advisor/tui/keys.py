@@ -1,8 +1,6 @@
 """Lists the wizard's key bindings and applies the user's overrides.
 
-Each binding has an ID, such as ``design.undo``, that the settings file can map to other keys. This
-module also adds the commands of inactive views to the palette. Importing it imports the whole
-wizard.
+Each binding has an ID, such as ``design.undo``, that the settings file can map to other keys.
 """
 
 from __future__ import annotations
@@ -14,19 +12,14 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import Any, Final
 
-from textual.app import App, SystemCommand
+from textual.app import App
 from textual.binding import Binding
 from textual.dom import DOMNode
 from textual.keys import KEY_TO_UNICODE_NAME, Keys
 from textual.screen import ModalScreen, Screen
-from textual.widget import Widget
 
 import advisor.tui
 from advisor.errors import AdvisorError
-from advisor.tui.base_app import BaseApp
-from advisor.tui.screens.design import DesignScreen
-from advisor.tui.screens.views import KINDS
-from advisor.tui.widgets.frame import VIEWS
 
 _MODIFIERS: Final = frozenset({"alt", "ctrl", "hyper", "meta", "shift", "super"})
 _NAMED: Final = frozenset(key.value for key in Keys) | frozenset(KEY_TO_UNICODE_NAME)
@@ -149,41 +142,3 @@ def _can_be_active_together(one: type[DOMNode], other: type[DOMNode]) -> bool:
     return inner.__module__ == outer.__module__ or (
         ".widgets." in inner.__module__ and not issubclass(outer, ModalScreen)
     )
-
-
-# --- palette commands from inactive views --------------------------------------------------------
-
-_DECIDE = "decide"
-
-
-def list_inactive_view_commands(screen: DesignScreen) -> Iterator[SystemCommand]:
-    """Yield the commands of inactive views. Each switches to its view before running."""
-    for view, kind in KINDS.items():
-        if view != screen.look.view:
-            yield from _list_view_commands(screen, view, kind)
-    if screen.look.view != _DECIDE:
-        yield from _list_view_commands(
-            screen, _DECIDE, DesignScreen, left_out=set(screen.active_bindings)
-        )
-
-
-def _list_view_commands(
-    screen: DesignScreen, view: str, kind: type[Widget], left_out: set[str] | None = None
-) -> Iterator[SystemCommand]:
-    def act(action: str) -> None:
-        def there() -> None:
-            node = screen if view == _DECIDE else screen.query_one(f"#{view}")
-            screen.app.run_worker(screen.app.run_action(action, node))
-
-        screen.action_view(view)
-        screen.call_after_refresh(there)
-
-    for binding in Binding.make_bindings(kind.BINDINGS):
-        if binding.id and binding.description and binding.key not in (left_out or ()):
-            own = screen.app.own_keys.get(binding.id) if isinstance(screen.app, BaseApp) else None
-            key = own or screen.app.get_key_display(binding)
-            yield SystemCommand(
-                binding.description,
-                f"Key: {key} ({VIEWS[view]} tab)",
-                lambda action=binding.action: act(action),
-            )

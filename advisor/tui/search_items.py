@@ -55,7 +55,10 @@ def build_search_index(
     commands: Iterable[SystemCommand],
 ) -> SearchIndex[SearchItem]:
     """Index every question and rule, including those that do not apply to the design."""
-    questions = [_index_question(each, evaluation.design, catalog) for each in decisions.registry()]
+    questions = [
+        _index_question(each, evaluation.design, catalog)
+        for each in (decisions.ZONE_COUNT, *decisions.registry())
+    ]
     rules_by_id = {rule.id: rule for rule in (rules.rules if rules else ())}
     return SearchIndex(
         (

@@ -7,7 +7,6 @@ import os
 import re
 import select
 import signal
-import statistics
 import struct
 import subprocess
 import sys
@@ -167,8 +166,8 @@ def measure(home: Path) -> list[Measurement]:
     return [
         *found,
         Measurement(
-            "key to repainted table and picture, p95",
-            (statistics.quantiles(repaints, n=20)[-1],),
+            "key to repainted table and picture",
+            tuple(repaints),
             most=MOST_REPAINT_MILLISECONDS,
         ),
         Measurement("answer to repainted picture", answers, most=MOST_REPAINT_MILLISECONDS),

@@ -28,9 +28,10 @@ from advisor.errors import AdvisorError
 from advisor.report import downtime
 from advisor.report.text import capitalize_first, format_count
 from advisor.rules import Finding
-from advisor.tui.base_app import TooSmall, update_focus_after_resize
 from advisor.tui.messages import DesignWanted
-from advisor.tui.screens.dialogs import Picker, PickerItem, show_error_dialog
+from advisor.tui.screens.dialogs import show_error_dialog
+from advisor.tui.screens.picker import Picker, PickerItem
+from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.theme import ONE_WAY, SEVERITY_SYMBOLS
 from advisor.tui.widgets.detail_list import (
     Detailed,

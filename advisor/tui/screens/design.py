@@ -18,11 +18,11 @@ from advisor.decisions import Step
 from advisor.report.effects import describe_effect
 from advisor.session import compute_effect
 from advisor.tui import messages
-from advisor.tui.base_app import TooSmall, is_terminal_too_small, update_focus_after_resize
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.screens.decide import DecideView
 from advisor.tui.screens.view_switcher import ViewSwitcher
+from advisor.tui.small_terminal import TooSmall, is_terminal_too_small, update_focus_after_resize
 from advisor.tui.step_questions import (
     QuestionFilter,
     list_route_steps,
@@ -325,6 +325,8 @@ class DesignScreen(Screen[None]):
             elif item.view:
                 self.action_view(item.view)
                 self.call_after_refresh(self.views.select_row, item.view, item.row)
+            elif item.question and item.question.decision is decisions.ZONE_COUNT:
+                self.open_question(item.question.key)  # it shares its field with the AZ list
             elif item.path:
                 self.jump(item.path)
 
@@ -412,7 +414,9 @@ class DesignScreen(Screen[None]):
 
     def action_upgrade(self) -> None:
         """Show the Kubernetes upgrade plan."""
-        from advisor.tui.screens.help import build_upgrade_plan_dialog  # few sessions ask for it
+        from advisor.tui.screens.upgrade_plan import (
+            build_upgrade_plan_dialog,  # few sessions ask for it
+        )
 
         self.app.push_screen(build_upgrade_plan_dialog(self.work.session.evaluation, self._opening))
 

@@ -20,7 +20,7 @@ from advisor.tui.previews import OptionPreviewer
 from advisor.tui.questions import WizardQuestion
 from advisor.tui.search_items import SearchItem
 from advisor.tui.widgets.detail_list import pad_or_truncate
-from advisor.tui.widgets.footer import KeyHints
+from advisor.tui.widgets.key_hints import KeyHints
 
 if TYPE_CHECKING:
     from advisor.session import Session

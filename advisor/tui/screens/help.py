@@ -1,4 +1,4 @@
-"""Help dialogs, command palette entries and the upgrade plan dialog."""
+"""The help dialog, and the command palette entries that list the same keys."""
 
 from __future__ import annotations
 
@@ -10,10 +10,7 @@ from textual.binding import Binding
 from textual.content import Content
 from textual.screen import Screen
 
-from advisor.errors import AdvisorError
-from advisor.evaluate import Evaluation
 from advisor.recommend import OptionRow
-from advisor.tui import WizardContext
 from advisor.tui.decision.consequences import list_consequences
 from advisor.tui.decision.state import DecisionState, Previews
 from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
@@ -122,19 +119,3 @@ def list_palette_commands(app: App[Any], screen: Screen[Any]) -> Iterable[System
         "List the keys for this screen",
         lambda: app.push_screen(build_help_dialog(screen, None)),
     )
-
-
-def build_upgrade_plan_dialog(evaluation: Evaluation, opening: WizardContext) -> Reading:
-    """Build a dialog with the ``k8s-advisor upgrade`` plan, or the reason there is none."""
-    from advisor.actions.upgrade import plan_design_upgrade  # slow to import, and rarely needed
-    from advisor.availability import Parameters
-    from advisor.report.upgrade import upgrade_text
-
-    parameters = opening.parameters or Parameters.bundled()
-    try:
-        result = plan_design_upgrade(evaluation, opening.catalog, parameters)
-    except AdvisorError as problem:
-        return Reading(
-            "Cannot plan a Kubernetes upgrade", Content(f"{problem.message}\n{problem.hint}")
-        )
-    return Reading("Kubernetes upgrade plan", Content(upgrade_text(result)))

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.tui.decision.consequences import summarize_option
 from advisor.tui.questions import build_question
-from advisor.tui.screens.dialogs import Picker, PickerItem
+from advisor.tui.screens.picker import Picker, PickerItem
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -22,7 +22,7 @@ from advisor.tui.answers import build_answer_changes, describe_rejection, parse_
 from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.screens.prompts import prompt_for_fields
 from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS
-from advisor.tui.widgets.footer import KeyHints
+from advisor.tui.widgets.key_hints import KeyHints
 
 if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign

@@ -44,11 +44,12 @@ from advisor.report.totals import (
 from advisor.session import apply_changes
 from advisor.store.files import validate_design_name
 from advisor.tui.background import BackgroundSearch, Finished, Progressed, Result
-from advisor.tui.base_app import TooSmall
+from advisor.tui.small_terminal import TooSmall
 from advisor.tui.summary import format_whole_dollars
 from advisor.tui.theme import render_finding_counts
 from advisor.tui.widgets.detail_list import Detailed, DetailRow, build_heading_row, truncate_text
-from advisor.tui.widgets.footer import Footer, KeyHints
+from advisor.tui.widgets.footer import Footer
+from advisor.tui.widgets.key_hints import KeyHints
 
 if TYPE_CHECKING:
     from advisor.explore import SearchContext

@@ -27,8 +27,8 @@ from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.store.designs import DesignListEntry, DesignStore
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
-from advisor.tui.base_app import TooSmall, update_focus_after_resize
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
+from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.summary import (
     format_whole_dollars,
     render_price_basis,

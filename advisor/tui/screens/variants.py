@@ -22,9 +22,9 @@ from advisor.report.search_results import list_price_caveats, make_progress_repo
 from advisor.scenarios import list_regressions
 from advisor.session import compute_effect
 from advisor.tui.background import BackgroundSearch, Finished, Progressed, Result
-from advisor.tui.base_app import TooSmall, update_focus_after_resize
 from advisor.tui.screens.compare import CompareScreen
-from advisor.tui.screens.dialogs import Picker, PickerItem
+from advisor.tui.screens.picker import Picker, PickerItem
+from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.theme import SUCCESS, WARNING, render_finding_counts
 from advisor.tui.widgets.detail_list import (
     Detailed,

@@ -18,7 +18,7 @@ from textual.widgets.option_list import Option
 from advisor.report.text import format_count
 from advisor.tui.messages import FillWanted, JumpWanted, ProductShown, WriteWanted
 from advisor.tui.widgets.detail_list import ReadingList, pad_or_truncate, truncate_text
-from advisor.tui.widgets.footer import KeyHints
+from advisor.tui.widgets.key_hints import KeyHints
 from advisor.tui.widgets.source_view import SourceView
 
 _MUTED: Final = "$foreground-muted"

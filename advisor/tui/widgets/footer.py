@@ -1,4 +1,4 @@
-"""Clickable key hints for screens and dialogs."""
+"""The footer, which lists the active keys."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any, Final
 from textual import events
 from textual.content import Content
 from textual.widget import Widget
-from textual.widgets import Static
 
 if TYPE_CHECKING:
     from textual.binding import Binding
@@ -95,45 +94,3 @@ class Footer(Widget):
 
 def _measure_hints(keys: list[tuple[Binding, Content]], gap: int) -> int:
     return sum(text.cell_length + gap for _, text in keys) - gap
-
-
-_GAP: Final = "   "
-_MUTED: Final = "$foreground-muted"
-_KEYS: Final = {"Enter": "enter", "Esc": "escape", "Tab": "tab", "Space": "space"}
-
-
-class KeyHints(Static):
-    """Clickable hints such as ``Enter: confirm   Esc: cancel``, separated by three spaces."""
-
-    ALLOW_SELECT = False
-
-    def __init__(
-        self,
-        text: str = "",
-        *,
-        id: str | None = None,  # noqa: A002 - textual's name for it
-        classes: str = "dialog-keys",
-    ) -> None:
-        super().__init__(Content.styled(text, _MUTED), classes=classes, id=id)
-        self._text = text
-
-    def set_text(self, text: str, style: str = _MUTED) -> None:
-        """Replace the text with other hints or a status message."""
-        self._text = text
-        self.update(Content.styled(text, style))
-
-    def on_click(self, event: events.Click) -> None:
-        """Simulate the clicked key."""
-        event.stop()
-        offset = event.get_content_offset(self)
-        lines = self._text.split("\n")
-        if offset is None or offset.y >= len(lines):
-            return
-        column = offset.x
-        for hint in lines[offset.y].split(_GAP):
-            if 0 <= column < len(hint):
-                name = hint.partition(":")[0]
-                if key := _KEYS.get(name, name if len(name) == 1 else ""):
-                    self.app.simulate_key(key)
-                return
-            column -= len(hint) + len(_GAP)
