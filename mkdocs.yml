@@ -47,6 +47,7 @@ nav:
       - takeover.md
       - cloudformation.md
       - self-managed-stack.md
+      - ask.md
       - rulebook.md
       - api.md
       - assistants.md
@@ -79,6 +80,7 @@ nav:
       - methods/availability.md
       - Availability parameters: methods/availability-parameters.md
       - methods/placement.md
+      - methods/recommendations.md
       - methods/design-search.md
       - methods/keyword-search.md
       - Data sources: data.md

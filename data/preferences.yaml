@@ -108,9 +108,11 @@ preferences:
 
   - id: vpc-cni-on-eks
     questions: [cni]
-    when: design.control_plane.managed && !plan.zone_addresses.exists(z, z.needed > z.free)
+    when: >-
+      design.control_plane.managed
+      && !(has(plan.zone_addresses) && plan.zone_addresses.exists(z, z.needed > z.free))
     prefer: design.network.cni == "amazonvpc"
-    reason: AWS supports it on EKS, and the subnets have enough addresses
+    reason: it is the EKS default, which AWS supports and updates
     source:
       ref: "EKS Best Practices Guide, Networking"
       url: https://docs.aws.amazon.com/eks/latest/best-practices/networking.html
@@ -170,7 +172,7 @@ preferences:
     reason: its CPU does not depend on burst credits
     source: &eks-data-plane
       ref: "EKS Best Practices Guide, Kubernetes Data Plane"
-      url: https://docs.aws.amazon.com/eks/latest/best-practices/scale-data-plane.html
+      url: https://github.com/aws/aws-eks-best-practices/blob/master/latest/bpg/scalability/data-plane.adoc
       seen: 2026-05
 
   # The guide weighs node size against availability. The limit of a quarter is k8s-advisor's.

@@ -40,6 +40,8 @@ def build_recommended_settings(before: Design, after: Design) -> Patch:
         patch |= _build_tool_settings(after, patch)
     if after.autoscaling.engine != before.autoscaling.engine or is_eks(after) != is_eks(before):
         patch |= _build_node_settings(after, patch)
+    if has_private_nodes(after) and not has_private_nodes(before):
+        patch |= _build_private_node_settings(after)
     return patch | _build_ingress_settings(before, after)
 
 
@@ -98,6 +100,15 @@ def _build_node_settings(design: Design, patch: Patch) -> Patch:
     if shifts and design.autoscaling.engine == NodeAutoscaler.KARPENTER:
         settings["autoscaling.karpenter.zonal_shift"] = True
     return settings
+
+
+def _build_private_node_settings(design: Design) -> Patch:
+    patch: Patch = {"control_plane.endpoint.private": True} if is_eks(design) else {}
+    nat = design.network.nat
+    is_redundant = _is_production(design) or design.goals.survive_zone_loss
+    if is_redundant and nat.mode == NatMode.SINGLE and nat.gateway_id is None:
+        patch["network.nat.mode"] = "per-zone"
+    return patch
 
 
 def _build_ingress_settings(before: Design, after: Design) -> Patch:

@@ -42,7 +42,7 @@ class Advice:
     rows: tuple[OptionRow, ...]
     recommendation: Recommendation | None
     note: str = ""
-    """Why nothing is recommended, or which requirement no option meets."""
+    """Why nothing is recommended, or which problem no option resolves."""
 
     @property
     def current_row(self) -> OptionRow | None:

@@ -41,6 +41,8 @@ class Candidate:
     evaluation: Evaluation
     objection: str = ""
     """Why it is not what the user asked for: a sentence with ``{name}`` and ``{cost}`` in it."""
+    topic: str = ""
+    """The field path whose warnings count. Empty if all do."""
 
     @cached_property
     def facts(self) -> Variables:
@@ -60,10 +62,31 @@ class Candidate:
         ranks = (result.workloads.outcome.rank + result.api.outcome.rank for result in missed)
         return len(missed), sum(ranks)
 
+    @cached_property
+    def faults(self) -> list[Finding]:
+        """The problems that count against it, worst first.
+
+        A warning about another field has a remedy there. It is no reason to change the
+        architecture, even if another option happens to silence it.
+        """
+        return [
+            finding
+            for rule, finding in self.problems.items()
+            if rule not in PLACEHOLDER_RULES
+            and (
+                finding.severity is Severity.ERROR
+                or rule == BUDGET_RULE
+                or self.is_on_topic(finding)
+            )
+        ]
+
+    def is_on_topic(self, finding: Finding) -> bool:
+        """Return whether a finding is about the field that is being decided."""
+        return finding.path.startswith(self.topic)
+
     def count_problems(self, severity: Severity) -> int:
-        """Count the errors or the warnings, apart from placeholders."""
-        problems = self.problems.values()
-        return sum(f.severity is severity and f.rule not in PLACEHOLDER_RULES for f in problems)
+        """Count the errors or the warnings among ``faults``."""
+        return sum(finding.severity is severity for finding in self.faults)
 
 
 class Test(NamedTuple):
@@ -98,7 +121,7 @@ def list_requirement_tests(current: Candidate | None) -> Iterator[Test]:
     """Yield the tests of what the user asked for. No option may add a problem to ``current``."""
     yield Test(Criterion.KEEP, _select_where(lambda candidate: not candidate.objection))
     if current is not None:
-        yield Test(Criterion.REQUIREMENTS, _select_where(lambda c: not _adds_problem(c, current)))
+        yield Test(Criterion.REQUIREMENTS, _select_where(lambda c: not adds_problem(c, current)))
     for measure in (
         lambda candidate: candidate.count_problems(Severity.ERROR),
         lambda candidate: candidate.shortfall,
@@ -123,11 +146,15 @@ def list_cost_tests() -> Iterator[Test]:
 
 
 def _build_preference_test(preference: Preference) -> Test:
-    select = _select_where(lambda candidate: preference.is_met_by(candidate.facts))
+    def select(candidates: Sequence[Candidate]) -> list[Candidate]:
+        results = {candidate: preference.is_met_by(candidate.facts) for candidate in candidates}
+        return [] if None in results.values() else [c for c, is_met in results.items() if is_met]
+
     return Test(Criterion.PREFERENCE, select, preference)
 
 
-def _adds_problem(candidate: Candidate, current: Candidate) -> bool:
+def adds_problem(candidate: Candidate, current: Candidate) -> bool:
+    """Return whether ``candidate`` has an error or a warning that ``current`` does not."""
     added = candidate.problems.keys() - current.problems.keys()
     if added and candidate.shortfall < current.shortfall:
         added.discard(BUDGET_RULE)  # the budget never overrides a required scenario

@@ -32,10 +32,10 @@ class Preference:
 
     def applies_to(self, facts: Variables) -> bool:
         """Return whether the preference matters for a design."""
-        return _holds(self.when, facts)
+        return bool(_holds(self.when, facts))
 
-    def is_met_by(self, facts: Variables) -> bool:
-        """Return whether a design follows the preference."""
+    def is_met_by(self, facts: Variables) -> bool | None:
+        """Return whether a design follows the preference, or None if that is unknown."""
         return _holds(self.prefer, facts)
 
     def format_reason(self, facts: Variables) -> str:
@@ -72,11 +72,11 @@ def build_preference_facts(evaluation: Evaluation) -> Variables:
     return {"design": facts.design, "plan": facts.plan, "recommended_version": version}
 
 
-def _holds(condition: str, facts: Variables) -> bool:
+def _holds(condition: str, facts: Variables) -> bool | None:
     try:
         return bool(_load().programs[condition].evaluate(facts))
-    except KeyError:  # an unknown value is no reason to prefer anything
-        return False
+    except KeyError:  # the condition reads a value that an import left open
+        return None
 
 
 @cache

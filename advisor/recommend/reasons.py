@@ -53,7 +53,7 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
     """Return what ``other`` would cost against ``base``, as in "save $188/month"."""
     change = compute_cost_change(base.evaluation, other.evaluation)
     if change.usd is None:
-        return "add usage charges" if change.added else "replace usage charges with fixed ones"
+        return "add unpriced charges" if change.added else "end unpriced charges"
     dollars = round(change.usd)
     if dollars < 0:
         return f"save {format_dollars(-dollars)}/month"
@@ -64,7 +64,13 @@ def describe_problem(winner: Candidate, rival: Candidate) -> str:
     """Return the worst problem that only ``rival`` has, as in "have a warning: ..."."""
     own = [finding for rule, finding in rival.problems.items() if rule not in winner.problems]
     worst = min(
-        own or rival.problems.values(), key=lambda f: f.rule in PLACEHOLDER_RULES, default=None
+        own or rival.problems.values(),
+        key=lambda f: (
+            f.rule in PLACEHOLDER_RULES,
+            f.severity is not Severity.ERROR,
+            not rival.is_on_topic(f),
+        ),
+        default=None,
     )
     if worst is None:
         return "miss a requirement"

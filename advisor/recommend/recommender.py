@@ -24,7 +24,7 @@ from advisor.plan.right_sizing import resize_node_groups
 from advisor.recommend import node_options
 from advisor.recommend.advice import Accepted, Advice, Departure, Recommendation
 from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext, QuestionKey
-from advisor.recommend.criteria import Candidate, Criterion
+from advisor.recommend.criteria import Candidate, Criterion, adds_problem
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.selection import select_option
 from advisor.update_behavior import UpdateBehavior, get_update_behavior
@@ -149,15 +149,19 @@ class Recommender:
         rows = tuple(self.preview(design, decision, option.value, pool) for option in options)
         if decision.step is Step.WHAT_FOR or not any(row.evaluation for row in rows):
             return Advice(decision, pool, rows, None, _explain_no_recommendation(decision))
-        candidates = {
-            self._build_candidate(design, decision, row, row.evaluation): row
-            for row in rows
-            if row.evaluation is not None
-        }
+        if is_assumed(design.origin.assumed, rows[0].path):
+            note = "The imported file does not show this setting. Set it to get a recommendation."
+            return Advice(decision, pool, rows, None, note)
         always = (
             decisions.is_architecture_question(decision, design) or decision.id == "node-subnets"
         )
-        current = Candidate("", self._focus(design))
+        topic = ("nodes.pools" if decision.pool else decision.path) if always else ""
+        current = Candidate("", self._focus(design), topic=topic)
+        candidates = {
+            self._build_candidate(design, decision, row, current): row
+            for row in rows
+            if row.evaluation
+        }
         recommendation, note = select_option(decision, candidates, current, always=always)
         advice = Advice(decision, pool, rows, recommendation, note)
         if recommendation is None:
@@ -174,15 +178,19 @@ class Recommender:
         return Advice(decision, None, (), recommendation, advice.note)
 
     def _build_candidate(
-        self, design: Design, decision: Decision, row: OptionRow, evaluation: Evaluation
+        self, design: Design, decision: Decision, row: OptionRow, current: Candidate
     ) -> Candidate:
-        name = row.option.label.partition(_SWITCH_NOTE)[0]
+        name, evaluation = row.option.label.partition(_SWITCH_NOTE)[0], row.evaluation
+        assert evaluation is not None
         if row.is_current and decision.id == "pool-types":
             # The other types come with the right node count, which must not pass for their merit.
             resized = resize_node_groups(design, self._catalog, keep=self._context.kept_groups)
             if _count_nodes(resized) != _count_nodes(design):
-                return Candidate(name, self._evaluate(resized))
-        return Candidate(name, evaluation, self._find_objection(design, decision, row, evaluation))
+                candidate = Candidate(name, self._evaluate(resized), topic=current.topic)
+                if not adds_problem(candidate, current):
+                    return candidate
+        objection = self._find_objection(design, decision, row, evaluation)
+        return Candidate(name, evaluation, objection, current.topic)
 
     def _find_objection(
         self, design: Design, decision: Decision, row: OptionRow, evaluation: Evaluation
@@ -236,9 +244,7 @@ class Recommender:
     def _find_departure(
         self, design: Design, decision: Decision, pool: str | None
     ) -> Departure | None:
-        path = decision.path.replace("[]", f"[{pool}]")
-        # An import's placeholder is not an answer to depart from.
-        if (decision.id, pool) in self._context.fixed or is_assumed(design.origin.assumed, path):
+        if (decision.id, pool) in self._context.fixed:
             return None
         advice = self.advise(design, decision, pool)
         recommendation, row, current = (

@@ -21,6 +21,7 @@ from advisor.recommend.criteria import (
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.preferences import find_reason_to_choose, list_preferences
 from advisor.recommend.reasons import explain_choice, lower_first_word
+from advisor.scenarios import Outcome
 
 
 class Selection(NamedTuple):
@@ -70,7 +71,7 @@ def select_option(
         source=test.preference.source if test and test.preference else "",
         is_current=rows[winner].is_current,
     )
-    return Selection(recommendation, _describe_missed_scenario(winner) if always else "")
+    return Selection(recommendation, _describe_remaining_problem(winner) if always else "")
 
 
 def _find_deciding_test(
@@ -181,9 +182,10 @@ def _describe_preference(suitable: int, total: int) -> str:
     return f"A matter of preference: {count} suit your requirements."
 
 
-def _describe_missed_scenario(winner: Candidate) -> str:
+def _describe_remaining_problem(winner: Candidate) -> str:
     missed = next(iter(winner.evaluation.scenarios.missed), None)
-    if missed is None:
-        return ""
+    if missed is None or missed.outcome is Outcome.UNKNOWN:
+        fault = next(filter(winner.is_on_topic, winner.faults), None)
+        return f"No option alone resolves this {fault.severity}: {fault.title}." if fault else ""
     event = lower_first_word(missed.scenario.title)
     return f"This answer alone does not keep the design working when {event}: {missed.cause}."

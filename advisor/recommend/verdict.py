@@ -58,16 +58,16 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     )
     best, failed = choose(candidates, tests)
     winner = min(best, key=_get_total)
-    if len(best) > 1:
-        return _describe_tie(winner, min((c for c in best if c is not winner), key=_get_total))
-    rival = min(failed, key=_get_total)
-    for other, test in failed.items():
+    for other in candidates:
         removed = list_removed_capabilities(other.evaluation.design, winner.evaluation.design)
-        if removed and test.criterion is not Criterion.REQUIREMENTS:
+        if removed and (other in best or failed[other].criterion is not Criterion.REQUIREMENTS):
             return _decline(
                 f"{winner.name} gives up {' and '.join(removed)} that {other.name} has, so they "
                 f"meet different requirements."
             )
+    if len(best) > 1:
+        return _describe_tie(winner, min((c for c in best if c is not winner), key=_get_total))
+    rival = min(failed, key=_get_total)
     by_cost = failed[rival].criterion in (Criterion.COST, Criterion.OPERATIONS)
     if by_cost and winner.evaluation.bill.is_lower_bound:
         reason = f"Part of the cost of {winner.name} has no price, so the totals do not compare."

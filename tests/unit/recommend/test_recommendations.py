@@ -1,0 +1,168 @@
+"""Each criterion decides where it should, and gives its figure in the reason."""
+
+import re
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from advisor import decisions, presets
+from advisor.catalog import bundled
+from advisor.model import paths
+from advisor.recommend import Criterion, choose_design, list_requirements, preferences
+from advisor.recommend.answers import get_question
+from advisor.resources import find_bundled_directory
+from tests.unit.recommend.sessions import advise, answer, get_context, open_session, preview
+
+
+def test_a_required_scenario_decides_and_names_the_saving_that_it_forgoes():
+    session = open_session("ha-kops")
+    recommendation = advise(session, "control-plane-count").recommendation
+    saving = round(-preview(session, "control-plane-count", 1).change_usd)
+    assert (recommendation.value, recommendation.criterion) == (3, Criterion.REQUIREMENTS)
+    assert f"1 node would save ${saving}/month, but the API goes down." in recommendation.reason
+    assert recommendation.runner_up.startswith("Choose 5 nodes (+$")
+
+
+def test_a_kops_user_is_told_what_eks_saves_but_keeps_kops():
+    recommendation = advise(open_session("ha-kops"), "control-plane").recommendation
+    assert (recommendation.value, recommendation.criterion) == (False, Criterion.KEEP)
+    assert re.search(r"Amazon EKS would save \$\d+/month", recommendation.reason)
+
+
+def test_the_tool_of_the_opened_design_stays_recommended_after_trying_another():
+    session = open_session("eks-standard")
+    answer(session, "control-plane", False)
+    assert advise(session, "control-plane").recommendation.value is True
+
+
+@pytest.mark.parametrize(
+    ("question", "value", "removed"),
+    [
+        ("load-balancer", "none", "ingress"),
+        ("ingress", "none", "ingress"),
+        ("nat", "none", "egress"),
+        ("autoscaler", "none", "autoscaling"),
+        ("node-subnets", "public", "privacy"),
+    ],
+)
+def test_losing_a_capability_is_never_a_saving(question, value, removed):
+    session = open_session("dev", {"goals.monthly_budget_usd": 300})
+    assert removed in preview(session, question, value).removes
+    assert advise(session, question).recommendation.value != value
+
+
+def test_the_budget_does_not_override_a_required_scenario():
+    session = open_session("ha-kops")
+    answer(session, "control-plane-count", 1)
+    answer(session, "budget", round(session.evaluation.bill.total) + 1)
+    assert advise(session, "control-plane-count").recommendation.value == 3
+    assert [(r.id, r.met) for r in list_requirements(session.evaluation)] == [
+        ("budget", True),
+        ("zone", False),
+    ]
+
+
+def test_a_requirement_that_no_option_meets_is_named():
+    session = open_session("ha-kops")
+    answer(session, "control-plane-count", 1)
+    assert "when an AZ is down" in advise(session, "cni").note
+
+
+def test_an_option_without_a_price_shows_no_saving():
+    row = preview(open_session("eks-standard"), "nat", "external")
+    assert row.monthly_usd < row.baseline.bill.total
+    assert (row.change_usd, row.change_text) == (None, "usage charges")
+    assert row.cost_text.endswith("+ usage")
+
+
+def test_a_question_of_preference_says_so():
+    advice = advise(open_session("eks-standard"), "gitops")
+    assert advice.recommendation is None
+    assert advice.note.startswith("A matter of preference")
+
+
+def test_requirements_decide_a_question_outside_the_short_path():
+    session = open_session("ha-kops", {"etcd.backup.enabled": False})
+    question = decisions.find_decision_by_path("etcd.backup.enabled")
+    assert session.advise(question).recommendation.value is True
+
+
+def test_too_few_nodes_get_more_nodes_and_not_another_type():
+    session = open_session("eks-standard", {"nodes.pools[0].min": 3, "nodes.pools[0].desired": 3})
+    assert advise(session, "pool-min").recommendation.value == 6
+
+
+def test_instance_types_come_with_their_size_price_and_node_count():
+    rows = advise(open_session("eks-standard"), "pool-types").rows
+    assert len({row.node_count for row in rows}) > 2
+    assert all(
+        re.fullmatch(r"\d+ vCPUs, \d+ GiB, \$[\d.]+/hour\.", r.option.tradeoff) for r in rows
+    )
+
+
+def evaluate(preset, changes=None):
+    return get_context().evaluate(paths.replace(presets.load(preset), changes or {}))
+
+
+def test_no_design_wins_between_different_requirements_or_workloads():
+    for other in (evaluate("dev"), evaluate("eks-standard", {"workload.pods": 10})):
+        verdict = choose_design([evaluate("eks-standard"), other])
+        assert (verdict.winner, verdict.comparable) == (None, False)
+
+
+@pytest.mark.parametrize(
+    ("question", "value", "winner", "reason"),
+    [
+        ("node-subnets", "public", 0, "have a warning: Nodes have public IP addresses"),
+        ("nat", "single", 0, "keeps working when an AZ is down"),
+        ("control-plane", False, 0, "b would cost $"),
+        ("load-balancer", "none", None, "different requirements"),
+        ("tool", "terraform", None, "equivalent"),
+        ("pool-spot", 100, 0, "b would save $"),
+    ],
+)
+def test_the_verdict_on_a_variant(question, value, winner, reason):
+    row = preview(open_session("eks-standard"), question, value)
+    verdict = choose_design([row.baseline, row.evaluation], ["a", "b"])
+    assert verdict.winner == winner
+    assert reason in verdict.reason
+
+
+def test_a_total_with_unpriced_lines_does_not_win():
+    priced = evaluate("eks-standard")
+    dearest = max(priced.bill.lines, key=lambda line: line.amount)
+    lines = tuple(x._replace(amount=None) if x is dearest else x for x in priced.bill.lines)
+    unpriced = replace(priced, bill=priced.bill._replace(lines=lines))
+    assert choose_design([unpriced, priced], ["a", "b"]).winner is None
+
+
+def test_preferences_name_real_questions_options_and_facts():
+    document = yaml.safe_load((find_bundled_directory("data") / "preferences.yaml").read_bytes())
+    facts = [preferences.build_preference_facts(evaluate(p)) for p in ("eks-standard", "ha-kops")]
+    for entry in document["preferences"]:
+        assert all(map(get_question, entry["questions"]))
+        assert entry["source"].keys() == {"ref", "url", "seen"}
+    # A misspelled field would otherwise count as unknown, and switch the preference off.
+    for program in preferences._load().programs.values():
+        for variables in facts:
+            program.evaluate(variables)
+    for question, conditions in document["choose_if"].items():
+        values = {str(option.value).lower() for option in get_question(question).options}
+        assert {value for key in conditions for value in key.split(" over ")} <= values
+
+
+def test_explanations_take_every_price_from_the_catalog():
+    design = presets.load("ha-kops")
+    for decision in decisions.registry():
+        for text in (decision.why, *(option.tradeoff for option in decision.options)):
+            assert not re.search(r"\$\d|min/yr", text), decision.id
+            assert not re.search(
+                r"\{\w+\}|unknown amount", decisions.explain(text, design, bundled())
+            )
+
+
+def test_explanations_follow_the_region():
+    session = open_session("ha-kops")
+    answer(session, "region", "sa-east-1")
+    assert "$68/month" in decisions.explain(get_question("nat").why, session.design, bundled())
