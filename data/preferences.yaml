@@ -88,7 +88,7 @@ preferences:
 
   - id: recommended-version
     questions: [kubernetes-version]
-    when: "!has(design.origin.tool)"
+    when: "!is_imported"
     prefer: design.kubernetes.version == recommended_version
     reason: "{recommended_version} is the version that the presets use"
     source: {ref: "data/limits.json, kubernetes.recommended", url: "", seen: 2026-12}

@@ -22,7 +22,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
 from advisor.model.text import printable
-from advisor.recommend.node_counts import COUNT_QUESTIONS, adjust_node_counts
+from advisor.recommend.node_counts import COUNT_QUESTIONS, adjust_node_counts, copy_node_counts
 from advisor.recommend.restore import Withdrawal
 from advisor.rules import Severity
 
@@ -90,7 +90,11 @@ class AnswerApplier:
         if same is not None and design == same.after:
             return self._hold_fixed_answers(same.before, answer)
         plain = self._apply_forward(design, answer)
-        return self._hold_fixed_answers(self._withdraw(design, answer, plain) or plain, answer)
+        result = self._withdraw(design, answer, plain) or plain
+        if result is not plain and decision.id not in COUNT_QUESTIONS:
+            # A count that the user set may equal the one that the withdrawn answer had set.
+            result = copy_node_counts(design, result, self.context.sized_groups)
+        return self._hold_fixed_answers(result, answer)
 
     def _apply_forward(self, design: Design, answer: Answer) -> Design:
         decision, value, pool = answer

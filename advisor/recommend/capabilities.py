@@ -51,6 +51,12 @@ def _list_capabilities(design: Design) -> dict[str, str]:
     return {key: name for key, name, holds in properties if holds}
 
 
+def is_imported(design: Design) -> bool:
+    """Return whether the design describes an existing cluster, saved or only just read."""
+    origin = design.origin
+    return bool(origin.tool or origin.running or origin.assumed)
+
+
 def find_outside_need(before: Design, after: Design) -> str:
     """Name something that ``after`` relies on and that ``before`` does not show the user has."""
     had = _list_outside_needs(before)
@@ -77,7 +83,7 @@ def _list_outside_needs(design: Design) -> dict[str, str]:
         for way, _ in list_purchase_shares(purchase):
             if way != Purchase.ON_DEMAND:
                 # Until a cluster exists, its commitment is a plan that suits any instance family.
-                is_bound = design.origin.tool is not None and way not in _FLEXIBLE_PURCHASES
+                is_bound = is_imported(design) and way not in _FLEXIBLE_PURCHASES
                 needs[f"{way} {family}" if is_bound else way] = "a new commitment"
     return needs
 

@@ -15,8 +15,8 @@ from advisor.recommend.preferences import Preference, build_preference_facts
 from advisor.rules import Finding, Severity
 
 BUDGET_RULE: Final = "GOAL-001"
-PLACEHOLDER_RULES: Final = frozenset({"CP-033", "STO-016"})
-"""Rules that ask for the user's own address or bucket, and say nothing about the architecture."""
+PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
+"""Rules that ask for the user's own CIDRs or bucket, and say nothing about the architecture."""
 
 
 class Criterion(StrEnum):

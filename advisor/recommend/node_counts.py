@@ -48,6 +48,19 @@ def adjust_node_counts(
     return paths.replace(after, changes) if changes else after
 
 
+def copy_node_counts(source: Design, target: Design, groups: Collection[str]) -> Design:
+    """Return ``target`` with the counts that ``groups`` have in ``source``."""
+    originals = _index_groups(source)
+    changes = {
+        f"nodes.pools[{index}].{field}": count
+        for index, group in enumerate(target.nodes.pools)
+        if group.name in groups and group.name in originals
+        for field, count in _get_counts(originals[group.name]).items()
+        if count != getattr(group, field)
+    }
+    return paths.replace(target, changes) if changes else target
+
+
 def _keep_spare_nodes(
     need: dict[str, int], old: dict[str, int], old_need: dict[str, int]
 ) -> dict[str, int]:

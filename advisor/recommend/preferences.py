@@ -12,10 +12,11 @@ from typing import Any, Final, NamedTuple
 from advisor.catalog import bundled
 from advisor.cel.runtime import Code, Program, Runtime, Variables
 from advisor.evaluate import Evaluation, get_rule_facts
+from advisor.recommend.capabilities import is_imported
 from advisor.resources import compute_with_disk_cache, find_bundled_directory, write_precompiled
 
 _CACHE_NAME: Final = "preferences"
-_VARIABLES: Final = ("design", "plan", "recommended_version")
+_VARIABLES: Final = ("design", "plan", "is_imported", "recommended_version")
 _EXPRESSION: Final = re.compile(r"\{([^{}]+)\}")
 
 
@@ -69,7 +70,12 @@ def build_preference_facts(evaluation: Evaluation) -> Variables:
     """Return the variables of the conditions. An import's placeholders are left out."""
     facts = get_rule_facts(evaluation)
     version = bundled().limit("kubernetes.recommended").text
-    return {"design": facts.design, "plan": facts.plan, "recommended_version": version}
+    return {
+        "design": facts.design,
+        "plan": facts.plan,
+        "is_imported": is_imported(evaluation.design),
+        "recommended_version": version,
+    }
 
 
 def _holds(condition: str, facts: Variables) -> bool | None:

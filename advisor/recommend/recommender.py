@@ -9,14 +9,12 @@ from typing import Final
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision, Input, Option, Step
-from advisor.decisions.conditions import is_eks
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import name_tool
 from advisor.decisions.registry import are_values_equal, find_node_group
 from advisor.decisions.zone_count import choose_zones
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
@@ -25,9 +23,9 @@ from advisor.recommend import node_options
 from advisor.recommend.advice import Accepted, Advice, Departure, Recommendation
 from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext, QuestionKey
 from advisor.recommend.criteria import Candidate, Criterion, adds_problem
+from advisor.recommend.objections import find_objection, needs_new_cluster
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.selection import select_option
-from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 _MOST_ROWS: Final = 20
 """Longer lists, such as Regions, are previewed one option at a time."""
@@ -189,25 +187,8 @@ class Recommender:
                 candidate = Candidate(name, self._evaluate(resized), topic=current.topic)
                 if not adds_problem(candidate, current):
                     return candidate
-        objection = self._find_objection(design, decision, row, evaluation)
+        objection = find_objection(decision, row, self._keep_tool)
         return Candidate(name, evaluation, objection, current.topic)
-
-    def _find_objection(
-        self, design: Design, decision: Decision, row: OptionRow, evaluation: Evaluation
-    ) -> str:
-        """Return how an option departs from what the user asked for; empty if it does not."""
-        if row.removes:
-            return f"{{name}} would {{cost}}, at the price of losing {' and '.join(row.removes)}."
-        if row.needs:
-            return f"{{name}} would {{cost}}, and needs {row.needs}."
-        old, new = design.provisioner.tool, evaluation.design.provisioner.tool
-        is_asked = decision.id in ("control-plane", "tool")
-        may_switch = is_asked and (self._keep_tool is False or old == Tool.KUBE_AWS)
-        if old != new and self._keep_tool != new and not may_switch:
-            return f"It keeps {name_tool(old)}, which this design uses; {{name}} would {{cost}}."
-        if old == new and not is_asked and is_eks(design) != is_eks(evaluation.design):
-            return "It keeps your control plane; {name} would replace it and {cost}."
-        return ""
 
     def _complete(
         self, design: Design, advice: Advice, recommendation: Recommendation
@@ -226,7 +207,7 @@ class Recommender:
             group = find_node_group(design, pool)
             reason = node_options.explain_fixed_instance_types(group, self._catalog)
         reason = reason or "No other option suits this design."
-        if row is not None and row.design is not None and _needs_new_cluster(design, row.design):
+        if row is not None and row.design is not None and needs_new_cluster(design, row.design):
             reason = f"{reason.removesuffix('.')} (the change needs a new cluster)."
             return replace(recommendation, reason=reason, needs_new_cluster=True)
         return replace(recommendation, reason=reason)
@@ -322,12 +303,3 @@ def _name_resulting_tool(
 
 def _count_nodes(design: Design) -> int:
     return sum(pool.desired for pool in design.nodes.pools)
-
-
-def _needs_new_cluster(before: Design, after: Design) -> bool:
-    if before.origin.tool is None and not before.origin.running:
-        return False
-    changed = (path for path, *_ in paths.list_changed_fields(before, after))
-    return before.provisioner.tool != after.provisioner.tool or any(
-        get_update_behavior(before, path) is UpdateBehavior.NEW_CLUSTER for path in changed
-    )

@@ -88,6 +88,7 @@ def test_recommended_does_not_replace_an_imported_cluster(run, home, tmp_path):
     assert "Not applied: Node subnets: Public subnets -> Private subnets." in text
     assert "needs a new cluster" in text
     assert design.network.node_subnets == "public"
+    assert "Availability Zones" not in text, "fewer AZs may break a requirement that is not known"
 
 
 def test_a_piped_workload_keeps_the_node_counts(run, home):

@@ -1,0 +1,57 @@
+"""Finds the ways in which an option departs from what the user asked for or already runs."""
+
+from __future__ import annotations
+
+from advisor.decisions import Decision
+from advisor.decisions.conditions import is_eks
+from advisor.decisions.offers import name_tool
+from advisor.model import paths
+from advisor.model.assumed_fields import is_assumed
+from advisor.model.design import Design
+from advisor.model.vocabulary import Tool
+from advisor.recommend.capabilities import is_imported
+from advisor.recommend.option_rows import OptionRow
+from advisor.scenarios import ScenarioId
+from advisor.update_behavior import UpdateBehavior, get_update_behavior
+
+
+def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -> str:
+    """Return a sentence with ``{name}`` and ``{cost}`` that rules the option out, or "".
+
+    ``keep_tool`` is as for ``Recommender``.
+    """
+    before, after = row.baseline.design, row.design or row.baseline.design
+    if row.removes:
+        return f"{{name}} would {{cost}}, at the price of losing {' and '.join(row.removes)}."
+    if row.needs:
+        return f"{{name}} would {{cost}}, and needs {row.needs}."
+    old, new = before.provisioner.tool, after.provisioner.tool
+    is_asked = decision.id in ("control-plane", "tool")
+    may_switch = keep_tool == new or (is_asked and (keep_tool is False or old == Tool.KUBE_AWS))
+    if old != new and not may_switch:
+        return f"It keeps {name_tool(old)}, which this design uses; {{name}} would {{cost}}."
+    if old == new and not is_asked and is_eks(before) != is_eks(after):
+        return "It keeps your control plane; {name} would replace it and {cost}."
+    if _may_break_unknown_requirement(row):
+        return "{name} would {cost}, but it is not set whether an AZ outage must be survived."
+    return ""
+
+
+def _may_break_unknown_requirement(row: OptionRow) -> bool:
+    """Return whether the option weakens an imported cluster whose AZ requirement is not known."""
+    before, after = row.baseline.design, row.design or row.baseline.design
+    if not is_assumed(before.origin.assumed, "goals.survive_zone_loss"):
+        return False
+    return len(after.placement.zones) < len(before.placement.zones) or any(
+        change.worse and change.scenario.id is ScenarioId.ZONE for change in row.scenario_changes
+    )
+
+
+def needs_new_cluster(before: Design, after: Design) -> bool:
+    """Return whether ``before`` is an existing cluster that cannot be changed into ``after``."""
+    if not is_imported(before):
+        return False
+    changed = (path for path, *_ in paths.list_changed_fields(before, after))
+    return before.provisioner.tool != after.provisioner.tool or any(
+        get_update_behavior(before, path) is UpdateBehavior.NEW_CLUSTER for path in changed
+    )
