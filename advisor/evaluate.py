@@ -17,12 +17,13 @@ from advisor.plan import Plan
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.rules import Facts, Findings, RuleBook
-from advisor.scenarios import ScenarioResults
+from advisor.scenarios import Outcome, ScenarioResults
+from advisor.scenarios.outcomes import choose_leading_impact
 
 
 @dataclass(frozen=True, slots=True)
 class Evaluation:
-    """A design's resources, cost, availability and findings as of one date."""
+    """A design's resources, cost, failure scenarios and findings as of one date."""
 
     design: Design
     """The design, with the node counts that its NodePools would launch."""
@@ -70,9 +71,9 @@ def evaluate(
         inputs.build_storage_model(design),
         base.with_overrides(design.assumptions.availability),
     )
-    facts = _build_rule_facts(design, today, plan, costs, availability)
-    findings = rules.evaluate(facts, design.provisioner.tool)
     scenarios = ScenarioResults(design, catalog, base)
+    facts = _build_rule_facts(design, today, plan, costs, availability, scenarios)
+    findings = rules.evaluate(facts, design.provisioner.tool)
     return Evaluation(design, today, plan, costs, availability, findings, scenarios)
 
 
@@ -99,20 +100,38 @@ def get_rule_facts(evaluation: Evaluation) -> Facts:
         evaluation.plan,
         evaluation.bill,
         evaluation.availability,
+        evaluation.scenarios,
     )
 
 
 def _build_rule_facts(
-    design: Design, today: date, plan: Plan, costs: Bill, availability: Availability
+    design: Design,
+    today: date,
+    plan: Plan,
+    costs: Bill,
+    availability: Availability,
+    scenarios: ScenarioResults,
 ) -> Facts:
     return Facts.of(
         design,
         today,
         plan=plan.facts,
         bill=costs.facts(),
-        availability=availability_facts(design, availability),
+        availability=availability_facts(design, availability) | _scenario_facts(design, scenarios),
         assumed=design.origin.assumed,
     )
+
+
+def _scenario_facts(design: Design, scenarios: ScenarioResults) -> dict[str, Any]:
+    """Return the missed scenarios, or nothing if an unknown result may hide one."""
+    missed, is_complete = [], True
+    for scenario in dict.fromkeys(design.goals.required_scenarios):
+        result = scenarios[scenario]
+        impact = choose_leading_impact(result.protectable, result.api)
+        is_complete &= impact.outcome is not Outcome.UNKNOWN
+        if impact.outcome in (Outcome.DEGRADED, Outcome.DOWN):
+            missed.append({"id": scenario, "outcome": impact.outcome, "cause": impact.cause})
+    return {"missed_scenarios": missed} if missed or is_complete else {}
 
 
 def availability_facts(design: Design, availability: Availability) -> dict[str, Any]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from pathlib import Path
@@ -22,6 +21,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Application, Design
 from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import ApplicationVolume
+from advisor.plan.applications import derive_application_name
 from advisor.plan.workloads import get_default_pod_requests
 from advisor.scheduling import PodSet
 from advisor.scheduling.drain import find_permanent_block
@@ -215,7 +215,7 @@ def _replicates_data(workload: workloads.Application) -> bool:
 def _design_applications(found: Sequence[workloads.Application]) -> Iterator[Application]:
     names: set[str] = set()
     for each in found:
-        name = re.sub("[^a-z0-9-]+", "-", each.name.lower())[:63].strip("-")
+        name = derive_application_name(each.name)
         if not name or name in names:
             continue
         names.add(name)

@@ -9,7 +9,12 @@ import math
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from advisor.availability.estimate import MINUTES_PER_YEAR, DowntimeBreakdown, DowntimeTerm
+from advisor.availability.estimate import (
+    MINUTES_PER_YEAR,
+    DowntimeBreakdown,
+    DowntimeRange,
+    DowntimeTerm,
+)
 from advisor.availability.parameters import Parameters
 from advisor.availability.scenario import Scenario
 
@@ -39,10 +44,13 @@ class DowntimeCauseModel(NamedTuple):
         """Evaluate the cause under all three scenarios and attach its explanation."""
         base = parameters.base
         events = self.events(base) if self.events else None
+        minutes = parameters.estimate(lambda s: min(float(MINUTES_PER_YEAR), self.minutes(s)))
+        # A cause that counts only what it adds to another can shrink as that other one grows.
+        low, high = min(minutes.optimistic, minutes.base), max(minutes.base, minutes.pessimistic)
         return DowntimeTerm(
             name=self.name,
             title=self.title,
-            minutes=parameters.estimate(lambda s: min(float(MINUTES_PER_YEAR), self.minutes(s))),
+            minutes=DowntimeRange(low, minutes.base, high),
             kind=parameters.kind_of(self.parameters),
             explanation=self.explanation(base),
             parameters=self.parameters,

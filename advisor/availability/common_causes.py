@@ -1,7 +1,7 @@
 """Downtime that affects every single-Region design: Region outages and common-cause failures.
 
-These dominate most estimates, and adding AZs or members does not reduce them. Only safer rollouts
-and failover to another cluster do.
+These dominate most estimates, and adding AZs or members does not reduce them. Failover to another
+cluster does.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ _SWITCH = "region.switch_minutes"
 
 
 def build_region_outage_cause(*, elsewhere: bool = False) -> DowntimeCauseModel:
-    """Build the cause for an outage of the Region or its EC2 control plane.
+    """Build the cause for an outage of the Region.
 
     If ``elsewhere`` is true, another cluster takes over and only the failover time counts.
     """
@@ -48,52 +48,30 @@ def build_region_outage_cause(*, elsewhere: bool = False) -> DowntimeCauseModel:
     )
 
 
-def build_workload_common_cause(*, staged: bool, elsewhere: bool) -> DowntimeCauseModel:
-    """Build the cause for a bad change, expired certificate or overload that affects all pods.
+def build_workload_common_cause(*, elsewhere: bool) -> DowntimeCauseModel:
+    """Build the cause for a bad platform change, expired certificate or overload.
 
-    ``staged``: new versions receive part of the traffic first. ``elsewhere``: a second cluster
-    takes over unless it is also affected.
+    ``elsewhere``: a second cluster takes over unless it is also affected.
     """
-    names = [*COMMON_CAUSE]
-    lowered = []
-    if staged:
-        names.append("common_cause.staged_fraction")
-        lowered.append("staged rollouts")
-    if elsewhere:
-        names += ["common_cause.both_clusters_fraction", _SWITCH]
-        lowered.append("a second cluster")
-
-    def rate(scenario: Scenario) -> float:
-        caught = scenario.common_cause_staged_fraction if staged else 1.0
-        return scenario.common_cause_rate_per_year * caught
+    failover = ("common_cause.both_clusters_fraction", _SWITCH) if elsewhere else ()
+    remedy = "Reduced by a second cluster" if elsewhere else "A second cluster would reduce this"
 
     def minutes(scenario: Scenario) -> float:
         whole = scenario.common_cause_minutes
-        if not elsewhere:
-            return rate(scenario) * whole
-        both = scenario.common_cause_both_clusters_fraction
-        return rate(scenario) * (
-            both * whole + (1 - both) * _minutes_until_failover(whole, scenario)
-        )
-
-    def explanation(base: Scenario) -> str:
-        said = (
-            f"Reduced by {' and '.join(lowered)}"
-            if lowered
-            else "Staged rollouts or a second cluster would reduce this"
-        )
-        return (
-            f"Bad changes, cluster DNS or CNI failures, and overload: "
-            f"{_describe_rate_and_duration(base)}. {said}."
-        )
+        both = scenario.common_cause_both_clusters_fraction if elsewhere else 1.0
+        each = both * whole + (1 - both) * _minutes_until_failover(whole, scenario)
+        return scenario.common_cause_rate_per_year * each
 
     return DowntimeCauseModel(
         "common_cause",
         "Common-cause failures",
-        tuple(names),
+        (*COMMON_CAUSE, *failover),
         minutes,
-        explanation,
-        lambda s: EventFrequency(rate(s)),
+        lambda s: (
+            f"Bad platform changes, cluster DNS or CNI failures, and overload: "
+            f"{_describe_rate_and_duration(s)}. {remedy}."
+        ),
+        lambda s: EventFrequency(s.common_cause_rate_per_year),
         beyond_layout=True,
     )
 

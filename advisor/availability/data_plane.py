@@ -28,6 +28,7 @@ class ApplicationReplicas:
 
     ``pool``: the only node group that they can run in. ``spread``: they are spread across all AZs.
     ``budget``: a PodDisruptionBudget prevents a drain from evicting all of them at once.
+    ``zonal_volume``: each is bound to one AZ. ``quorum``: how many of them must run.
     """
 
     name: str = "an application"
@@ -35,18 +36,22 @@ class ApplicationReplicas:
     spread: bool = True
     pool: str | None = None
     budget: bool = True
+    zonal_volume: bool = False
+    quorum: int = 1
 
 
 @dataclass(frozen=True, slots=True)
 class Demand:
     """Peak resource demand and the critical applications.
 
-    ``staged``: new versions receive part of the traffic first.
+    ``normal_share``: demand outside the peak, as a share of the peak. ``staged`` has no effect,
+    because progressive delivery guards application releases and the estimate covers the platform.
     """
 
     peak: CpuAndMemory
     applications: tuple[ApplicationReplicas, ...] = (ApplicationReplicas(),)
     staged: bool = False
+    normal_share: float = 1.0
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,8 @@ Each input has a separate function, so that it reads only the design fields that
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from advisor.availability.control_plane import ControlPlane
 from advisor.availability.data_plane import (
     ApplicationReplicas,
@@ -16,24 +18,23 @@ from advisor.availability.data_plane import (
 from advisor.availability.peak_capacity import CpuAndMemory, NodeScaling, WorkerGroup
 from advisor.availability.persistent_data import VolumeClass, Volumes
 from advisor.catalog import Catalog
-from advisor.model.design import Application, Design, Upgrades
+from advisor.model.design import Design, Upgrades
 from advisor.model.infrastructure import NodePool
 from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import (
-    ApplicationVolume,
     ControlPlaneTier,
     LoadBalancerKind,
     NatMode,
     NodeAutoscaler,
     NodeSubnets,
     PoolKind,
-    ProgressiveDelivery,
     TaintEffect,
     Tool,
     UpgradeStrategy,
     VolumeType,
 )
 from advisor.plan.allocatable import compute_node_capacity
+from advisor.plan.applications import ApplicationModel, list_applications
 from advisor.plan.facts import max_pods
 from advisor.plan.layout import control_plane_zones, count_per_zone, etcd_zones, pool_zones
 from advisor.plan.node_groups import expand_pool
@@ -130,23 +131,24 @@ def build_data_plane_for_demand(
 
 def build_peak_demand(design: Design) -> Demand:
     """Return the peak demand and the critical applications."""
-    workload = design.workload
-    critical = [
-        _build_application_replicas(a)
-        for a in workload.applications
-        if a.critical and not a.daemonset
-    ]
-    if not critical:
-        behind = max(1, design.load_balancing.backend_replicas)
-        critical = [ApplicationReplicas("the application behind the load balancer", behind)]
-    if design.autoscaling.engine != NodeAutoscaler.AUTO_MODE:  # Auto Mode runs DNS on each node
-        names = design.network.dns.replicas
-        critical.append(ApplicationReplicas("cluster DNS", max(1, names)))
+    # Hundreds of loaded workloads have only a few layouts, and one of each decides the estimate.
+    by_layout: dict[ApplicationReplicas, ApplicationReplicas] = {}
+    for application in list_applications(design):
+        if application.critical:
+            replicas = _build_application_replicas(application)
+            by_layout.setdefault(replace(replicas, name=""), replicas)
     return Demand(
         peak=_compute_shared_peak(design),
-        applications=tuple(critical),
-        staged=design.platform.delivery != ProgressiveDelivery.NONE,
+        applications=tuple(by_layout.values()),
+        normal_share=_compute_normal_share(design),
     )
+
+
+def _compute_normal_share(design: Design) -> float:
+    workload = design.workload
+    normal = workload.cpu_requests_vcpus, workload.memory_requests_gib
+    pairs = zip(normal, compute_peak_requests(design), strict=True)
+    return min([1.0, *(round(now / peak, 6) for now, peak in pairs if peak)])
 
 
 def _compute_shared_peak(design: Design) -> CpuAndMemory:
@@ -171,14 +173,15 @@ def _is_dedicated_to(shape: PodShape, pool: NodePool) -> bool:
     return special and tolerates(shape, pool.taints)
 
 
-def _build_application_replicas(application: Application) -> ApplicationReplicas:
-    budget = application.pdb_min_available, application.pdb_max_unavailable
+def _build_application_replicas(application: ApplicationModel) -> ApplicationReplicas:
     return ApplicationReplicas(
-        application.name,
-        max(1, application.replicas),
+        application.label,
+        application.replicas,
         application.zone_spread,
         application.runs_on,
-        budget=budget != (None, None),
+        budget=application.has_budget,
+        zonal_volume=application.zonal_volume,
+        quorum=application.quorum,
     )
 
 
@@ -235,6 +238,7 @@ def _build_pool_worker_groups(
             on_demand=group.on_demand_base / len(group.zones),
             spot_share=group.spot_percent / 100,
             node_group=group if group.spot_percent else None,
+            spot_types=len(set(pool.instance_types)),
             from_other_zones=max(0, anywhere - most[zone]),
             pool=pool.name,
             refilled=pool.kind not in _IN_ANY_ZONE,
@@ -278,14 +282,17 @@ def build_storage_model(design: Design) -> Volumes:
     """Return the model of the design's persistent storage."""
     workload, storage = design.workload, design.storage
     durable = storage.volume_type == VolumeType.IO2
-    stateful = [a for a in workload.applications if a.volume != ApplicationVolume.NONE]
-    replicated = bool(stateful) and all(a.replicated and a.zone_spread for a in stateful)
+    stateful = [app for app in list_applications(design) if app.zonal_volume]
+    zones = min(3, len(worker_zones(design)))
+    replicated = bool(stateful) and all(
+        app.zone_spread and app.count_pods_left(zones, 1) >= app.quorum for app in stateful
+    )
     count = workload.stateful_volumes if workload.stateful_gib else 0
     if not count and storage.efs:
         return Volumes(1, VolumeClass.REGIONAL, snapshots=storage.snapshots)
     return Volumes(
         count=max(count, 1) if workload.stateful_gib else 0,
         volume_class=VolumeClass.DURABLE if durable else VolumeClass.GENERAL,
-        zone_copies=min(3, len(worker_zones(design))) if replicated else 1,
+        zone_copies=zones if replicated else 1,
         snapshots=storage.snapshots,
     )

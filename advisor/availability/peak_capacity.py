@@ -60,6 +60,8 @@ class WorkerGroup(NamedTuple):
     replaced_first: bool = True
     node_group: NodeGroup | None = None
     """The deployed group of these nodes; if set, its rounding decides how many are Spot."""
+    spot_types: int = 1
+    """The number of instance types. EC2 reclaims Spot capacity for one type at a time."""
 
 
 class ScaledWorkerGroup(NamedTuple):

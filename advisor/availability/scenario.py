@@ -42,6 +42,8 @@ class Scenario(NamedTuple):
     provision_karpenter_seconds: float
     provision_node_group_seconds: float
     launch_failure_probability: float
+    launch_outage_rate_per_year: float
+    launch_outage_minutes: float
     pod_start_seconds: float
     load_balancer_switch_seconds: float
     spot_interruption_fraction_per_month: float

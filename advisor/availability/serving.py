@@ -20,13 +20,15 @@ from advisor.availability.common_causes import (
     build_region_outage_cause,
     build_workload_common_cause,
 )
-from advisor.availability.data_plane import ApplicationReplicas, DataPlane, Demand, NetworkPaths
+from advisor.availability.data_plane import ApplicationReplicas, DataPlane, NetworkPaths
 from advisor.availability.estimate import DowntimeBreakdown
 from advisor.availability.parameters import Parameters
 from advisor.availability.peak_capacity import (
+    NodeScaling,
     PeakCapacity,
     ScaledWorkerGroup,
     WorkerGroup,
+    compute_unserved_fraction,
     scale_workers_to_peak,
     sum_capacity,
 )
@@ -55,7 +57,7 @@ def estimate_workload_downtime(serving: DataPlane, parameters: Parameters) -> Do
 def iter_workload_downtime_causes(serving: DataPlane) -> Iterator[DowntimeCauseModel]:
     """Yield every cause of workload downtime, starting with the architecture-dependent ones."""
     yield from iter_design_dependent_causes(serving)
-    yield from iter_design_independent_causes(serving.demand, serving.ways)
+    yield from iter_design_independent_causes(serving.ways)
 
 
 def iter_design_dependent_causes(serving: DataPlane) -> Iterator[DowntimeCauseModel]:
@@ -70,15 +72,15 @@ def iter_design_dependent_causes(serving: DataPlane) -> Iterator[DowntimeCauseMo
     if any(part.spot for part in fleet.parts):
         yield _build_spot_interruption_cause(serving, fleet, alone)
         yield _build_mass_spot_reclaim_cause(fleet)
+    if short := _compute_shortfall_without_launches(serving, fleet):
+        yield _build_launch_outage_cause(short)
     yield _build_maintenance_cause(serving, fleet, homes)
 
 
-def iter_design_independent_causes(
-    demand: Demand, ways: NetworkPaths
-) -> Iterator[DowntimeCauseModel]:
+def iter_design_independent_causes(ways: NetworkPaths) -> Iterator[DowntimeCauseModel]:
     """Yield the causes that no single-Region architecture can reduce."""
     yield build_region_outage_cause(elsewhere=ways.elsewhere)
-    yield build_workload_common_cause(staged=demand.staged, elsewhere=ways.elsewhere)
+    yield build_workload_common_cause(elsewhere=ways.elsewhere)
 
 
 # --- nodes -------------------------------------------------------------------------------------
@@ -94,12 +96,17 @@ class ApplicationPlacement(NamedTuple):
 
     @property
     def has_single_node_dependency(self) -> bool:
-        """Whether one node failure can take down all of the application's pods."""
-        return self.application.count <= 1 or self.nodes <= 1
+        """Whether one node failure can take down the application."""
+        return self.application.count <= self.application.quorum or self.nodes <= 1
 
     def probability_on_node(self, part: ScaledWorkerGroup) -> float:
-        """Return the probability that a single pod runs on a given node of ``part``."""
-        return min(1.0, part.group.node.vcpu / self.vcpu) if self.vcpu else 1.0
+        """Return the probability that one of the pods runs on a given node of ``part``."""
+        pods = self.application.count
+        return min(1.0, pods * part.group.node.vcpu / self.vcpu) if self.vcpu else 1.0
+
+    def minutes_to_reattach(self, scenario: Scenario) -> float:
+        """Return the extra time that a pod waits for the volume of an unresponsive node."""
+        return scenario.node_detach_seconds / 60 if self.application.zonal_volume else 0.0
 
 
 def _build_application_placements(
@@ -128,7 +135,10 @@ def _build_node_failure_cause(
         for place, (part, short) in enumerate(zip(fleet.parts, shorts, strict=True)):
             back = node_replacement_minutes(scaling, scenario, refilled=part.group.refilled)
             away = (
-                (home.probability_on_node(part), moved if home.nodes > 1 else back)
+                (
+                    home.probability_on_node(part),
+                    (moved if home.nodes > 1 else back) + home.minutes_to_reattach(scenario),
+                )
                 for home in alone
                 if place in home.groups
             )
@@ -152,8 +162,9 @@ def _build_node_failure_cause(
             )
         if alone:
             return (
-                f"{losses}. With all its pods on one node, {alone[0].application.name} is down for "
-                f"{base.reschedule_minutes:.1f} min (failure detection, eviction and restart)."
+                f"{losses}. With a pod that it needs on the node, {alone[0].application.name} is "
+                f"down for {base.reschedule_minutes + alone[0].minutes_to_reattach(base):.1f} min "
+                f"(failure detection, eviction and restart)."
             )
         return (
             f"{losses}. After each failure, {1 / count:.1%} of requests fail for "
@@ -165,6 +176,7 @@ def _build_node_failure_cause(
         *RESCHEDULE,
         *provision_parameters(scaling),
         "load_balancer.switch_seconds",
+        *(("node.detach_seconds",) if any(h.application.zonal_volume for h in alone) else ()),
     )
     share = max(
         [*shorts, *(part.blind for part in fleet.parts), *(1 / each.nodes for each in alone)]
@@ -176,6 +188,28 @@ def _build_node_failure_cause(
         minutes,
         explanation,
         lambda s: EventFrequency(s.instance_rate_per_year * fleet.nodes, share),
+    )
+
+
+def _compute_shortfall_without_launches(serving: DataPlane, fleet: PeakCapacity) -> float:
+    """Return the share of the peak that only nodes from the autoscaler serve."""
+    if serving.node_scaling is NodeScaling.NONE:
+        return 0.0
+    minimum = sum_capacity((part.group.nodes, part.carries) for part in fleet.parts)
+    return min(compute_unserved_fraction(minimum), 1 - serving.demand.normal_share)
+
+
+def _build_launch_outage_cause(short: float) -> DowntimeCauseModel:
+    return DowntimeCauseModel(
+        "launch_outage",
+        "Instance launch outages",
+        ("launch.outage_rate_per_year", "launch.outage_minutes"),
+        lambda s: s.launch_outage_rate_per_year * s.launch_outage_minutes * short,
+        lambda s: (
+            f"{s.launch_outage_rate_per_year:g} per year x {s.launch_outage_minutes:g} min x "
+            f"{short:.0%} of peak demand that needs new nodes."
+        ),
+        lambda s: EventFrequency(s.launch_outage_rate_per_year, short),
     )
 
 
@@ -240,7 +274,8 @@ def _build_spot_interruption_cause(
 
 
 def _build_mass_spot_reclaim_cause(fleet: PeakCapacity) -> DowntimeCauseModel:
-    short = fleet.short(sum_capacity((part.spot, part.carries) for part in fleet.parts))
+    reclaimed = ((part.spot / part.group.spot_types, part.carries) for part in fleet.parts)
+    short = fleet.short(sum_capacity(reclaimed))
     return DowntimeCauseModel(
         "spot_reclaim",
         "Mass Spot interruption",
@@ -248,8 +283,8 @@ def _build_mass_spot_reclaim_cause(fleet: PeakCapacity) -> DowntimeCauseModel:
         lambda s: s.spot_reclaim_per_year * s.spot_reclaim_minutes * short,
         lambda s: (
             f"{s.spot_reclaim_per_year:g} per year x {s.spot_reclaim_minutes:g} min x "
-            f"{short:.1%} of peak demand that On-Demand nodes cannot serve. Spot interruptions "
-            "are correlated by instance type and AZ."
+            f"{short:.1%} of peak demand that the other nodes cannot serve. EC2 reclaims one "
+            "instance type at a time, so more types reduce this."
         ),
         lambda s: EventFrequency(s.spot_reclaim_per_year, short),
     )
@@ -284,8 +319,8 @@ def _build_maintenance_cause(
         said = []
         if times:
             away = (
-                "is down while its pod restarts"
-                if worst.count <= 1
+                "is down while a pod restarts"
+                if worst.count <= worst.quorum
                 else (
                     f"has no PodDisruptionBudget and a {times:.0%} chance of losing all "
                     f"{worst.count} replicas in one drain"

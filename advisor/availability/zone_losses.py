@@ -40,7 +40,7 @@ class ZoneOutageEffect(NamedTuple):
     moving: float = 0.0
     """The probability that an application has no replicas until its pods are rescheduled."""
     stranded: float = 0.0
-    """The probability that an application has no replicas and cannot be rescheduled."""
+    """The probability that an application is down until the AZs recover."""
 
 
 _OUTAGE = ZoneOutageEffect(1.0, 1.0, 1.0, 1.0, 1.0)
@@ -148,7 +148,7 @@ def _compute_worker_outage_effects(serving: DataPlane) -> tuple[ZoneOutageEffect
                 moving=max(
                     (home.probability_all_replicas_lost(lost) for home in homes), default=0.0
                 ),
-                stranded=float(any(home.may_run & lost == home.may_run for home in homes)),
+                stranded=max((home.probability_stranded(lost) for home in homes), default=0.0),
             )
         )
     return (*effects, _OUTAGE)
@@ -162,6 +162,23 @@ class _ApplicationZones(NamedTuple):
     stands: int
     vcpu: tuple[Shares, ...]
     """The vCPUs of its eligible nodes in each set of AZs."""
+
+    def probability_stranded(self, lost: int) -> float:
+        """Return the probability that too few replicas can run until the AZs ``lost`` recover."""
+        application = self.application
+        if self.may_run & lost == self.may_run:
+            return 1.0
+        if not application.zonal_volume:
+            return 0.0
+        # The replicas are spread evenly, and any of the AZs can be one that holds one more.
+        zones, failed = self.stands.bit_count(), (self.stands & lost).bit_count()
+        each, extra = divmod(application.count, zones)
+        spare = application.count - application.quorum - each * failed
+        ways = (
+            comb(failed, hit) * comb(zones - failed, extra - hit)
+            for hit in range(max(0, spare + 1), extra + 1)
+        )
+        return sum(ways) / comb(zones, extra)
 
     def probability_all_replicas_lost(self, lost: int) -> float:
         """Return the probability that every replica runs in the AZs ``lost``.

@@ -43,16 +43,17 @@ def _downtime_minutes_per_event(
     effect: ZoneOutageEffect, zones: int, event: float, launched: float, scenario: Scenario
 ) -> float:
     """Return the minutes of one event that count as downtime."""
-    if effect.stranded:
+    if effect.stranded >= 1:
         return event
     failing = scenario.launch_failure_probability
     later = failing * effect.short + (1 - failing) * effect.refilled
-    return combine_overlapping_outages(
+    otherwise = combine_overlapping_outages(
         (effect.blind / zones, min(event, zones * scenario.load_balancer_switch_seconds / 60)),
         (effect.moving, min(event, zones * scenario.reschedule_minutes)),
         (effect.short, min(event, zones * launched)),
         (later, event),
     )
+    return effect.stranded * event + (1 - effect.stranded) * otherwise
 
 
 def build_zone_outage_cause(
@@ -86,7 +87,7 @@ def _explain_zone_outage(fleet: PeakCapacity, losses: ZoneOutageTable, base: Sce
         return f"All worker nodes run in one AZ. {event}."
     singles = [row.effect for row in losses.workers if row.lost == 1]
     if any(effect.stranded for effect in singles):
-        return f"An application can run in only one AZ. {event}."
+        return f"An application, or a volume that it needs, is bound to one AZ. {event}."
     whole = min(fleet.carries, default=1.0)
     worst = max(singles, key=lambda effect: effect.short)
     said = f"Nodes in {zones} AZs can serve {whole:.0%} of peak demand. {event}. "

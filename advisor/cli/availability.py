@@ -29,8 +29,9 @@ def availability(
 ) -> int:
     """Estimate yearly downtime and its causes.
 
-    Shows total workload downtime and whether it meets the design's availability target, followed by
-    a breakdown for the workload, the Kubernetes API and stored data.
+    The estimate covers the workload, the Kubernetes API and stored data. It rests on assumed
+    rates, so it can rule an availability target out but not confirm it. To choose between designs,
+    use whatif.
     """
     from advisor.cli.cached_results import CachedCommand
 

@@ -190,9 +190,9 @@ class SearchTableBuilder:
         anyway = 0.0
         if self.most_minutes < math.inf:
             anyway = sum_downtime_minutes(
-                iter_design_independent_causes(demand, ways), self.parameters.base
+                iter_design_independent_causes(ways), self.parameters.base
             )
-        return replace(demand, staged=False), ways.felt, anyway
+        return demand, ways.felt, anyway
 
     def completed(self, choice: Choice) -> Choice:
         """Return a complete ``choice`` with the derived node context setting added."""

@@ -14,7 +14,8 @@ MAX_TEXT_LENGTH: Final = 320
 MAX_REQUEST: Final = 1_000_000_000
 
 _Text = Annotated[str, StringConstraints(max_length=MAX_TEXT_LENGTH, pattern=r"^[^\x00-\x1f]*$")]
-RegistryHost = Annotated[str, StringConstraints(max_length=260, pattern=r"^[A-Za-z0-9.:-]+$")]
+REGISTRY_HOST: Final = r"^[A-Za-z0-9.:-]{1,260}$"
+RegistryHost = Annotated[str, StringConstraints(pattern=REGISTRY_HOST)]
 _Request = Annotated[int, Field(ge=0, le=MAX_REQUEST)]
 
 

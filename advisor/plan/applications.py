@@ -18,6 +18,7 @@ INGRESS_BACKENDS: Final = "behind-the-balancer"
 """Stands for the pods that receive ingress traffic, if no application is critical."""
 CLUSTER_DNS: Final = "cluster-dns"
 
+_LABELS: Final = {INGRESS_BACKENDS: "the application", CLUSTER_DNS: "CoreDNS"}
 _BATCH_KINDS: Final = frozenset({"Job", "CronJob"})
 
 
@@ -42,6 +43,11 @@ class ApplicationModel(NamedTuple):
     """Empty if the design does not say."""
     runs_on: str | None = None
     shape: PodShape | None = None
+
+    @property
+    def label(self) -> str:
+        """The name to use in a sentence."""
+        return _LABELS.get(self.name, self.name)
 
     @property
     def needs_egress(self) -> bool:

@@ -28,6 +28,7 @@ from advisor.plan.sizing import (
     ResourceAmounts,
     ScalableGroup,
     SizingResult,
+    build_bottleneck_finder,
     list_total_demands,
     size_groups_for_demands,
 )
@@ -151,11 +152,27 @@ class ClusterCapacity(NamedTuple):
         Node groups grow to their maximums first. Single-AZ groups do not grow, because their AZ may
         be the one that fails.
         """
-        demands = self._list_demands(peak=True, lose_a_zone=True)
+        demands = self._list_demands(peak=True, lose_a_zone=True, among=self.open_pools)
         minimums = {pool.name: pool.minimum for pool in self.pools}
         maximums = {pool.name: pool.most for pool in self.pools}
         fleet = self._grow(demands, minimums, maximums, lose_a_zone=True)
         return fleet if fleet.enough else self._grow(demands, fleet.sizes, None, lose_a_zone=True)
+
+    def count_running_nodes(self, *, autoscaled: bool) -> Mapping[str, int]:
+        """Return the fewest nodes of each group that run at normal load, by the totals."""
+        if not autoscaled:
+            return {pool.name: pool.desired for pool in self.pools}
+        minimums = {pool.name: pool.minimum for pool in self.pools}
+        limits = {pool.name: pool.most for pool in self.open_pools}
+        return self.scale_for_normal_load(minimums, limits).sizes
+
+    def measure_zone_outage(self, sizes: Mapping[str, int]) -> tuple[float, str]:
+        """Return the share of the peak that the worst AZ outage leaves, and what limits it."""
+        groups = tuple(pool.group(sizes[pool.name], sizes[pool.name]) for pool in self.pools)
+        demands = self.list_peak_demands(lose_a_zone=True)
+        find_bottleneck = build_bottleneck_finder(demands, groups, lose_a_zone=True)
+        utilization, resource, _ = find_bottleneck([group.size for group in groups])
+        return 1 / max(1, utilization), resource
 
     def list_peak_demands(self, *, lose_a_zone: bool) -> list[Demand]:
         """Return what the nodes must hold at peak. Without pod shapes, tainted nodes hold none."""
@@ -250,6 +267,10 @@ def capacity_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     smallest = {pool.name: pool.minimum for pool in room.pools}
     peak = room.check_peak_fit(largest)
     left, needed = room.vcpus_without_largest_zone(), room.vcpus_needed_without_a_zone()
+    if room.bounds:  # WL-020 reports the pods that do not fit for other reasons
+        share, limit = float(min(1, left / needed)) if needed else 1.0, "CPU"
+    else:
+        share, limit = room.measure_zone_outage(room.count_running_nodes(autoscaled=scaled))
     return {
         "nodes_needed": room.nodes_needed(),
         "nodes_needed_at_peak": room.nodes_needed(peak=True),
@@ -261,8 +282,10 @@ def capacity_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
         else _list_required_increases(room.grow_to_fit(largest, peak=True), largest),
         "peak_vcpus_on_machines": needed,
         "vcpus_min_without_largest_zone": left,
+        "peak_share_without_a_zone": share,
+        "limit_without_a_zone": limit,
         "sizes_to_lose_a_zone": _list_required_increases(room.size_for_zone_outage(), smallest)
-        if left < needed or room.bounds
+        if share < 1 or room.bounds
         else [],
     }
 

@@ -143,7 +143,7 @@ def size_groups_for_demands(
             for group, count in zip(groups, counts, strict=True)
         ]
 
-    scarcest = _build_bottleneck_finder(demands, groups, lose_a_zone=lose_a_zone)
+    scarcest = build_bottleneck_finder(demands, groups, lose_a_zone=lose_a_zone)
     endless = any(group.most is None for group in groups)
     steps = _find_smallest_satisfying(
         lambda steps: scarcest(grown(steps))[0] <= 1, _MAX_NODES if endless else whole
@@ -154,7 +154,7 @@ def size_groups_for_demands(
     return SizingResult(named, steps is not None, limit, zone)
 
 
-def _build_bottleneck_finder(
+def build_bottleneck_finder(
     demands: Sequence[Demand], groups: Sequence[ScalableGroup], *, lose_a_zone: bool
 ) -> Callable[[Sequence[int]], tuple[float, str, str]]:
     """Build a function from group sizes to the highest utilization, its resource and failed AZ."""

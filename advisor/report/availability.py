@@ -17,16 +17,18 @@ from advisor.evaluate import Evaluation
 from advisor.report import downtime
 from advisor.report.findings import format_design_header
 from advisor.report.import_report import format_assumed_values, get_assumed_values
+from advisor.report.scenarios import describe_result, scenario_data
 from advisor.report.text import (
     format_table,
     wrap_text,
 )
+from advisor.scenarios import ScenarioResults
 
 _TARGET_OUTCOME_LABELS: Final = {
-    TargetOutcome.MET: "met, even in the pessimistic case",
-    TargetOutcome.EXPECTED: "met in the base case, but missed in the pessimistic case",
-    TargetOutcome.UNLIKELY: "met only in the optimistic case",
-    TargetOutcome.MISSED: "missed, even in the optimistic case",
+    TargetOutcome.MET: "The estimate does not rule it out, and cannot confirm it",
+    TargetOutcome.EXPECTED: "It is out of reach in the pessimistic case",
+    TargetOutcome.UNLIKELY: "It is out of reach except in the optimistic case",
+    TargetOutcome.MISSED: "It is out of reach, even in the optimistic case",
 }
 _SHOWN_FROM_MINUTES: Final = 0.001
 DOWNTIME_LABELS: Final = {
@@ -52,6 +54,10 @@ def availability_text(evaluation: Evaluation, reference: str = "") -> str:
         *format_design_header(evaluation, reference),
         "",
         *wrap_text(downtime.format_labelled_headline(evaluation.availability)),
+        *wrap_text(
+            "This estimate rests on assumed failure rates, and most of it is the same for every "
+            "design. To choose between designs, use `k8s-advisor whatif`."
+        ),
         *format_target_status(evaluation),
     ]
     if failover := downtime.describe_failover(evaluation):
@@ -70,11 +76,21 @@ def availability_text(evaluation: Evaluation, reference: str = "") -> str:
         lines += ["", *_format_downtime_breakdown(label, by_name[name])]
     lines += [
         "",
+        *_format_scenarios(evaluation.scenarios),
+        "",
         *_format_self_managed_components(evaluation),
         "",
         *_format_slas(evaluation),
     ]
     return "\n".join(lines) + "\n"
+
+
+def _format_scenarios(results: ScenarioResults) -> list[str]:
+    """List the scenarios that are not survived. The estimate leaves several of them out."""
+    failing = [result for result in results if not result.survived]
+    rows = [(result.scenario.short_title, describe_result(result)) for result in failing]
+    title = "Failure scenarios that are not survived" + ("" if failing else ": none")
+    return [*wrap_text(title), *format_table(rows, indent="  ")]
 
 
 def _format_downtime_breakdown(question: str, answer: DowntimeBreakdown) -> list[str]:
@@ -140,7 +156,7 @@ def _format_self_managed_components(evaluation: Evaluation) -> list[str]:
 
 
 def format_target_status(evaluation: Evaluation) -> list[str]:
-    """State the design's availability target and whether the estimate meets it."""
+    """State the design's availability target and whether the estimate rules it out."""
     target = evaluation.design.goals.availability_percent
     allowed = downtime.format_downtime(budget_minutes(target / 100))
     said = f"The {target:g}% availability target allows {allowed}"
@@ -148,7 +164,7 @@ def format_target_status(evaluation: Evaluation) -> list[str]:
     if not serving.applies:
         return wrap_text(f"{said}. It does not apply, because the design has no worker nodes.")
     verdict = serving.estimate.within(target / 100)
-    return wrap_text(f"{said} and is {_TARGET_OUTCOME_LABELS[verdict.outcome]}.")
+    return wrap_text(f"{said}. {_TARGET_OUTCOME_LABELS[verdict.outcome]}.")
 
 
 def _format_slas(evaluation: Evaluation) -> list[str]:
@@ -177,6 +193,8 @@ def availability_data(evaluation: Evaluation, reference: str = "") -> dict[str, 
         "source": reference or evaluation.design.name,
         "as_of": evaluation.today.isoformat(),
         "unit": "minutes per year",
+        "basis": "assumed failure rates",
+        "scenarios": [scenario_data(result) for result in evaluation.scenarios],
         "workload_downtime": downtime.headline_data(evaluation.availability),
         "assumed": get_assumed_values(evaluation.design),
         "target_percent": target,

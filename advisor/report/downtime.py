@@ -1,7 +1,7 @@
 """Downtime figures, worded the same way in every front end.
 
-The headline is the estimated total workload downtime per year (base case) with its availability
-percentage. Every other downtime figure is secondary and carries a label. All inputs are minutes
+The total is the estimated workload downtime per year (base case) with its availability percentage.
+It rests on assumed rates, so default views show failure scenarios instead. All inputs are minutes
 per year.
 """
 

@@ -76,6 +76,8 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "plan.vcpus_min_without_largest_zone": f"workload.daemonsets {_FLEET} {_ZONES} "
     "nodes.pools[].min control_plane.managed",
     "plan.sizes_to_lose_a_zone": f"{_AT_PEAK} {_ZONES}",
+    "plan.peak_share_without_a_zone": f"{_AT_PEAK} {_ZONES}",
+    "plan.limit_without_a_zone": f"{_AT_PEAK} {_ZONES}",
     "plan.peak_fits": _AT_PEAK,
     "plan.peak_limit": _AT_PEAK,
     "plan.sizes_for_the_peak": _AT_PEAK,

@@ -200,6 +200,8 @@ PLAN_FACTS = _declare_facts(
     ("vcpus_max", _INT, "worker vCPUs at maximum size"),
     ("memory_gib_desired", _NUMBER, "worker memory at desired size"),
     ("vcpus_min_without_largest_zone", _NUMBER, "vCPUs at minimum size without the largest AZ"),
+    ("peak_share_without_a_zone", _NUMBER, "share of the peak that an AZ outage leaves, up to 1"),
+    ("limit_without_a_zone", _STRING, "the resource that limits that share"),
     ("sizes_to_lose_a_zone", _LIST, "node group sizes that handle peak load without any one AZ"),
     ("sizes_to_lose_a_zone[]", _SECTION, ""),
     ("sizes_to_lose_a_zone[].pool", _STRING, ""),
@@ -337,4 +339,9 @@ AVAILABILITY_FACTS = _declare_facts(
     ("serving_optimistic_minutes_per_year", _NUMBER, ""),
     ("serving_pessimistic_minutes_per_year", _NUMBER, ""),
     ("target_minutes_per_year", _NUMBER, "downtime allowed by the availability target"),
+    ("missed_scenarios", _LIST, "those of goals.required_scenarios that are degraded or down"),
+    ("missed_scenarios[]", _SECTION, ""),
+    ("missed_scenarios[].id", _STRING, ""),
+    ("missed_scenarios[].outcome", _STRING, "degraded or down"),
+    ("missed_scenarios[].cause", _STRING, ""),
 )

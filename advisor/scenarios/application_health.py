@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from advisor.plan.applications import CLUSTER_DNS, INGRESS_BACKENDS, ApplicationModel
+from advisor.plan.applications import CLUSTER_DNS, ApplicationModel
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import (
     EC2_API,
@@ -18,8 +18,6 @@ from advisor.scenarios.failure import (
 )
 from advisor.scenarios.outcomes import Impact, Outcome, ServiceHealth, report_unknown
 from advisor.scenarios.unprotected import explain_unprotected
-
-_STAND_INS: Final = {INGRESS_BACKENDS: "the application", CLUSTER_DNS: "CoreDNS"}
 
 
 class Situation(NamedTuple):
@@ -77,7 +75,7 @@ def _check_pods(
     application: ApplicationModel, hosts: _Hosts, situation: Situation
 ) -> ServiceHealth:
     name, replicas = application.name, application.replicas
-    subject = _STAND_INS.get(name, name)
+    subject = application.label
     left = application.count_pods_left(hosts.zones, hosts.zones_down)
     count = f"{left} of {replicas} pod{'' if replicas == 1 else 's'} available"
     if hosts.zones and not hosts.nodes_lost and not hosts.zones_down:
@@ -124,7 +122,7 @@ def _report_failover(
     application: ApplicationModel, situation: Situation, count: str, left: int
 ) -> ServiceHealth:
     timings, name = situation.cluster.timings, application.name
-    subject = _STAND_INS.get(name, name)
+    subject = application.label
     if application.replicas > application.quorum:
         if not situation.failure.zones:
             count = "the other replicas serve until the lost pods are rescheduled"
@@ -146,7 +144,7 @@ def _check_dependencies(
     application: ApplicationModel, hosts: _Hosts, situation: Situation
 ) -> Impact | None:
     """Return the impact of losing egress, STS or a registry, or None if there is none."""
-    names, subject = situation.failure.names, _STAND_INS.get(application.name, application.name)
+    names, subject = situation.failure.names, application.label
     if application.needs_egress and not situation.has_egress:
         return Impact(Outcome.DOWN, f"{subject} has no egress")
     if STS in names and application.calls_aws:
@@ -177,7 +175,7 @@ def _check_image_pulls(
             hosts_down = tuple(host for host in hosts_down if ".dkr.ecr." not in host)
             if not hosts_down:
                 return None
-    subject = _STAND_INS.get(application.name, application.name)
+    subject = application.label
     cause = f"{'moved' if hosts.nodes_lost else 'new'} pods of {subject} cannot pull"
     cause += f" from {hosts_down[0]}" if hosts_down else " images"
     is_down = hosts.nodes_lost and application.replicas == 1

@@ -205,12 +205,10 @@ class Workers:
         pools = self._design.nodes.pools
         if isinstance(self.settled, SettledCluster):
             return self.settled.sizes
-        fixed = self._design.autoscaling.engine == NodeAutoscaler.NONE
-        if fixed or self._capacity is None or self.unknown_capacity:
+        if self._capacity is None or self.unknown_capacity:
             return {pool.name: pool.desired for pool in pools}
-        minimums = {pool.name: pool.min for pool in pools}
-        limits = {pool.name: pool.most for pool in self._capacity.open_pools}
-        return self._capacity.scale_for_normal_load(minimums, limits).sizes
+        autoscaled = self._design.autoscaling.engine != NodeAutoscaler.NONE
+        return self._capacity.count_running_nodes(autoscaled=autoscaled)
 
     def _build_group(self, pool: NodePool, sizes: Mapping[str, int]) -> RunningGroup:
         design = self._design

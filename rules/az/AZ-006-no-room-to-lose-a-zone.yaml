@@ -7,12 +7,11 @@ since: 0.1.0
 when: >-
   design.goals.survive_zone_loss
   && !(design.autoscaling.engine in ["karpenter", "auto-mode"])
-  && plan.vcpus_min_without_largest_zone < plan.peak_vcpus_on_machines
+  && plan.peak_share_without_a_zone < 1.0
 message: >-
-  At their minimum size, the node groups have {counted(int(plan.vcpus_min_without_largest_zone),
-  "vCPU")} left after losing the largest Availability Zone, but peak load needs
-  {counted(int(plan.peak_vcpus_on_machines + 0.9999), "vCPU")}. Simulate this with `whatif --fail
-  zone:{plan.worker_zones[0]}`.
+  After an Availability Zone outage, the nodes that are already running hold only
+  {int(plan.peak_share_without_a_zone * 100.0)}% of the peak load, limited by
+  {plan.limit_without_a_zone}. Show this with `whatif --scenario zone`.
 why: >-
   Spare capacity must already be running when an AZ fails: 100% extra with two AZs, 50% with three
   and 33% with four. Scaling out during an outage is unreliable. In October 2025, EC2 launches
@@ -46,7 +45,9 @@ sources:
 examples:
   fires:
     - {preset: ha-kops, set: {"nodes.pools[0].min": 3}}
+    - {preset: ha-kops, set: {workload.memory_requests_gib: 100}}
   quiet:
+    - {preset: ha-kops, set: {"nodes.pools[0].min": 3, autoscaling.engine: none}}
     - {preset: ha-kops}
     - {preset: ha-kops, set: {"nodes.pools[0].min": 3, goals.survive_zone_loss: false}}
     - {preset: spot-saver, set: {"nodes.pools[1].min": 0}}

@@ -1,5 +1,5 @@
 id: GOAL-002
-title: Estimated downtime exceeds the availability target
+title: Availability target is out of reach at the assumed failure rates
 severity: warning
 area: goal
 applies_to: [any]
@@ -7,7 +7,8 @@ since: 0.1.0
 when: >-
   availability.serving_minutes_per_year > availability.target_minutes_per_year
 message: >-
-  Estimated workload downtime is {int(availability.serving_minutes_per_year + 0.5)} min/yr (range
+  At the assumed failure rates, workload downtime is
+  {int(availability.serving_minutes_per_year + 0.5)} min/yr (range
   {int(availability.serving_optimistic_minutes_per_year + 0.5)} to
   {int(availability.serving_pessimistic_minutes_per_year + 0.5)}), but the
   {string(design.goals.availability_percent)}% target allows
@@ -16,13 +17,12 @@ message: >-
   any single-Region cluster.
 why: >-
   The estimate adds up AZ and Region outages, planned maintenance, load balancer failures and bad
-  deployments, based on published incident data. It does not include application bugs. Most downtime
-  comes from Region outages and cluster-wide changes, which the cluster layout does not affect.
+  deployments. Most of its rates are assumptions and it omits application bugs, so it can rule a
+  target out but never confirm one.
 remedy:
   any: >-
-    If your architecture choices cause most of the downtime, add AZs and spare capacity first, then
-    reduce planned downtime. Otherwise, use staged rollouts, add a second Region, or lower
-    `goals.availability_percent`.
+    Run `k8s-advisor whatif` and fix the failure scenarios that are down or degraded. If none
+    remains, add a second Region or lower `goals.availability_percent`.
 decision: goals.availability_percent
 sources:
   - {ref: "k8s-advisor availability model, its parameters and their sources", seen: 2026-11-22}

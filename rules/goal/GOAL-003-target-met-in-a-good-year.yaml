@@ -10,13 +10,13 @@ when: >-
 message: >-
   Downtime could reach {int(availability.serving_pessimistic_minutes_per_year + 0.5)} min/yr in the
   pessimistic case, but the {string(design.goals.availability_percent)}% target allows
-  {int(availability.target_minutes_per_year + 0.5)} min/yr. The expected downtime is
+  {int(availability.target_minutes_per_year + 0.5)} min/yr. At the assumed rates, downtime is
   {int(availability.serving_minutes_per_year + 0.5)} min/yr, of which your architecture choices
   account for {int(availability.serving_own_minutes_per_year + 0.5)}. The rest applies to any
   single-Region cluster.
 why: >-
   The frequency of rare failures is known only to within a factor of about five. A target inside
-  that range is met in most years and missed in a year with a major outage.
+  that range is out of reach in a year with a major outage.
 remedy:
   any: >-
     Agree on a lower target with the teams that depend on the cluster, or reduce the largest cause

@@ -1,7 +1,8 @@
-"""Reads the scheduling constraints of a pod spec."""
+"""Reads the scheduling constraints and the image registries of a pod spec."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
@@ -20,6 +21,7 @@ from advisor.formats.workloads.selectors import (
     parse_match_labels,
     parse_selector,
 )
+from advisor.model.shapes import REGISTRY_HOST
 from advisor.model.vocabulary import TaintEffect
 from advisor.scheduling.cluster import ZONE_LABELS
 
@@ -27,6 +29,8 @@ _HOST: Final = "kubernetes.io/hostname"
 _REQUIRED: Final = "requiredDuringSchedulingIgnoredDuringExecution"
 _NODE_CONDITION_TAINTS: Final = "node.kubernetes.io/"
 """The prefix of taints that Kubernetes sets on unhealthy nodes and tolerates by default."""
+_DEFAULT_REGISTRY: Final = "docker.io"
+_HOST_OR_IMAGE: Final = r"[\w.:@-]+"
 _EFFECTS: Final = frozenset(effect.value for effect in TaintEffect)
 
 
@@ -57,6 +61,7 @@ def read_constraints(spec: Object, labels: Mapping[str, str], *, listed: bool) -
             reader.read_spread(each)
     reader.fields["tolerations"] = list(_iter_tolerations(spec))
     reader.fields["host_ports"] = sorted(set(_iter_host_ports(spec)))
+    reader.fields["registries"] = _list_registries(spec)
     claims = (get_mapping(each, "persistentVolumeClaim") for each in get_list(spec, "volumes"))
     return PodConstraints(
         shape_fields={name: value for name, value in reader.fields.items() if value},
@@ -146,6 +151,20 @@ def _iter_host_ports(spec: Object) -> Iterator[str]:
         for port in get_mappings(container, "ports"):
             if number := as_text(port.get(key) or None):
                 yield f"{number[:5]}/{as_text(port.get('protocol'))[:4] or 'TCP'}"
+
+
+def _list_registries(spec: Object) -> list[str]:
+    """Return the registry hosts of all images, or none if any of them cannot be told."""
+    hosts = set()
+    for container in (*get_mappings(spec, "containers"), *get_mappings(spec, "initContainers")):
+        first, slash, _ = as_text(container.get("image")).partition("/")
+        is_host = slash and ("." in first or ":" in first or first == "localhost")
+        if not re.fullmatch(_HOST_OR_IMAGE, first) or (
+            is_host and not re.fullmatch(REGISTRY_HOST, first)
+        ):
+            return []
+        hosts.add(first if is_host else _DEFAULT_REGISTRY)
+    return sorted(hosts)
 
 
 def _iter_unmodeled(spec: Object, *, listed: bool) -> Iterator[str]:

@@ -10,10 +10,15 @@ from advisor.availability import (
     DataPlane,
     Demand,
     NetworkPaths,
+    Parameters,
     WorkerGroup,
 )
 
 NODE_VCPU = 4.0
+ROUND_RATES = Parameters.bundled().with_overrides(
+    {"zone.rate_per_year": (0.01, 0.02, 0.1), "zone.mttr_hours": (3, 4, 6)}
+)
+"""An AZ is down for 4.8 min per year, so that expected values can be worked out on paper."""
 _WAYS = {
     "nat", "nat_zone", "needs_egress", "load_balancer_zones", "cross_zone", "elsewhere",
 }  # fmt: skip

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
+from itertools import cycle, permutations
 from typing import NamedTuple
 
 from advisor.availability import ApplicationReplicas, DataPlane, Nat, NodeScaling
@@ -94,6 +95,9 @@ class _Draw:
         self.zones = sorted({part.group.zone for part in fleet.parts})
         self.pods = self._applications()
         self.launches = 0
+        self.orders = cycle(permutations(self.zones))
+        exposed = min(serving.demand.applications, key=_exposed)
+        self.detach = s.node_detach_seconds / 60 if exposed.zonal_volume else 0.0
 
     def spans(self) -> Iterator[Span]:
         for i, part in enumerate(self.fleet.parts):
@@ -105,14 +109,15 @@ class _Draw:
                 )
                 yield Span(t, t + new + self.start, part=i, nodes=1)
                 yield Span(t, t + self.switch, share=part.blind)
-                yield Span(t, t + self.evicted + self.start, share=self._alone(i))
+                yield Span(t, t + self.evicted + self.start + self.detach, share=self._alone(i))
             for t in self._times(part.spot * 12 * self.s.spot_interruption_fraction_per_month):
                 new = min(self.asked, self.group if refilled else 1e9) + self.start
                 yield Span(t, t + max(0, new - self.s.spot_notice_seconds / 60), part=i, nodes=1)
                 yield Span(t, t + self.start, share=self._alone(i))
         for t in self._times(self.s.spot_reclaim_per_year):
             for i, part in enumerate(self.fleet.parts):
-                yield Span(t, t + self.s.spot_reclaim_minutes, part=i, nodes=part.spot)
+                reclaimed = part.spot / part.group.spot_types
+                yield Span(t, t + self.s.spot_reclaim_minutes, part=i, nodes=reclaimed)
         for zone in self.zones:
             for t in self._times(self.s.zone_rate_per_year):
                 yield from self._lost_zone(zone, t)
@@ -128,6 +133,7 @@ class _Draw:
         entries = set(ways.load_balancer_zones)
         if entries == {zone} or (ways.nat is Nat.SINGLE and ways.nat_zone == zone):
             yield Span(t, t + event, share=1.0)
+        yield Span(t, t + event, share=float(self._loses_quorum(zone)))
         blind = sum(p.nodes * p.blind for p in self.fleet.parts if p.group.zone == zone)
         yield Span(t, t + self.switch, share=blind)
         there = sum(all(each == zone for each, _ in pods) for pods in self.pods)
@@ -139,6 +145,15 @@ class _Draw:
             new = self.evicted + self.asked
             new = min(new, max(self.evicted, self.group)) if spans else new
             yield Span(t + new + self.start, t + event, launched=zone)
+
+    def _loses_quorum(self, lost: str) -> bool:
+        """Deal the volumes to the AZs, in the next order for each outage."""
+        order = next(self.orders)
+        return any(
+            app.zonal_volume
+            and sum(order[n % len(order)] != lost for n in range(app.count)) < app.quorum
+            for app in self.serving.demand.applications
+        )
 
     def _applications(self) -> list[list[tuple[str, int]]]:
         """Where the pods of each application stand: zone and part."""

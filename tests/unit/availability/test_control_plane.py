@@ -17,9 +17,10 @@ from advisor.availability.control_plane import (
 from advisor.availability.estimate import FactKind
 from advisor.availability.parameters import Parameters
 from advisor.errors import AdvisorError
+from tests.unit.availability.data_planes import ROUND_RATES
 
 # What the table leaves out, and its 12 rolls x 6 min in both columns.
-CLOSED_FORM = Parameters.bundled().with_overrides(
+CLOSED_FORM = ROUND_RATES.with_overrides(
     {
         "common_cause.minutes_per_year": 0,
         "member.shared_failure_fraction": 0,

@@ -62,6 +62,7 @@ _groups = st.lists(
         st.just(0.0),
         st.sampled_from([0.0, 0.5, 1.0]),
         pool=st.sampled_from(["", "other"]),
+        spot_types=st.integers(1, 16),
         refilled=st.booleans(),
         dedicated=st.booleans(),
         drained_together=st.integers(1, 4),
@@ -79,6 +80,7 @@ _applications = st.lists(
         st.booleans(),
         st.sampled_from([None, "other"]),
         st.booleans(),
+        zonal_volume=st.booleans(),
     ),
     max_size=3,
 ).map(tuple)

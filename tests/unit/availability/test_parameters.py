@@ -114,7 +114,8 @@ def test_every_parameter_is_read_by_some_design() -> None:
             ("2016-single-master", stateful | short),
             ("ha-kops", stateful | {"storage.volume_type": "io2"}),
             ("ha-kops", {"control_plane.count": 1, "etcd.members": 1, "provisioner.tool": "capa"}),
-            ("spot-saver", short | {"platform.delivery": "argo-rollouts"}),
+            ("spot-saver", short | {"upgrades.strategy": "blue-green"}),
+            ("eks-auto", {}),
             ("eks-standard", another),
             ("eks-standard", short | {"autoscaling.engine": "none"}),
         )

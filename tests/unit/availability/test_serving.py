@@ -23,23 +23,21 @@ from advisor.availability.zone_losses import probability_all_chosen_lost, zone_l
 from advisor.catalog import bundled
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from tests.unit.availability.data_planes import NODE_VCPU, plane, workers
-
-BUNDLED = Parameters.bundled()
+from tests.unit.availability.data_planes import NODE_VCPU, ROUND_RATES, plane, workers
 
 
-def term(serving: DataPlane, name: str, parameters: Parameters = BUNDLED) -> float:
+def term(serving: DataPlane, name: str, parameters: Parameters = ROUND_RATES) -> float:
     found = estimate_workload_downtime(serving, parameters).term(name)
     assert found is not None, name
     return found.minutes.base
 
 
 def total(serving: DataPlane) -> float:
-    return estimate_workload_downtime(serving, BUNDLED).estimate.base
+    return estimate_workload_downtime(serving, ROUND_RATES).estimate.base
 
 
 def explanation(serving: DataPlane, name: str) -> str:
-    found = estimate_workload_downtime(serving, BUNDLED).term(name)
+    found = estimate_workload_downtime(serving, ROUND_RATES).term(name)
     assert found is not None, name
     return found.explanation
 
@@ -81,14 +79,14 @@ def test_uneven_zones_survive_only_the_small_one() -> None:
 def test_groups_of_one_zone_add_up() -> None:
     split = (*workers("abc", 1), *workers("abc", 1))
     together = plane(workers("abc", 2), peak_vcpu=16)
-    apart = estimate_workload_downtime(plane(split, peak_vcpu=16), BUNDLED)
-    assert apart.estimate == estimate_workload_downtime(together, BUNDLED).estimate
+    apart = estimate_workload_downtime(plane(split, peak_vcpu=16), ROUND_RATES)
+    assert apart.estimate == estimate_workload_downtime(together, ROUND_RATES).estimate
 
 
 def test_launches_during_a_zone_event_help_unless_they_fail() -> None:
     grows = plane(workers("abc"), 24, node_scaling=NodeScaling.KARPENTER)
-    never = BUNDLED.with_overrides({"launch.failure_probability": 1})
-    always = BUNDLED.with_overrides({"launch.failure_probability": 0})
+    never = ROUND_RATES.with_overrides({"launch.failure_probability": 1})
+    always = ROUND_RATES.with_overrides({"launch.failure_probability": 0})
     static = term(plane(workers("abc"), 24), "zone_loss")
     assert term(grows, "zone_loss", never) == pytest.approx(static)
     assert term(grows, "zone_loss", always) < term(grows, "zone_loss") < static
@@ -107,7 +105,7 @@ def test_a_group_over_several_zones_refills_itself() -> None:
 
 def test_getting_over_a_loss_costs_the_same_however_long_the_zone_is_away() -> None:
     lone = plane(workers("abc"), 8, replicas=1)
-    longer = BUNDLED.with_overrides({"zone.mttr_hours": 8})
+    longer = ROUND_RATES.with_overrides({"zone.mttr_hours": 8})
     short_event, long_event = term(lone, "zone_loss"), term(lone, "zone_loss", longer)
     assert short_event <= long_event == pytest.approx(short_event, rel=1e-3)
 
@@ -188,7 +186,8 @@ def test_cluster_autoscaler_is_slower_than_karpenter() -> None:
 
 def test_spot_terms_appear_only_with_spot() -> None:
     assert (
-        estimate_workload_downtime(plane(workers("abc"), 16), BUNDLED).term("spot_reclaim") is None
+        estimate_workload_downtime(plane(workers("abc"), 16), ROUND_RATES).term("spot_reclaim")
+        is None
     )
 
 
@@ -227,7 +226,7 @@ def test_spot_notice_covers_a_fast_launch() -> None:
 )
 def test_impossible_data_planes_are_refused(serving: DataPlane) -> None:
     with pytest.raises(AdvisorError) as caught:
-        estimate_workload_downtime(serving, BUNDLED)
+        estimate_workload_downtime(serving, ROUND_RATES)
     assert caught.value.hint
 
 
@@ -273,7 +272,7 @@ def test_pools_that_begin_at_nothing_grow_and_serve() -> None:
     empty = {"nodes.pools[0].min": 0}
     found = inputs.build_data_plane_model(paths.replace(presets.load("eks-auto"), empty), bundled())
     assert found is not None
-    assert estimate_workload_downtime(found, BUNDLED).estimate.base > 0
+    assert estimate_workload_downtime(found, ROUND_RATES).estimate.base > 0
     never = empty | {"nodes.pools[0].desired": 0, "nodes.pools[0].max": 0}
     assert (
         inputs.build_data_plane_model(paths.replace(presets.load("eks-auto"), never), bundled())
@@ -328,7 +327,7 @@ def test_fargate_starts_pods_again_in_the_zones_that_are_left() -> None:
 def own_minutes(changes: dict[str, object], preset: str = "eks-standard") -> float:
     found = inputs.build_data_plane_model(paths.replace(presets.load(preset), changes), bundled())
     assert found is not None
-    return estimate_workload_downtime(found, BUNDLED).own.base
+    return estimate_workload_downtime(found, ROUND_RATES).own.base
 
 
 def test_nodes_with_a_taint_carry_no_ordinary_pods() -> None:
@@ -367,7 +366,7 @@ def test_one_replica_of_cluster_dns_is_missed() -> None:
 
 def test_rolls_of_the_nodes_take_lone_pods_as_often_as_the_design_or_the_parameter_says() -> None:
     lone = plane(workers("abc"), 8, replicas=1)
-    often = BUNDLED.with_overrides({"planned_roll.per_year": 52})
+    often = ROUND_RATES.with_overrides({"planned_roll.per_year": 52})
     assert term(lone, "planned", often) == pytest.approx(52 * 0.5)
     assert term(replace(lone, rolls_per_year=4), "planned", often) == pytest.approx(4 * 0.5)
 
@@ -389,7 +388,7 @@ def test_nodes_drained_before_their_successors_are_missed_at_peak() -> None:
 
 
 def test_the_headline_tells_the_design_from_what_no_layout_changes() -> None:
-    answer = estimate_workload_downtime(plane(workers("abc"), 16), BUNDLED)
+    answer = estimate_workload_downtime(plane(workers("abc"), 16), ROUND_RATES)
     assert answer.beyond_layout.base == pytest.approx(9 + 30)
     assert answer.own.base == pytest.approx(answer.estimate.base - 39)
     zone = answer.term("zone_loss")

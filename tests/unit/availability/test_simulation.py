@@ -14,7 +14,12 @@ from tests.unit.availability.simulation import simulate
 
 # Rare events often enough to be counted in a few decades, and still hardly ever together.
 OFTEN = Parameters.bundled().with_overrides(
-    {"zone.rate_per_year": 2, "instance.rate_per_year": 2, "spot.reclaim_per_year": 2}
+    {
+        "zone.rate_per_year": 2,
+        "zone.mttr_hours": 1,
+        "instance.rate_per_year": 2,
+        "spot.reclaim_per_year": 2,
+    }
 )
 DRAWN = ("zone_loss", "node_loss", "load_balancer", "nat", "spot_interruptions", "spot_reclaim")
 YEARS = 60
@@ -43,6 +48,7 @@ LAYOUTS: dict[str, dict[str, Any]] = {
     "spot above two on-demand nodes": fleet(5, 12, spot_percent=100, on_demand_base=2),
     "lone pods": {"workload.applications": [WEB | {"replicas": 1}]},
     "two pods that nothing spreads": {"workload.applications": [WEB | {"replicas": 2}]},
+    "a lone volume": {"workload.applications": [WEB | {"replicas": 1, "volume": "ebs"}]},
     "memory is scarce": {"workload.memory_requests_gib": 100},
     "karpenter": fleet(4, 12, kind="karpenter") | {"autoscaling.engine": "karpenter"},
     "one NAT gateway": {"network.nat.mode": "single"},

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from advisor.availability.parameters import Parameters
 from advisor.availability.persistent_data import VolumeClass, Volumes, estimate_data_downtime
-
-BUNDLED = Parameters.bundled()
+from tests.unit.availability.data_planes import ROUND_RATES
 
 
 def term(volumes: Volumes, name: str) -> float:
-    found = estimate_data_downtime(volumes, BUNDLED).term(name)
+    found = estimate_data_downtime(volumes, ROUND_RATES).term(name)
     assert found is not None, name
     return found.minutes.base
 
 
 def test_stateless_cluster_has_no_answer() -> None:
-    answer = estimate_data_downtime(Volumes(), BUNDLED)
+    answer = estimate_data_downtime(Volumes(), ROUND_RATES)
     assert not answer.applies
 
 
@@ -43,11 +41,11 @@ def test_durable_volumes_are_lost_a_hundred_times_less_often() -> None:
 
 
 def test_loss_without_snapshots_is_said_to_be_for_good() -> None:
-    found = estimate_data_downtime(Volumes(3, snapshots=False), BUNDLED).term("volume_loss")
+    found = estimate_data_downtime(Volumes(3, snapshots=False), ROUND_RATES).term("volume_loss")
     assert found is not None
     assert "lost permanently" in found.explanation
 
 
 def test_regional_storage_depends_on_the_region_alone() -> None:
-    answer = estimate_data_downtime(Volumes(3, VolumeClass.REGIONAL), BUNDLED)
+    answer = estimate_data_downtime(Volumes(3, VolumeClass.REGIONAL), ROUND_RATES)
     assert [one.name for one in answer.terms] == ["region"]

@@ -1,0 +1,118 @@
+"""What holds for every design: redundancy never hurts, and all users of the evaluator agree."""
+
+from __future__ import annotations
+
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from advisor.availability import inputs, zone_losses
+from advisor.catalog import bundled
+from advisor.scenarios import Outcome, ScenarioId, evaluate_scenarios, list_regressions
+from advisor.topology import failure_graph
+from tests.unit.random_designs import designs as any_designs
+from tests.unit.scenarios.designs import ZONES, A, change, evaluate, sized
+
+MANY = settings(max_examples=4 * settings.default.max_examples)
+
+_applications = st.lists(
+    st.fixed_dictionaries(
+        {
+            "replicas": st.integers(1, 5),
+            "volume": st.sampled_from(["none", "ebs"]),
+            **dict.fromkeys(
+                ("critical", "replicated", "zone_spread", "autoscaled", "uses_aws_api"),
+                st.booleans(),
+            ),
+        }
+    ),
+    max_size=2,
+).map(lambda rows: [row | {"name": f"app-{number}"} for number, row in enumerate(rows)])
+_presets = st.sampled_from(["eks-standard", "ha-kops"])
+_settings = st.fixed_dictionaries(
+    {
+        "workload.applications": _applications,
+        "workload.cpu_requests_vcpus": st.sampled_from([2, 20, 45]),
+        "workload.peak_factor": st.sampled_from([1, 1.5, 3]),
+        "workload.outbound_gb_month": st.sampled_from([0, 100]),
+        "autoscaling.engine": st.sampled_from(["none", "cluster-autoscaler"]),
+        "network.nat.mode": st.sampled_from(["single", "per-zone"]),
+        "control_plane.zonal_shift": st.booleans(),
+        "load_balancing.cross_zone": st.booleans(),
+        "load_balancing.target_type": st.sampled_from(["ip", "instance"]),
+        "nodes.pools[0].group_per_zone": st.booleans(),
+        "nodes.pools[0].spot_percent": st.sampled_from([0, 0, 50, 100]),
+        "nodes.pools[0].instance_types": st.sampled_from(
+            [["m6i.2xlarge"], ["m6i.2xlarge", "m6a.2xlarge"]]
+        ),
+    }
+)
+_zones = st.integers(1, 3).map(lambda count: {"placement.zones": ZONES[:count]})
+_sizes = st.tuples(st.integers(1, 12), st.integers(0, 12))
+
+
+def members(count):
+    return {"control_plane.count": count, "etcd.members": count}
+
+
+def assert_no_worse(preset, before, after):
+    changes = list_regressions(evaluate(preset, before), evaluate(preset, after))
+    assert [(c.scenario.id, c.before.cause, c.after.cause) for c in changes if c.differs] == []
+
+
+@MANY
+@given(_presets, _settings, _zones, _sizes, st.integers(1, 9))
+def test_more_spare_capacity_never_worsens_a_result(preset, changes, zones, sizes, more):
+    least, headroom = sizes
+    before = changes | zones | sized(least, least + headroom)
+    assert_no_worse(preset, before, before | sized(least + more, least + more + headroom))
+
+
+@MANY
+@given(_presets, _settings, _sizes)
+def test_three_azs_are_never_worse_than_one(preset, changes, sizes):
+    least, headroom = sizes
+    one = changes | {"placement.zones": [A]} | sized(least, least + headroom)
+    assert_no_worse(preset, one, changes | sized(3 * least, 3 * (least + headroom)))
+
+
+@MANY
+@given(_settings, _zones, _sizes, st.sampled_from(["stacked", "dedicated"]))
+def test_three_members_are_never_worse_than_one(changes, zones, sizes, topology):
+    changes |= zones | sized(sizes[0], sum(sizes)) | {"etcd.topology": topology}
+    assert_no_worse("ha-kops", changes | members(1), changes | members(3))
+
+
+@MANY
+@given(_presets, _settings, _zones, _sizes, st.sampled_from([1, 3]))
+def test_dependency_graph_agrees_with_the_verdicts(preset, changes, zones, sizes, count):
+    design = change(preset, changes | zones | sized(sizes[0], sum(sizes)) | members(count))
+    graph, results = failure_graph(design, bundled()), evaluate_scenarios(design, bundled())
+    for name in graph.list_dependencies(["api", "serving"]):
+        taken, verdict = graph.taken_by([name]), results.assess([name])
+        assert ("api" in taken) == (verdict.api.outcome is Outcome.DOWN), name
+        if "serving" in taken:
+            assert verdict.workloads.outcome in (Outcome.DEGRADED, Outcome.DOWN), name
+        elif "api" not in taken:
+            assert verdict.workloads.outcome is not Outcome.DOWN, name
+
+
+@MANY
+@given(_presets, _settings, _sizes)
+def test_estimate_counts_an_az_outage_wherever_it_takes_the_workloads_down(preset, changes, sizes):
+    changes |= sized(max(3, sizes[0]), 3 + sum(sizes))
+    design = change(preset, changes)
+    losses = zone_losses(inputs.build_data_plane_model(design, bundled()))
+    is_stranded = any(row.effect.stranded for row in losses.with_nat if row.lost == 1)
+    result = evaluate_scenarios(design, bundled())[ScenarioId.ZONE]
+    assert is_stranded == (result.workloads.outcome is Outcome.DOWN)
+
+
+@MANY
+@given(any_designs())
+def test_every_design_gets_a_result_with_a_cause(design):
+    graph = failure_graph(design, bundled())
+    for result in evaluate_scenarios(design, bundled()):
+        assert result.cause
+        assert result.met or not result.survived
+        assert not result.component or result.component in graph.parts
+        assert result.outcome is not Outcome.UNKNOWN or result.impact.missing_field
