@@ -6,7 +6,7 @@ import pytest
 from textual import events
 
 from advisor import presets
-from advisor.inputs import InputKind, LoadedDesign
+from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model import paths
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.screen import settled, until
@@ -104,8 +104,8 @@ async def test_navigation_keys_work_until_a_text_is_typed(wizard):
 
 
 async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
-    saved = store.save("prod", presets.load("eks-standard"))
-    app = wizard(source=LoadedDesign(InputKind.SAVED, saved.design, saved))
+    store.save("prod", presets.load("eks-standard"))
+    app = wizard(source=open_design("prod", store))
     async with app.run_test(size=USUAL) as pilot:
         app.screen.open_question("cpu-requests")
         await pilot.press("8", "0", "enter")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from textual import work as in_background
@@ -36,6 +37,7 @@ from advisor.tui.widgets.summary import SummaryBar, SummaryPane
 if TYPE_CHECKING:
     from advisor.decisions import Step
     from advisor.evaluate import Evaluation
+    from advisor.recommend import OptionRow
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
@@ -70,6 +72,8 @@ class DecideView(Vertical):
         self.rail = Rail()
         self.picture = PreviewPicture(work.evaluation)
         self.answers = AnswerController(self.pane, work, look)
+        self.summary_bar = SummaryBar(work.evaluation)
+        """The screen shows it above every view."""
         self._step_bar = StepBar()
         self._summary = SummaryPane(work.evaluation)
         self._question_list = QuestionList()
@@ -114,7 +118,7 @@ class DecideView(Vertical):
             group_findings_by_step(self.work.evaluation.findings.fired),
         )
         self._step_bar.show(progress)
-        self.rail.show(progress, list_main_answers(design, look.sight.pool))
+        self.rail.show(progress, partial(list_main_answers, design, look.sight.pool))
         self._limit_question_height()
         self.pane.show(self._build_questions(look.step), active)
         self._draw_question()
@@ -137,11 +141,17 @@ class DecideView(Vertical):
             self._previewed = question, evaluation
             self._previewer.stop()
             pane.update_state(previews=Previews())
-            if question is not None:
-                self._previewer.start(question, pane.cursor, self._find_next_question)
+            if self.size.width:
+                self._start_previews()
+            else:  # the first paint does not wait for the options
+                self.call_after_refresh(self._start_previews)
         pane.border_subtitle = render_key_hints(question)
         self._draw_preview()
         self.screen.refresh_bindings()
+
+    def _start_previews(self) -> None:
+        if (question := self.pane.current) is not None:
+            self._previewer.start(question, self.pane.cursor, self._find_next_question)
 
     def _find_next_question(self) -> WizardQuestion | None:
         """Return the question that Enter leads to, if the answer stays the same."""
@@ -152,11 +162,18 @@ class DecideView(Vertical):
             following = self._build_questions(route[route.index(self.look.step) + 1])
         return next((question for question in following if question.decision), None)
 
+    @property
+    def _is_previewing_current(self) -> bool:
+        """Whether the pane is still on the question whose options are being evaluated."""
+        return self._previewed is not None and self._previewed[0] == self.pane.current
+
     def _show_previews(self, previews: Previews) -> None:
+        if not self._is_previewing_current:
+            return
         self.pane.update_state(previews=previews)
         self._draw_preview()
         if previews.is_complete:
-            self.screen.refresh_bindings()
+            self.refresh_bindings()
 
     def _draw_preview(self) -> None:
         """Draw the design that the option under the cursor leads to, or else the current one."""
@@ -177,7 +194,7 @@ class DecideView(Vertical):
         self._summary.show(shown)
         self._summary.border_subtitle = Content("" if shown is current else "preview")
         if self.look.view == DECIDE:
-            self.screen.query_one(SummaryBar).show(
+            self.summary_bar.show(
                 shown, self.look.change if shown is current else ""
             )
 
@@ -198,9 +215,10 @@ class DecideView(Vertical):
         """Preview the value that is being typed."""
         event.stop()
 
-        def show(row: Any) -> None:
-            self.pane.update_state(typed=row)
-            self._draw_preview()
+        def show(row: OptionRow | None) -> None:
+            if event.question == self.pane.current:
+                self.pane.update_state(typed=row)
+                self._draw_preview()
 
         self._previewer.preview_typed(event.question, event.text, show)
 

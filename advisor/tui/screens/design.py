@@ -121,7 +121,7 @@ class DesignScreen(Screen[None]):
         """Create the bars, the views and the footer."""
         yield TitleBar()
         yield ViewBar()
-        yield SummaryBar(self.shown)
+        yield self._decide.summary_bar
         with self.views:
             yield self._decide
         yield Footer()
@@ -215,7 +215,7 @@ class DesignScreen(Screen[None]):
         self.query_one(TitleBar).show(name, self.work.save_status if saved else "", about)
         notes = {"findings": render_finding_counts(self.shown.findings.fired)}
         self.query_one(ViewBar).show(self.look.view, notes)
-        self.query_one(SummaryBar).show(self.shown, self.look.change)
+        self._decide.summary_bar.show(self.shown, self.look.change)
 
     # --- edits ----------------------------------------------------------------------------------
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import ClassVar, NamedTuple
 
 from textual import events
@@ -25,6 +25,9 @@ from advisor.tui.theme import (
     render_finding_counts,
     render_highest_severity_count,
 )
+
+
+AnswerLister = Callable[[], Mapping[Step, Sequence[str]]]
 
 
 class StepProgress(NamedTuple):
@@ -101,11 +104,11 @@ class Rail(OptionList):
         super().__init__(*options, id="rail", classes="pane")
         self.border_title = "Steps"
         self._progress = StepProgress()
-        self._answers: Mapping[Step, Sequence[str]] = {}
+        self._list_answers: AnswerLister = dict
 
-    def show(self, progress: StepProgress, answers: Mapping[Step, Sequence[str]]) -> None:
-        """Update the list. ``answers`` are listed below their steps if there is room."""
-        self._progress, self._answers = progress, answers
+    def show(self, progress: StepProgress, list_answers: AnswerLister) -> None:
+        """Update the list. The answers are listed below their steps if there is room."""
+        self._progress, self._list_answers = progress, list_answers
         self._draw()
         current = next(at for at, info in enumerate(STEPS) if info.step == progress.current)
         if self.highlighted != current:
@@ -125,12 +128,13 @@ class Rail(OptionList):
         width, height = self.size
         if not width:
             return
-        has_room = len(STEPS) + sum(map(len, self._answers.values())) <= height
+        answers = self._list_answers()
+        has_room = len(STEPS) + sum(map(len, answers.values())) <= height
         for position, info in enumerate(STEPS):
             lines = [_render_step_line(info, self._progress, width)]
             lines += (
                 Content.styled(f"    {answer}", MUTED).truncate(width, ellipsis=True)
-                for answer in self._answers.get(info.step, ())
+                for answer in answers.get(info.step, ())
                 if has_room
             )
             prompt, shown = Content("\n").join(lines), self.get_option_at_index(position).prompt
