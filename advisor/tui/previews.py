@@ -114,9 +114,6 @@ def iter_previews(session: Session, question: WizardQuestion, cursor: int) -> It
         value = get_value_after_choice(question, question.choices[position])
         rows[position] = session.preview(decision, value, question.pool)
         yield Previews(dict(rows))
-    if question.kind in (QuestionKind.ENTRY, QuestionKind.MANY):
-        yield Previews(rows, is_complete=True)
-        return
     advice = session.advise(decision, question.pool)
     yield Previews(rows, advice, _find_recommended(question, advice), is_complete=True)
 

@@ -352,7 +352,7 @@ async def test_steps_are_not_cut_where_they_have_room(wizard: Wizard) -> None:
             await pilot.resize_terminal(*size)
             text = await settled(pilot)
             for step in STEPS:
-                assert re.search(rf"^│ . {step.title}\s", text, re.MULTILINE), (step.title, size)
+                assert re.search(rf"^│ . {step.title}\s", text, re.MULTILINE), text
 
 
 async def test_the_way_to_a_newer_kubernetes_is_a_key_away(wizard: Wizard) -> None:

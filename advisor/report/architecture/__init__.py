@@ -1,6 +1,6 @@
 """The architecture diagram of a design.
 
-``build`` turns the plan into an ``Architecture``, which says what the diagram shows. ``layout``
+``describe`` and ``build`` turn the plan into an ``Architecture``, which says what the diagram shows. ``layout``
 positions it as a ``Drawing``, which ``svg`` and ``drawio`` write without further decisions.
 ``mermaid`` writes the ``Architecture`` directly, because Mermaid does its own layout. The wizard
 draws the same ``Architecture`` as text.
@@ -11,17 +11,19 @@ from __future__ import annotations
 import importlib
 from typing import TYPE_CHECKING, Final
 
-from advisor.report.architecture.build import build_architecture, describe_architecture
+from advisor.report.architecture.describe import describe_architecture
 from advisor.report.architecture.model import Architecture
 
 if TYPE_CHECKING:
+    from advisor.report.architecture.build import build_architecture
     from advisor.report.architecture.drawio import render_drawio
     from advisor.report.architecture.files import render_diagram
     from advisor.report.architecture.layout import lay_out_diagram
     from advisor.report.architecture.mermaid import render_mermaid
     from advisor.report.architecture.svg import render_svg
 
-_RENDERER_MODULES: Final = {
+_LAZY_MODULES: Final = {
+    "build_architecture": "build",
     "lay_out_diagram": "layout",
     "render_diagram": "files",
     "render_drawio": "drawio",
@@ -33,9 +35,9 @@ _RENDERER_MODULES: Final = {
 if not TYPE_CHECKING:
 
     def __getattr__(name: str) -> object:
-        if name not in _RENDERER_MODULES:
+        if name not in _LAZY_MODULES:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        return getattr(importlib.import_module(f"{__name__}.{_RENDERER_MODULES[name]}"), name)
+        return getattr(importlib.import_module(f"{__name__}.{_LAZY_MODULES[name]}"), name)
 
 
 __all__ = [

@@ -30,7 +30,12 @@ def render_lead(
         return together if compact and (len(together) < len(apart) or not apart[1:]) else apart
     if question.kind is QuestionKind.ONE and not previews.is_complete:
         return [Content.styled("Comparing the options…", MUTED), Content()][:height]
-    note = wrap_text(Content(advice.note), width, min(2, height)) if advice and advice.note else []
+    is_typed = question.kind is QuestionKind.ENTRY
+    note = (
+        wrap_text(Content(advice.note), width, min(2, height))
+        if advice and advice.note and not is_typed
+        else []
+    )
     if question.choices:
         height = min(height, 2 if compact else 3)
     why = Content.styled(question.why, MUTED)

@@ -245,8 +245,10 @@ class OptionTable:
     def _fit_notes(self, position: int, height: int) -> list[Content]:
         """Return the note beside the cells, followed by the indented lines below them."""
         notes, width = self._list_notes(position), self._notes_width
+        if height == 1 and width <= _INDENT:  # there is room only for the symbol
+            return [notes[0][:1] if notes and not notes[0].plain[0].isalnum() else Content()]
         if height == 1 or width >= _WRAPPING_NOTES_WIDTH or not notes:
-            fitted = fit_phrases(notes, width, height if width > _INDENT else 0) or [Content()]
+            fitted = fit_phrases(notes, width, height) or [Content()]
             return [fitted[0], *(line.pad_left(self._width - width) for line in fitted[1:])]
         # A narrow column would break every few words, so further lines take the whole width.
         beside, below = (

@@ -194,9 +194,7 @@ class DecideView(Vertical):
         self._summary.show(shown)
         self._summary.border_subtitle = Content("" if shown is current else "preview")
         if self.look.view == DECIDE:
-            self.summary_bar.show(
-                shown, self.look.change if shown is current else ""
-            )
+            self.summary_bar.show(shown, self.look.change if shown is current else "")
 
     def on_focused(self, event: messages.Focused) -> None:
         """Follow the pane to another question."""

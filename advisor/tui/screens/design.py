@@ -35,7 +35,6 @@ from advisor.tui.widgets.frame import (
     ViewBar,
 )
 from advisor.tui.widgets.question_pane import QuestionPane
-from advisor.tui.widgets.summary import SummaryBar
 
 if TYPE_CHECKING:
     from advisor.explore import SearchResult

@@ -84,7 +84,7 @@ class FailureSimulation:
             title=capitalize_first(
                 f"{', '.join(part.title for part in found.lost)} down at peak load{lasting}"
             ),
-            states=tuple((state.label, state.works, state.said) for state in found.states),
+            states=tuple((state.label, state.impact.outcome, state.said) for state in found.states),
             help=format_mitigation(helping[0]) if helping else "",
             architecture=replace(build_architecture(evaluation, catalog, found), outcomes=()),
         )

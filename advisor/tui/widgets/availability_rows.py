@@ -30,7 +30,8 @@ _DOWNTIME_TITLES: Final = {
     "api": API_LABEL,
     "state": f"{DATA_LABEL} (per volume)",
 }
-_WIDTH_WITH_FREQUENCY: Final = 130
+_WIDTH_WITH_FULL_TITLES: Final = 100
+_WIDTH_WITH_FREQUENCY: Final = 150
 
 
 def render_availability_header(evaluation: Evaluation) -> Content:
@@ -46,9 +47,11 @@ def render_availability_header(evaluation: Evaluation) -> Content:
 def build_availability_rows(evaluation: Evaluation) -> list[DetailRow]:
     """Build a row for each scenario, for each cause of estimated downtime, and for each SLA."""
     required = {result.scenario.id for result in evaluation.scenarios.required}
+    widest = max(render_outcome(result).cell_length for result in evaluation.scenarios)
     rows = [build_heading_row("scenarios", "What happens if")]
     rows += (
-        _build_scenario_row(r, is_required=r.scenario.id in required) for r in evaluation.scenarios
+        _build_scenario_row(r, widest, is_required=r.scenario.id in required)
+        for r in evaluation.scenarios
     )
     availability = evaluation.availability
     for name, title in _DOWNTIME_TITLES.items():
@@ -59,19 +62,20 @@ def build_availability_rows(evaluation: Evaluation) -> list[DetailRow]:
     return rows + [_build_sla_row(sla, i) for i, sla in enumerate(availability.slas)]
 
 
-def _build_scenario_row(result: ScenarioResult, *, is_required: bool) -> DetailRow:
+def _build_scenario_row(
+    result: ScenarioResult, outcome_width: int, *, is_required: bool
+) -> DetailRow:
     scenario = result.scenario
     title = f"{scenario.title} (required)" if is_required else scenario.title
 
     def draw(width: int) -> Content:
         seen = describe_observation(scenario) if width >= _WIDTH_WITH_FREQUENCY else ""
-        room = min(45, width * 2 // 5)
-        return Content.assemble(
-            f"  {pad_or_truncate(title, room)} ",
-            render_outcome(result).truncate(18, pad=True),
-            (pad_or_truncate(result.cause, width - room - 22 - len(seen)), MUTED),
-            (f" {seen}", MUTED),
-        )
+        is_narrow = width < _WIDTH_WITH_FULL_TITLES
+        name = f"{name_failure(scenario)}{' (required)' * is_required}" if is_narrow else title
+        start = Content(f"  {pad_or_truncate(name, 25 if is_narrow else 45)} ")
+        start += render_outcome(result).truncate(outcome_width + 2, pad=True)
+        cause = pad_or_truncate(result.cause, width - start.cell_length - len(seen) - 1)
+        return start + Content.styled(f"{cause} {seen}", MUTED)
 
     impacts = (
         Content.assemble(

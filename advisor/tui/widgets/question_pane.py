@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual import events
 from textual.app import ComposeResult
@@ -16,7 +16,9 @@ from advisor.tui.answers import get_value_after_choice
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.widgets.decision_text import DecisionText
-from advisor.tui.widgets.entry_input import EntryInput
+
+if TYPE_CHECKING:
+    from advisor.tui.widgets.entry_input import EntryInput
 
 _PAGE: Final = 8
 _SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
@@ -124,6 +126,8 @@ class QuestionPane(Vertical, can_focus=True):
         is_entry = question is not None and question.kind is QuestionKind.ENTRY
         if question is not None and is_entry:
             if self._input is None:
+                from advisor.tui.widgets.entry_input import EntryInput  # not for the first paint
+
                 self._input = EntryInput(question)
                 self.mount(self._input, before=self._text)
             self._input.show(question)
@@ -154,9 +158,9 @@ class QuestionPane(Vertical, can_focus=True):
         if action == "search":
             return question is not None and question.kind is QuestionKind.LIST
         if action == "recommended":
-            is_choice = question is not None and question.kind in _SINGLE_CHOICE
-            previews = self.state.previews
-            return is_choice and (previews.recommended is not None or not previews.is_complete)
+            previews = self.state.previews  # a key typed ahead of them still counts
+            has_advice = previews.advice is not None and previews.advice.recommendation is not None
+            return not self.is_typing and (has_advice or not previews.is_complete)
         return self.is_typing if action == "leave_input" else True
 
     def action_move(self, direction: int) -> None:

@@ -26,7 +26,6 @@ from advisor.tui.theme import (
     render_highest_severity_count,
 )
 
-
 AnswerLister = Callable[[], Mapping[Step, Sequence[str]]]
 
 

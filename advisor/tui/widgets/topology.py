@@ -12,9 +12,9 @@ from textual.content import Content
 
 from advisor.evaluate import Evaluation
 from advisor.report.architecture import Architecture, describe_architecture
-from advisor.scenarios import ScenarioId
+from advisor.scenarios import Outcome, ScenarioId
 from advisor.tui.messages import LossFixWanted, LossWanted
-from advisor.tui.outcomes import name_failure, render_outcome
+from advisor.tui.outcomes import OUTCOME_SYMBOLS, name_failure, render_outcome
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.detail_list import Fluid, truncate_text
 
@@ -32,8 +32,8 @@ class FailureImpactDisplay:
     """The impact of a simulated failure. Empty if no failure is simulated."""
 
     title: str = ""
-    states: tuple[tuple[str, bool, str], ...] = ()
-    """For each capability: its label, whether it still works and an explanation."""
+    states: tuple[tuple[str, Outcome, str], ...] = ()
+    """For each capability: its label, its outcome and an explanation."""
     help: str = ""
     """The most effective fix, with its cost."""
     architecture: Architecture | None = None
@@ -58,11 +58,13 @@ def render_failure_impact(
         return Content("\n").join([*lines, Content.styled(truncate_text(keys, width), _MUTED)])
     title = f"{truncate_text(loss.title, width - len(_RESTORE))}"
     lines = [Content.assemble((title, "bold $text-warning"), (_RESTORE, _MUTED))]
-    for name, works, said in loss.states:
-        if not works:
+    for name, outcome, said in loss.states:
+        if outcome is not Outcome.UNAFFECTED:
+            symbol, style = OUTCOME_SYMBOLS[outcome]
             text = truncate_text(said, width - 15)
-            lines.append(Content.assemble(("✖ ", "$text-error"), (f"{name:<13}", "bold"), text))
-    serving = ", ".join(name for name, works, _ in loss.states if works)
+            lines.append(Content.assemble((f"{symbol} ", style), (f"{name:<12} ", "bold"), text))
+    healthy = [name for name, outcome, _ in loss.states if outcome is Outcome.UNAFFECTED]
+    serving = ", ".join(healthy)
     if serving:
         lines.append(
             Content.assemble(
@@ -72,7 +74,7 @@ def render_failure_impact(
     if loss.help:
         fix = truncate_text(f"Fix (x): {loss.help}", width - 2)
         lines.append(Content.assemble(("+ ", "$text-primary"), fix))
-    elif all(works for _, works, _ in loss.states):
+    elif len(healthy) == len(loss.states):
         lines.append(Content.styled("  The design tolerates this failure.", _MUTED))
     return Content("\n").join(lines)
 
