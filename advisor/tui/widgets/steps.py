@@ -124,8 +124,8 @@ class Rail(OptionList):
         self.remove_class("-open")
 
     def _draw(self) -> None:
-        width, height = self.size
-        if not width:
+        width, height = self.size.width - 1, self.size.height  # the scrollbar takes a column
+        if width <= 0:
             return
         answers = self._list_answers()
         has_room = len(STEPS) + sum(map(len, answers.values())) <= height
