@@ -32,7 +32,7 @@ from advisor.store.origins import OriginalFileText
 _AWS: Final = "aws"
 
 _PLACEHOLDER_TOKEN: Final = re.compile(r"\bYOUR-[A-Z]+(?:-[A-Z]+)*")
-_PLACEHOLDER_RULES: Final = frozenset({"CP-033", "STO-016"})
+_PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
 """Rules that report a placeholder value, such as an example CIDR or bucket name."""
 
 

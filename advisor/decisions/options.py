@@ -103,7 +103,7 @@ def _list_region_options(_: Design, catalog: Catalog) -> list[Option]:
 
 def _list_zone_options(design: Design, catalog: Catalog) -> list[Option]:
     region = design.placement.region
-    letters = _LETTERS[: len(catalog.zone_ids(region)) or 3]
+    letters = _LETTERS[: len(catalog.book(region).zone_ids) or 3]
     ids = design.placement.zone_ids
     return [
         Option(
