@@ -1,4 +1,4 @@
-"""Compare designs by decisions, cost, downtime and findings.
+"""Compare designs by decisions, cost, failure scenarios and findings.
 
 The comparison uses existing evaluations, so its figures always match those of each design.
 """
@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any, NamedTuple
 
 from advisor import decisions
-from advisor.availability import DowntimeBreakdown, DowntimeRange, budget_minutes
+from advisor.availability import DowntimeBreakdown, DowntimeRange
 from advisor.cost import Category
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation, check_design_transition
@@ -18,7 +18,9 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.resources import ResourceKind, ResourceRole
+from advisor.recommend import choose_design
 from advisor.rules import Finding, RuleBook, Severity
+from advisor.scenarios import ScenarioChange, ScenarioResult
 from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 
@@ -99,24 +101,11 @@ class Comparison(NamedTuple):
 
 
 def pick_best_design(evaluations: Sequence[Evaluation]) -> int:
-    """Return the index of the best design.
+    """Return the index of the design that the verdict names, or 0 if it names none.
 
-    Prefers fewer errors, then meeting the availability target, then a fully priced total over a
-    lower bound, then lower cost.
+    Use ``advisor.recommend.choose_design`` to tell the two cases apart.
     """
-
-    def weight(position: int) -> tuple[int, bool, bool, Decimal]:
-        found = evaluations[position]
-        target = budget_minutes(found.design.goals.availability_percent / 100)
-        missed = found.availability.serving.estimate.base > target
-        return (
-            found.findings.count(Severity.ERROR),
-            missed,
-            found.bill.is_lower_bound,
-            found.bill.total,
-        )
-
-    return min(range(len(evaluations)), key=weight)
+    return choose_design(evaluations).winner or 0
 
 
 def compare(evaluations: Sequence[Evaluation], rules: RuleBook | None = None) -> Comparison:
@@ -172,6 +161,18 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
                 )
             )
     return tuple(found)
+
+
+def find_scenario_differences(
+    evaluations: Sequence[Evaluation],
+) -> list[tuple[ScenarioResult, ...]]:
+    """Return each design's result, for every failure scenario in which an outcome differs."""
+    by_scenario = zip(*(evaluation.scenarios for evaluation in evaluations), strict=True)
+    return [
+        results
+        for results in by_scenario
+        if any(ScenarioChange(results[0], other).differs for other in results[1:])
+    ]
 
 
 def format_decision_value(decision: Decision, design: Design) -> str:

@@ -1,4 +1,4 @@
-"""Compare clusters by cost, downtime, findings and design decisions."""
+"""Compare clusters by cost, failure scenarios, findings and design decisions."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from advisor.errors import (
     AdvisorError,
 )
 from advisor.evaluate import Evaluation
+from advisor.recommend import Verdict, choose_design
 from advisor.rules import Severity
 
 
@@ -40,6 +41,11 @@ class ComparisonResult:
     def differences(self) -> tuple[DecisionDifferenceRow, ...]:
         """The design decisions on which the clusters differ."""
         return self.comparison.differences
+
+    @cached_property
+    def verdict(self) -> Verdict:
+        """Which cluster to choose and why. There is no winner between different requirements."""
+        return choose_design(self.comparison.evaluations, self.names)
 
     @cached_property
     def resized(self) -> tuple[Evaluation | None, ...]:

@@ -57,15 +57,16 @@ def compare(
     output: str | None,
     common: CommonOptions,
 ) -> int:
-    """Compare the cost, downtime, findings and decisions of two or more designs.
+    """Compare two or more designs, and say which one to choose.
 
-    Designs appear in the order you give them, and the summary compares each with the one before it.
-    Decisions that cannot be changed on a running cluster are marked with !.
+    The verdict is followed by the decisions, costs, failure scenarios and findings that differ. No
+    design wins if the workloads or requirements differ. Decisions that cannot be changed on a
+    running cluster are marked with !.
 
     With --base REF, the arguments are one or more paths in a git repository. Each is compared with
     its version at REF, without changing the work tree. The output shows the change in cost and
-    downtime, new and resolved findings, and what is replaced or irreversible. Exits with 1 if a new
-    finding reaches the --fail-on severity.
+    failure scenarios, new and resolved findings, and what is replaced or irreversible. Exits with 1
+    if a new finding reaches the --fail-on severity.
 
     If an input defines several clusters, all of them are compared. Use --cluster to select some.
     """

@@ -3,25 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from decimal import Decimal
 from typing import Any, Final
 
 from advisor.availability import DowntimeRange
-from advisor.compare import Comparison, ComparisonRow, DecisionDifferenceRow, DesignDelta
+from advisor.compare import (
+    Comparison,
+    ComparisonRow,
+    DecisionDifferenceRow,
+    find_scenario_differences,
+)
 from advisor.decisions import STEPS
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.plan.replication import list_additional_cluster_regions
+from advisor.recommend import choose_design
 from advisor.report import downtime
+from advisor.report.comparison_table import build_scenario_rows, describe_steps, describe_verdict
 from advisor.report.cost_outlook import describe_undersizing
 from advisor.report.findings import SEVERITY_HEADINGS
 from advisor.report.repairs import describe_rollout
+from advisor.report.scenarios import scenario_data
 from advisor.report.text import (
     DEFAULT_WIDTH,
     format_count,
     format_fixed_width_table,
     format_heading,
-    format_table,
     format_usd,
     label_with_colon,
     wrap_text,
@@ -55,7 +61,7 @@ def comparison_text(
     *,
     width: int = DEFAULT_WIDTH,
 ) -> str:
-    """Render the figures, the decisions that differ, and the irreversible decisions.
+    """Render the verdict, then every scenario, figure and decision in which the designs differ.
 
     ``names`` label the designs (default: their names). ``larger`` holds a resized evaluation for
     each undersized design. ``width`` is the terminal width in columns.
@@ -63,7 +69,10 @@ def comparison_text(
     called = [printable(name) for name in names or _list_design_names(comparison)]
     day = comparison.evaluations[0].today.isoformat()
     lines = [*wrap_text(f"{', '.join(called)}; evaluated as of {day}", width=width), ""]
-    lines += _format_summary(comparison, called)
+    verdict = describe_verdict(choose_design(comparison.evaluations, called), called)
+    for paragraph in (verdict, *describe_steps(called, comparison.evaluations)):
+        lines += [*wrap_text(paragraph, width=width), ""]
+    lines += _format_scenario_differences(comparison, called, width)
     for note in describe_totals(called, [each.bill for each in comparison.evaluations]):
         lines += [*wrap_text(note, width=width), ""]
     for name, evaluation in zip(called, comparison.evaluations, strict=True):
@@ -77,12 +86,14 @@ def comparison_text(
     )
     totals = [
         row
-        for each in label_downtime_rows(comparison.minutes)
+        for each in _label_downtime_rows(comparison.minutes)
         for row in _expand_estimate_cases(each)
     ]
-    lines += _format_numeric_table("Estimated downtime", called, totals, str, width)
+    lines += _format_numeric_table(
+        "Estimated downtime (from assumed failure rates)", called, totals, str, width
+    )
     shares = [
-        _expand_estimate_cases(each)[0] for each in label_downtime_rows(comparison.own_minutes)
+        _expand_estimate_cases(each)[0] for each in _label_downtime_rows(comparison.own_minutes)
     ]
     title = f"{downtime.DESIGN_SHARE_LABEL} (excludes Region outages and common causes)"
     lines += _format_numeric_table(title, called, shares, str, width)
@@ -117,55 +128,23 @@ def _format_costs(comparison: Comparison) -> list[ComparisonRow]:
     return [*rows, ComparisonRow("Total", tuple(map(format_total, bills)))]
 
 
-def label_downtime_rows(rows: Sequence[ComparisonRow]) -> list[ComparisonRow]:
+def _label_downtime_rows(rows: Sequence[ComparisonRow]) -> list[ComparisonRow]:
     """Return the downtime rows with display labels, workload downtime first."""
     values = {row.label: row.values for row in rows}
     return [ComparisonRow(label, values[key]) for key, label in _DOWNTIME_LABELS.items()]
 
 
-def _format_summary(comparison: Comparison, names: Sequence[str]) -> list[str]:
-    """Summarize each design in four figures, each with its change from the previous design."""
-    lines = format_heading("Summary")
-    steps = {step.to: step for step in comparison.steps}
-    for position, (name, each) in enumerate(zip(names, comparison.evaluations, strict=True)):
-        api = each.availability.api.estimate.base
-        figures = {
-            "Monthly cost": format_total(each.bill, _format_whole_dollars),
-            downtime.WORKLOAD_LABEL: downtime.format_headline(each.availability),
-            downtime.API_LABEL: downtime.format_with_percent(api),
-            "Self-managed components": str(len(each.own_work)),
-        }
-        title, changes = name, [""] * len(figures)
-        if step := steps.get(position):
-            title = f"{name}, compared with {names[position - 1]}"
-            changes = _describe_design_delta(step, comparison.evaluations[position - 1], each)
-        rows = [(*figure, change) for figure, change in zip(figures.items(), changes, strict=True)]
-        lines += [*wrap_text(title, _MARGIN), *format_table(rows, indent=_MARGIN * 2), ""]
-    return lines
-
-
-def _describe_design_delta(step: DesignDelta, before: Evaluation, after: Evaluation) -> list[str]:
-    """Word the changes in cost, workload downtime, API downtime and self-managed components."""
-    old, new = before.availability, after.availability
-    usd = f"{_format_whole_dollars(abs(step.usd))} {'more' if step.usd > 0 else 'less'}"
-    components = f"{abs(step.own_work)} {'more' if step.own_work > 0 else 'fewer'}"
-    workload = downtime.get_workload_change(old, new)
-    return [
-        (usd if step.usd else "no change") if step.usd_known else "change unknown",
-        "" if workload is None else _describe_downtime_change(workload),
-        _describe_downtime_change(new.api.estimate.base - old.api.estimate.base),
-        components if step.own_work else "no change",
-    ]
-
-
-def _format_whole_dollars(amount: Decimal) -> str:
-    return f"${amount.quantize(Decimal(1)):,}"
-
-
-def _describe_downtime_change(minutes: float) -> str:
-    return (
-        downtime.format_change(minutes) if abs(minutes) >= downtime.SMALLEST_SHOWN else "no change"
-    )
+def _format_scenario_differences(
+    comparison: Comparison, names: Sequence[str], width: int
+) -> list[str]:
+    """List each scenario whose outcome differs, with the causes in every design."""
+    lines = format_heading("Failure scenarios that differ")
+    rows = build_scenario_rows(comparison.evaluations)
+    for row in rows:
+        lines += wrap_text(row.label, _MARGIN, width)
+        for name, causes in zip(names, row.details, strict=True):
+            lines += wrap_text(f"{name}: {causes}", _MARGIN * 2, width, hanging="  ")
+    return [*lines, ""] if rows else [*lines, f"{_MARGIN}none", ""]
 
 
 def _list_design_names(comparison: Comparison) -> list[str]:
@@ -346,8 +325,19 @@ def comparison_data(
 
     ``names`` and ``larger`` have the same meaning as in the text form.
     """
+    verdict = choose_design(comparison.evaluations, names)
     return {
         "designs": list(names or _list_design_names(comparison)),
+        "verdict": {
+            "winner": verdict.winner,
+            "reason": verdict.reason,
+            "comparable": verdict.comparable,
+        },
+        "scenarios": [list(map(scenario_data, each.scenarios)) for each in comparison.evaluations],
+        "differing_scenarios": [
+            results[0].scenario.id.value
+            for results in find_scenario_differences(comparison.evaluations)
+        ],
         "as_of": comparison.evaluations[0].today.isoformat(),
         "monthly_usd": _serialize_rows(comparison.costs, str),
         "totals": [total_data(each.bill) for each in comparison.evaluations],

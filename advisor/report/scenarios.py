@@ -34,6 +34,12 @@ def format_duration(seconds: float) -> str:
     return f"{seconds / 60:.0f} min" if seconds < 100 * 60 else f"{seconds / 3600:.1f} h"
 
 
+def name_failure(scenario: Scenario) -> str:
+    """Return the short title as an event. That of a failing component is only its name."""
+    title = scenario.short_title
+    return f"{title} fails" if scenario.title.endswith("fails") and "fails" not in title else title
+
+
 def describe_impact(impact: Impact) -> str:
     """Return ``Down: etcd loses quorum`` or ``Unaffected: other replicas take over (30 s)``."""
     text = f"{OUTCOME_LABELS[impact.outcome]}: {printable(impact.cause, _MAX_CAUSE_LENGTH)}"

@@ -6,7 +6,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.scenarios import Outcome, Scenario, ScenarioResult
+from advisor.scenarios import Outcome, ScenarioResult
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 
 OUTCOME_SYMBOLS: Final = {
@@ -16,12 +16,6 @@ OUTCOME_SYMBOLS: Final = {
     Outcome.UNKNOWN: ("?", MUTED),
 }
 """The symbol and style of each outcome. They match those of findings of the same gravity."""
-
-
-def name_failure(scenario: Scenario) -> str:
-    """Return the short title as an event. That of a failing component is only its name."""
-    title = scenario.short_title
-    return f"{title} fails" if scenario.title.endswith("fails") and "fails" not in title else title
 
 
 def describe_outcome(result: ScenarioResult) -> str:

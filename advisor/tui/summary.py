@@ -10,9 +10,10 @@ from textual.content import Content
 
 from advisor.evaluate import Evaluation
 from advisor.recommend import Requirement, list_requirements
+from advisor.report.scenarios import name_failure
 from advisor.report.totals import format_without_commitment
 from advisor.scenarios import ScenarioId, ScenarioResult
-from advisor.tui.outcomes import name_failure, render_outcome
+from advisor.tui.outcomes import render_outcome
 from advisor.tui.theme import (
     ERROR,
     FAINT,

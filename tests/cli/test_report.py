@@ -9,7 +9,16 @@ from advisor import presets
 from advisor.model import paths
 from tests.cli.conftest import DESIGN, Run
 
-SECTIONS = ["Summary", "Architecture", "Findings", "Cost", "Availability", "Decisions", "Appendix"]
+SECTIONS = [
+    "Summary",
+    "Architecture",
+    "Findings",
+    "Cost",
+    "Availability",
+    "Recommendations",
+    "Decisions",
+    "Appendix",
+]
 
 WAIVED = f"""{DESIGN}
 story: Approved by the platform team.

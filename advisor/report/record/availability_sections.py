@@ -1,4 +1,4 @@
-"""Build the sections of a decision record about downtime and AZ failures."""
+"""Build the sections of a decision record about failure scenarios and estimated downtime."""
 
 from __future__ import annotations
 
@@ -23,14 +23,38 @@ from advisor.report.record.document import (
     Paragraph,
     TableBlock,
 )
+from advisor.report.scenarios import describe_impact, describe_observation
 from advisor.report.whatif import format_mitigation
 from advisor.whatif import FailureSimulation, find_mitigations, simulate_failure
 
 _SHOWN_FROM_MINUTES: Final = 0.001
 
 
-def build_availability_summary(evaluation: Evaluation, context: RecordContext) -> Iterator[Block]:
-    """Yield the downtime estimates and the impact of an AZ failure."""
+def build_scenario_table(evaluation: Evaluation) -> Iterator[Block]:
+    """Yield what each failure scenario does to the design, the required ones first."""
+    results = evaluation.scenarios
+    required = {result.scenario.id for result in results.required}
+    rows = tuple(
+        (
+            result.scenario.title + (" (required)" if result.scenario.id in required else ""),
+            describe_impact(result.workloads),
+            describe_impact(result.api),
+            describe_observation(result.scenario),
+        )
+        for result in sorted(results, key=lambda result: result.scenario.id not in required)
+    )
+    yield TableBlock(("Scenario", "Workloads", "API", "Observed, with median duration"), rows)
+    sources = deduplicate(
+        [
+            f"{seen.source}, {seen.period}"
+            for result in results
+            if (seen := result.scenario.observation)
+        ]
+    )
+    yield Paragraph(f"Source of the observations: {'; '.join(sources)}.")
+
+
+def _build_downtime_totals(evaluation: Evaluation) -> TableBlock:
     estimates = get_downtime_estimates(evaluation)
     rows = tuple(
         (
@@ -43,11 +67,10 @@ def build_availability_summary(evaluation: Evaluation, context: RecordContext) -
         if (answer := estimates[name]).applies
     )
     head = ("Estimate", "Availability", "Per year", downtime.DESIGN_SHARE_LABEL)
-    yield TableBlock(head, rows, right=(1, 2, 3))
-    yield from _build_zone_failures(evaluation, context)
+    return TableBlock(head, rows, right=(1, 2, 3))
 
 
-def _build_zone_failures(evaluation: Evaluation, context: RecordContext) -> Iterator[Block]:
+def build_zone_failures(evaluation: Evaluation, context: RecordContext) -> Iterator[Block]:
     """Describe an AZ failure once for each group of AZs with the same outcome, worst first."""
     alike: dict[tuple[bool, ...], tuple[list[str], FailureSimulation]] = {}
     for zone in deduplicate(evaluation.design.placement.zones):
@@ -81,10 +104,12 @@ def _describe_zone_failure(
 def build_downtime_causes(evaluation: Evaluation, parameters: Parameters) -> Iterator[Block]:
     """Tabulate downtime by cause, each with its basis and the date of its oldest parameter."""
     yield Paragraph(
-        "Figures are estimates for the base case; ranges run from the optimistic to the "
+        "These figures rest on assumed failure rates, so they cannot show that a target is met. "
+        "They are estimates for the base case; ranges run from the optimistic to the "
         "pessimistic case. Adding AZs or nodes does not reduce the causes marked Region-wide. "
         "The other causes make up the design-dependent share."
     )
+    yield _build_downtime_totals(evaluation)
     named, by_name = parameters.by_name, get_downtime_estimates(evaluation)
     for name in DOWNTIME_LABELS:
         answer = by_name[name]

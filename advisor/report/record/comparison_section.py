@@ -2,45 +2,45 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from advisor.availability import DowntimeRange
 from advisor.compare import compare
 from advisor.evaluate import Evaluation
-from advisor.report import downtime
-from advisor.report.comparison import label_downtime_rows
-from advisor.report.record.document import (
-    Block,
-    TableBlock,
+from advisor.recommend import choose_design
+from advisor.report.comparison_table import (
+    TableRow,
+    build_cost_row,
+    build_decision_rows,
+    build_overhead_rows,
+    build_scenario_rows,
+    describe_steps,
+    describe_verdict,
 )
-from advisor.report.text import format_usd
+from advisor.report.record.document import Block, Paragraph, TableBlock
 from advisor.rules import RuleBook
 
 
 def build_comparison(before: Evaluation, after: Evaluation, rules: RuleBook) -> Iterator[Block]:
-    """Yield the figures of both designs, the risks of the change and the decisions that differ."""
-    found = compare([before, after], rules)
-    names = tuple(each.design.name for each in found.evaluations)
+    """Yield the verdict, the outcomes that differ, the risks of the change and the decisions."""
+    pair = (before, after)
+    comparison = compare(pair, rules)
+    names = (before.design.name, after.design.name)
     if names[0] == names[1]:
         names = ("before", "after")
-    minutes = [
-        (row.label, *map(_format_downtime_cell, row.values))
-        for row in label_downtime_rows(found.minutes)
-    ]
-    rows = [
-        ("Monthly cost (USD)", *map(format_usd, found.costs[-1].values)),
-        *minutes,
-        ("Self-managed components", *map(str, found.own_work.values)),
-        *((f"Findings: {row.label}", *map(str, row.values)) for row in found.findings),
-    ]
-    yield TableBlock((f"As of {after.today.isoformat()}", *names), tuple(rows), right=(1, 2))
-    risks = tuple((each.rule, each.message) for step in found.transitions for each in step.findings)
+    verdict = describe_verdict(choose_design(pair, names), names)
+    yield Paragraph(" ".join((verdict, *describe_steps(names, pair))))
+    outcomes = (build_cost_row(pair), *build_scenario_rows(pair), *build_overhead_rows(pair))
+    yield _build_table((f"As of {after.today.isoformat()}", *names), outcomes)
+    risks = tuple(
+        (finding.rule, finding.message)
+        for transition in comparison.transitions
+        for finding in transition.findings
+    )
     if risks:
         yield TableBlock(("Rule", "Risk of changing a running cluster"), risks, code=(1,))
-    decided = tuple((each.title, *each.answers) for each in found.differences if all(each.answers))
-    if decided:
-        yield TableBlock(("Decision", *names), decided)
+    if shared := [row for row in comparison.differences if all(row.answers)]:
+        yield _build_table(("Decision", *names), build_decision_rows(shared))
 
 
-def _format_downtime_cell(value: DowntimeRange | None) -> str:
-    return "n/a" if value is None else downtime.format_with_percent(value.base)
+def _build_table(head: tuple[str, ...], rows: Iterable[TableRow]) -> TableBlock:
+    return TableBlock(head, tuple((row.label, *(cell.text for cell in row.cells)) for row in rows))

@@ -9,8 +9,9 @@ from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.report.architecture import build_architecture
 from advisor.report.record.availability_sections import (
-    build_availability_summary,
     build_downtime_causes,
+    build_scenario_table,
+    build_zone_failures,
 )
 from advisor.report.record.comparison_section import build_comparison
 from advisor.report.record.context import RecordContext
@@ -30,6 +31,7 @@ from advisor.report.record.document import (
 )
 from advisor.report.record.finding_sections import build_findings, build_review_questions
 from advisor.report.record.overflow import split_section
+from advisor.report.record.recommendation_section import build_recommendations
 from advisor.report.record.summary import build_author_description, build_summary
 from advisor.session import Session
 
@@ -43,7 +45,7 @@ def build_decision_record(
     evaluation: Evaluation, bench: RecordContext, against: Evaluation | None = None
 ) -> DecisionRecord:
     """Build the decision record for ``evaluation``, optionally compared with ``against``."""
-    session = Session(evaluation.design, bench.judge)
+    session = Session(evaluation.design, bench.judge, catalog=bench.catalog)
     split = [
         split_section(RecordSection(title, tuple(blocks)), max_lines)
         for title, blocks, max_lines in _iter_main_sections(evaluation, bench, session, against)
@@ -68,15 +70,16 @@ def _iter_main_sections(
 ) -> Iterator[tuple[str, Iterable[Block], int]]:
     """Yield each section's title, its blocks and the printed lines that its tables may fill."""
     architecture = build_architecture(evaluation, context.catalog, max_node_groups=_MAX_NODE_GROUPS)
-    yield "Summary", build_summary(evaluation, architecture), 0
+    yield "Summary", build_summary(evaluation, architecture, session.list_departures()), 0
     yield "Architecture", [DiagramBlock(architecture)], 0
-    yield "Findings", build_findings(evaluation, session, context.rules), 60
+    yield "Findings", build_findings(evaluation, session, context.rules), 50
     if against is not None:
         title = f"Compared with {against.design.name}"
         yield title, build_comparison(against, evaluation, context.rules), 40
     yield "Cost", build_cost_summary(evaluation), 20
-    yield "Availability", build_availability_summary(evaluation, context), 36
-    yield "Decisions", build_decisions(evaluation.design, context.catalog), 70
+    yield "Availability", build_scenario_table(evaluation), 40
+    yield "Recommendations", build_recommendations(session), 40
+    yield "Decisions", build_decisions(evaluation.design, context.catalog), 36
 
 
 def _iter_appendix_sections(
@@ -88,6 +91,7 @@ def _iter_appendix_sections(
     yield "Alternatives", build_alternatives(session, context.catalog)
     yield "Irreversible decisions", build_irreversible_decisions(design)
     yield "Cost line items", build_cost_lines(evaluation)
+    yield "AZ failure in detail", build_zone_failures(evaluation, context)
     yield "Downtime by cause", build_downtime_causes(evaluation, context.parameters)
     yield "Manual steps", build_manual_steps(design, context.catalog)
     yield "Other settings", build_settings_table(design)

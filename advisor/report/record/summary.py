@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor import presets
-from advisor.availability import DowntimeBreakdown
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
-from advisor.plan.layout import control_plane_zones, deduplicate, etcd_zones, has_external_etcd
+from advisor.plan.layout import control_plane_zones, etcd_zones, has_external_etcd
 from advisor.plan.resources import ResourceKind, ResourceRole
+from advisor.recommend import Departure, list_requirements
 from advisor.report import cost_estimate as bills
-from advisor.report import downtime
 from advisor.report.architecture import Architecture
-from advisor.report.availability import (
-    format_target_status,
-)
+from advisor.report.departures import title_departure
 from advisor.report.findings import describe_platform, summarize_finding_counts
 from advisor.report.import_report import format_assumed_values
 from advisor.report.record.document import (
@@ -28,20 +25,22 @@ from advisor.report.record.document import (
     ListBlock,
     Paragraph,
 )
-from advisor.report.text import format_count
+from advisor.report.scenarios import describe_unprotected, summarize_scenarios
+from advisor.report.text import capitalize_first, format_count, join_words
 from advisor.report.totals import (
     describe_total,
     format_total,
 )
 
 _MAX_NAMED: Final = 4
+_RESULTS: Final = {True: "met", False: "missed", None: "unknown"}
 
 
-def build_summary(evaluation: Evaluation, architecture: Architecture) -> Iterator[Block]:
+def build_summary(
+    evaluation: Evaluation, architecture: Architecture, departures: Sequence[Departure]
+) -> Iterator[Block]:
     """Yield a description of the cluster, its key figures and its main risks."""
     design, bill = evaluation.design, evaluation.bill
-    serving, api = evaluation.availability.serving, evaluation.availability.api
-    day = evaluation.today.isoformat()
     old = f"; oldest price from {bill.oldest_price_date}" if bill.oldest_price_date else ""
     yield Paragraph(describe_cluster(evaluation))
     yield KeyFigures(
@@ -49,27 +48,41 @@ def build_summary(evaluation: Evaluation, architecture: Architecture) -> Iterato
             KeyFigure(
                 "Monthly cost", format_total(bill), f"{bills.describe_price_basis(bill)}{old}"
             ),
-            KeyFigure(
-                downtime.WORKLOAD_LABEL,
-                downtime.format_headline(evaluation.availability),
-                _describe_basis(serving, day),
-            ),
-            KeyFigure(
-                downtime.API_LABEL,
-                downtime.format_with_percent(api.estimate.base),
-                _describe_basis(api, day),
-            ),
+            _summarize_requirements(evaluation),
+            _summarize_departures(departures),
         )
     )
     points = (
         f"Findings: {summarize_finding_counts(evaluation.findings)}.",
-        " ".join(format_target_status(evaluation)),
-        downtime.describe_failover(evaluation),
+        f"Failure scenarios. {summarize_scenarios(evaluation.scenarios)}",
+        describe_unprotected(evaluation.scenarios),
         _describe_single_points_of_failure(architecture) if has_known_instances(design) else "",
         " ".join(describe_total(bill)),
         " ".join(format_assumed_values(design, bill=True)).strip(),
     )
     yield ListBlock(tuple(filter(None, points)))
+
+
+def _summarize_requirements(evaluation: Evaluation) -> KeyFigure:
+    requirements = list_requirements(evaluation)
+    if not requirements:
+        return KeyFigure("Requirements", "None set", "no budget and no required failure scenario")
+    results = [requirement.met for requirement in requirements]
+    details = "; ".join(
+        f"{requirement.title}: {_RESULTS[requirement.met]}" for requirement in requirements
+    )
+    return KeyFigure("Requirements", f"{results.count(True)} of {len(results)} met", details)
+
+
+def _summarize_departures(departures: Sequence[Departure]) -> KeyFigure:
+    titles = [title_departure(departure) for departure in departures]
+    if len(titles) > _MAX_NAMED:
+        titles[_MAX_NAMED:] = [f"{len(titles) - _MAX_NAMED} more"]
+    return KeyFigure(
+        "Recommendations",
+        capitalize_first(format_count(len(departures), "departure")),
+        join_words(titles) or "among the architecture decisions",
+    )
 
 
 def describe_cluster(evaluation: Evaluation) -> str:
@@ -123,15 +136,6 @@ def _describe_single_points_of_failure(architecture: Architecture) -> str:
         return "No single AZ, node or NAT gateway failure causes an outage at peak load."
     more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
     return f"Single points of failure at peak load: {', '.join(names[:_MAX_NAMED])}{more}."
-
-
-def _describe_basis(answer: DowntimeBreakdown, day: str) -> str:
-    """Return the caption of a downtime total: its date, input kinds and design-dependent share."""
-    if not answer.applies:
-        return ""
-    kinds = " and ".join(deduplicate([term.kind.value for term in answer.terms]))
-    share = f"{downtime.DESIGN_SHARE_LABEL.lower()}: {downtime.format_downtime(answer.own.base)}"
-    return f"estimated on {day} from {kinds} values; {share}"
 
 
 def build_author_description(design: Design) -> Iterator[Block]:

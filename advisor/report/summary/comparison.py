@@ -3,179 +3,96 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from decimal import Decimal
 from typing import Final
 
 from advisor.actions.compare import ComparisonResult
-from advisor.compare import DecisionDifferenceRow
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.report import downtime
+from advisor.report.comparison_table import (
+    TableRow,
+    build_cost_row,
+    build_decision_rows,
+    build_overhead_rows,
+    build_scenario_rows,
+    describe_steps,
+    describe_verdict,
+)
 from advisor.report.cost_outlook import describe_undersizing
 from advisor.report.summary.markdown import escape_text, format_markdown_table
-from advisor.report.summary.screen import (
-    Cell,
-    Row,
-    Screen,
-    Style,
-    choose_change_style,
-    clip_text,
-    format_dollars,
-    join_blocks,
-)
+from advisor.report.summary.screen import Cell, Row, Screen, Style, clip_text, join_blocks
 from advisor.report.text import format_count
-from advisor.report.totals import describe_totals, format_total
-from advisor.rules import Severity
+from advisor.report.totals import describe_totals
+from advisor.report.trade_offs import list_own_problems
 
-_KEY_DECISIONS: Final = (
-    "placement.region",
-    "control_plane.managed",
-    "provisioner.tool",
-    "control_plane.count",
-    "etcd.topology",
-    "nodes.pools[].instance_types",
-    "nodes.pools[].desired",
-    "network.cni",
-    "network.nat.mode",
-    "load_balancing.kind",
-)
-"""The decisions that shape an architecture most, in the order in which they are listed."""
-_MAX_DECISIONS: Final = 10
+_MAX_DECISIONS: Final = 8
+_MAX_PROBLEMS: Final = 3
 _MAX_VALUE_WIDTH: Final = 44
-_NO_CHANGE: Final = Cell("no change")
 _IRREVERSIBLE_LEGEND: Final = "! = cannot be changed on a running cluster."
+_NO_DIFFERENCES: Final = "The design decisions are the same."
 
 
 def summarize_comparison(result: ComparisonResult, screen: Screen) -> str:
-    """Render the verdict, the main figures and the most important differences."""
+    """Render the verdict, then the decisions, failure scenarios and problems that differ."""
     names = [printable(name) for name in result.names]
     evaluations = result.comparison.evaluations
-    shown = sorted(result.differences, key=_rank_difference)[:_MAX_DECISIONS]
-    rows = [_build_difference_row(each, _MAX_VALUE_WIDTH) for each in shown]
-    decisions = screen.format_table(("", *names), rows) if rows else []
-    hidden = len(result.differences) - len(shown)
-    hints = [_IRREVERSIBLE_LEGEND] if any(each.one_way for each in shown) else []
+    decisions = build_decision_rows(result.differences)
+    shown, hidden = decisions[:_MAX_DECISIONS], decisions[_MAX_DECISIONS:]
+    blank = ("",) * (len(names) + 1)
+    rows = [_format_row(row, _MAX_VALUE_WIDTH) for row in shown]
+    rows += [*([blank] if rows else []), *build_outcome_rows(evaluations)]
+    hints = [_IRREVERSIBLE_LEGEND] if any(row.irreversible for row in shown) else []
     if hidden:
-        doors = len(result.comparison.one_way_doors) - sum(bool(each.one_way) for each in shown)
+        doors = sum(bool(row.irreversible) for row in hidden)
         irreversible = f" ({doors} irreversible)" if doors else ""
-        hints.append(f"Not shown: {format_count(hidden, 'more difference')}{irreversible}.")
-    hints.append("Add -v for all differences and cost by category.")
+        hints.append(f"Not shown: {format_count(len(hidden), 'more difference')}{irreversible}.")
+    hints.append("Add -v for all differences, their causes and cost by category.")
+    notes = [*([] if decisions else [_NO_DIFFERENCES]), *_list_notes(result, names)]
     return join_blocks(
-        screen.wrap_each(_list_verdicts(names, evaluations), Style.BOLD),
-        screen.format_table(*build_figure_table(names, evaluations)),
-        decisions or screen.wrap("The design decisions are the same."),
-        screen.wrap_each(_list_notes(result, names)) + screen.wrap_each(hints, Style.DIM),
+        screen.wrap(describe_verdict(result.verdict, names), Style.BOLD),
+        screen.wrap_each(describe_steps(names, evaluations)),
+        screen.format_table(("", *names), rows),
+        screen.wrap_each(notes) + screen.wrap_each(hints, Style.DIM),
     )
 
 
 def render_comparison_markdown(result: ComparisonResult) -> str:
-    """Render the verdict, the main figures and every difference as Markdown."""
+    """Render the verdict, the outcomes and every differing decision as Markdown."""
     names = [printable(name) for name in result.names]
     evaluations = result.comparison.evaluations
-    differences = sorted(result.differences, key=_rank_difference)
-    rows = [_build_difference_row(each, 300) for each in differences]
+    decisions = [_format_row(row) for row in build_decision_rows(result.differences)]
     legend = [_IRREVERSIBLE_LEGEND] if result.comparison.one_way_doors else []
     return join_blocks(
-        *([f"**{escape_text(each)}**"] for each in _list_verdicts(names, evaluations)),
-        format_markdown_table(*build_figure_table(names, evaluations)),
-        format_markdown_table(("Decision", *names), rows) if rows else [],
+        [f"**{escape_text(describe_verdict(result.verdict, names))}**"],
+        *([escape_text(step)] for step in describe_steps(names, evaluations)),
+        format_markdown_table(("", *names), build_outcome_rows(evaluations)),
+        format_markdown_table(("Decision", *names), decisions) if decisions else [_NO_DIFFERENCES],
         *([escape_text(note)] for note in (*legend, *_list_notes(result, names))),
     )
 
 
-def build_figure_table(
-    names: Sequence[str], evaluations: Sequence[Evaluation]
-) -> tuple[Row, list[Row]]:
-    """Return the header and rows for cost, downtime and findings. A pair gets a change column."""
-    labels = (
-        "Monthly cost",
-        downtime.WORKLOAD_LABEL,
-        downtime.API_LABEL,
-        "Self-managed",
-        "Errors / warnings",
+def build_outcome_rows(evaluations: Sequence[Evaluation]) -> list[Row]:
+    """Return the cost, and the scenarios, finding counts and operational overhead that differ."""
+    rows = (
+        build_cost_row(evaluations),
+        *build_scenario_rows(evaluations),
+        *build_overhead_rows(evaluations),
     )
-    columns: list[Row] = [labels, *map(_list_figures, evaluations)]
-    header = ["", *names]
-    if len(evaluations) == 2:
-        columns.append(_list_figure_changes(*evaluations))
-        header.append("Change")
-    return header, list(zip(*columns, strict=True))
+    return list(map(_format_row, rows))
 
 
-def describe_cost_and_downtime_change(before: Evaluation, after: Evaluation) -> str:
-    """Return a phrase such as ``costs $240/month less (-10%)``, with the change in downtime."""
-    usd = after.bill.total - before.bill.total
-    if before.bill.is_lower_bound or after.bill.is_lower_bound:
-        cost = "has an unknown cost difference (prices are missing)"
-    elif not usd:
-        cost = "costs the same"
-    else:
-        share = usd / before.bill.total if before.bill.total else Decimal(0)
-        percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
-        cost = f"costs {format_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}{percent}"
-    minutes = downtime.get_workload_change(before.availability, after.availability)
-    if minutes is None:
-        return cost
-    return f"{cost} with {downtime.format_change(minutes, downtime.WORKLOAD_LABEL.lower())}"
-
-
-def _list_verdicts(names: Sequence[str], evaluations: Sequence[Evaluation]) -> list[str]:
-    """Compare each design with the one before it."""
-    return [
-        f"Compared with {names[index - 1]}, {names[index]} "
-        f"{describe_cost_and_downtime_change(evaluations[index - 1], evaluations[index])}."
-        for index in range(1, len(names))
-    ]
-
-
-def _list_figures(evaluation: Evaluation) -> Row:
-    findings = evaluation.findings
-    return (
-        format_total(evaluation.bill, format_dollars),
-        downtime.format_headline(evaluation.availability),
-        downtime.format_downtime(evaluation.availability.api.estimate.base),
-        format_count(len(evaluation.own_work), "component"),
-        f"{findings.count(Severity.ERROR)} / {findings.count(Severity.WARNING)}",
-    )
-
-
-def _list_figure_changes(before: Evaluation, after: Evaluation) -> Row:
-    old, new = before.availability, after.availability
-    usd = after.bill.total - before.bill.total
-    cost = Cell(f"{'+' if usd > 0 else ''}{format_dollars(usd)}", choose_change_style(usd))
-    unknown = before.bill.is_lower_bound or after.bill.is_lower_bound
-    components = len(after.own_work) - len(before.own_work)
-    return (
-        "unknown" if unknown else cost if usd else _NO_CHANGE,
-        _format_downtime_change(downtime.get_workload_change(old, new)),
-        _format_downtime_change(new.api.estimate.base - old.api.estimate.base),
-        Cell(f"{components:+}", choose_change_style(components)) if components else _NO_CHANGE,
-        "",
-    )
-
-
-def _format_downtime_change(minutes: float | None) -> Cell:
-    if minutes is None:
-        return Cell("")
-    if abs(minutes) < downtime.SMALLEST_SHOWN:
-        return _NO_CHANGE
-    return Cell(downtime.format_change(minutes, subject=""), choose_change_style(minutes))
-
-
-def _rank_difference(row: DecisionDifferenceRow) -> tuple[int, bool, bool]:
-    """Order key decisions first, then irreversible ones, then those that every design has."""
-    key = _KEY_DECISIONS.index(row.path) if row.path in _KEY_DECISIONS else len(_KEY_DECISIONS)
-    return key, not row.one_way, not all(row.answers)
-
-
-def _build_difference_row(row: DecisionDifferenceRow, width: int) -> Row:
-    title = Cell(f"! {row.title}", Style.WARNING) if row.one_way else row.title
-    return (title, *(clip_text(printable(each, 300), width) or "-" for each in row.answers))
+def _format_row(row: TableRow, max_width: int = 300) -> Row:
+    label = Cell(f"! {row.label}", Style.WARNING) if row.irreversible else row.label
+    return (label, *(Cell(clip_text(cell.text, max_width), cell.style) for cell in row.cells))
 
 
 def _list_notes(result: ComparisonResult, names: Sequence[str]) -> list[str]:
     evaluations = result.comparison.evaluations
-    notes = describe_totals(names, [each.bill for each in evaluations])
+    notes = [
+        f"Problems of {name}: {problems}."
+        for name, evaluation in zip(names, evaluations, strict=True)
+        if (problems := _name_own_problems(evaluation, evaluations))
+    ]
+    notes += describe_totals(names, [each.bill for each in evaluations])
     notes += [
         f"{name}: {describe_undersizing(now, resized)}"
         for name, now, resized in zip(names, evaluations, result.resized, strict=True)
@@ -188,3 +105,11 @@ def _list_notes(result: ComparisonResult, names: Sequence[str]) -> list[str]:
         if each.findings
     ]
     return notes
+
+
+def _name_own_problems(evaluation: Evaluation, evaluations: Sequence[Evaluation]) -> str:
+    problems = list_own_problems(evaluation, evaluations)
+    named = [f"{printable(finding.title, 200)} ({finding.rule})" for finding in problems]
+    if len(named) > _MAX_PROBLEMS:
+        named[_MAX_PROBLEMS:] = [f"and {len(named) - _MAX_PROBLEMS} more"]
+    return "; ".join(named)

@@ -9,14 +9,17 @@ from advisor.actions.revision_diff import ClusterChange, FieldChange
 from advisor.model.text import printable
 from advisor.report import downtime
 from advisor.report.ci_formats import MAX_COMMENT_LENGTH
+from advisor.report.comparison_table import build_scenario_row
 from advisor.report.findings import finding_data, finding_lines
 from advisor.report.repairs import describe_rollout, value_text
-from advisor.report.summary.comparison import build_figure_table, describe_cost_and_downtime_change
+from advisor.report.scenarios import scenario_data
+from advisor.report.summary.comparison import build_outcome_rows
 from advisor.report.summary.findings import describe_problem, format_finding, format_location
 from advisor.report.summary.markdown import escape_text, format_markdown_table
 from advisor.report.summary.screen import Row, Screen, Style, clip_text, format_dollars, join_blocks
 from advisor.report.text import capitalize_first, format_count
 from advisor.report.totals import describe_totals, format_total, total_data
+from advisor.report.trade_offs import describe_cost_and_scenario_change
 from advisor.rules import Finding
 
 COMMENT_MARKER: Final = "<!-- k8s-advisor compare -->"
@@ -77,6 +80,7 @@ def serialize_change(change: ClusterChange) -> dict[str, Any]:
             "monthly_usd": str(side.cluster.evaluation.bill.total),
             **total_data(side.cluster.evaluation.bill),
             "workload_downtime": downtime.headline_data(side.cluster.evaluation.availability),
+            "scenarios": list(map(scenario_data, side.cluster.evaluation.scenarios)),
         }
         for name, side in (("before", change.before), ("after", change.after))
     }
@@ -110,11 +114,11 @@ def _describe_change(change: ClusterChange) -> str:
     if before and after:
         if not change.has_differences:
             return f"{label}: no change in design, cost or findings since {base}."
-        effect = describe_cost_and_downtime_change(
+        effect = describe_cost_and_scenario_change(
             before.cluster.evaluation, after.cluster.evaluation
         )
         resolved = f", {len(change.resolved_findings)} resolved" if change.resolved_findings else ""
-        return f"{label} {effect}, compared with {base}. {capitalize_first(new)}{resolved}."
+        return f"Compared with {base}, {label} {effect}. {capitalize_first(new)}{resolved}."
     total = format_total(change.evaluations[0].bill, format_dollars)
     if before:
         return f"{label} was deleted. At {base}, it cost {total}/month."
@@ -127,7 +131,13 @@ def _name_sides(change: ClusterChange) -> list[str]:
 
 
 def _build_figures(change: ClusterChange) -> tuple[Row, list[Row]]:
-    return build_figure_table(_name_sides(change), change.evaluations)
+    """Return the table of cost and scenarios. A new cluster shows its required scenarios."""
+    rows = build_outcome_rows(change.evaluations)
+    if change.before is None and change.after is not None:
+        required = change.after.cluster.evaluation.scenarios.required
+        scenarios = (build_scenario_row([result], is_required=True) for result in required)
+        rows += [(row.label, *row.cells) for row in scenarios]
+    return ("", *_name_sides(change)), rows
 
 
 def _locate_finding(change: ClusterChange, finding: Finding) -> str:

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 
 from textual.content import Content
 
+from advisor.report.scenarios import name_failure
 from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
-from advisor.tui.outcomes import OUTCOME_SYMBOLS, describe_outcome, name_failure
+from advisor.tui.outcomes import OUTCOME_SYMBOLS, describe_outcome
 from advisor.tui.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from textual.content import Content
 
+from advisor.report.scenarios import name_failure
 from advisor.scenarios import ScenarioId
 from advisor.tui.decision.consequences import (
     has_grave_consequence,
@@ -19,7 +20,7 @@ from advisor.tui.decision.consequences import (
 )
 from advisor.tui.decision.state import Previews
 from advisor.tui.node_groups import PoolAction
-from advisor.tui.outcomes import name_failure, render_outcome
+from advisor.tui.outcomes import render_outcome
 from advisor.tui.questions import LONG_LIST, QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.theme import (
     CHOSEN,

@@ -15,10 +15,11 @@ from advisor.report.scenarios import (
     describe_impact,
     describe_observation,
     describe_unprotected,
+    name_failure,
 )
 from advisor.report.text import capitalize_first
 from advisor.scenarios import Outcome, ScenarioResult
-from advisor.tui.outcomes import OUTCOME_SYMBOLS, name_failure, render_outcome
+from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
 from advisor.tui.theme import MUTED, WARNING
 from advisor.tui.widgets.detail_list import DetailRow, build_heading_row, pad_or_truncate
 

@@ -12,9 +12,10 @@ from textual.content import Content
 
 from advisor.evaluate import Evaluation
 from advisor.report.architecture import Architecture, describe_architecture
+from advisor.report.scenarios import name_failure
 from advisor.scenarios import Outcome, ScenarioId
 from advisor.tui.messages import LossFixWanted, LossWanted
-from advisor.tui.outcomes import OUTCOME_SYMBOLS, name_failure, render_outcome
+from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.detail_list import Fluid, truncate_text
 

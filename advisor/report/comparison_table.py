@@ -1,0 +1,177 @@
+"""The rows of a comparison, shared by the terminal, Markdown, the report and the wizard."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import Final, NamedTuple
+
+from advisor.compare import Comparison, DecisionDifferenceRow, find_scenario_differences
+from advisor.evaluate import Evaluation
+from advisor.model.text import printable
+from advisor.recommend import Verdict
+from advisor.recommend.cost_change import compute_cost_change
+from advisor.report.scenarios import describe_impact, name_failure
+from advisor.report.summary.screen import Cell, Style, format_dollars
+from advisor.report.totals import format_monthly_total, format_total
+from advisor.report.trade_offs import describe_cost_and_scenario_change, describe_outcome
+from advisor.rules import Severity
+from advisor.scenarios import Outcome, ScenarioResult
+
+_KEY_DECISIONS: Final = (
+    "goals.environment",
+    "workload.pods",
+    "goals.monthly_budget_usd",
+    "placement.region",
+    "placement.zones",
+    "control_plane.managed",
+    "provisioner.tool",
+    "control_plane.count",
+    "etcd.topology",
+    "nodes.pools[].instance_types",
+    "nodes.pools[].desired",
+    "network.cni",
+    "network.nat.mode",
+    "load_balancing.kind",
+)
+"""The answers that shape an architecture most, in the order in which they are listed."""
+_MAX_VALUE_LENGTH: Final = 300
+_OUTCOME_STYLES: Final = {
+    Outcome.UNAFFECTED: Style.GOOD,
+    Outcome.UNKNOWN: Style.PLAIN,
+    Outcome.DEGRADED: Style.WARNING,
+    Outcome.DOWN: Style.BAD,
+}
+
+
+class TableRow(NamedTuple):
+    """A label and one cell per design."""
+
+    label: str
+    cells: tuple[Cell, ...]
+    details: tuple[str, ...] = ()
+    """A longer text per design, if there is more to say than the cell."""
+    irreversible: str = ""
+    """Why the difference cannot be changed on a running cluster."""
+
+
+def split_verdict(verdict: Verdict, names: Sequence[str]) -> tuple[str, str]:
+    """Return a sentence that names the design to choose, or says that there is none, and why."""
+    reason = printable(verdict.reason, 1_000)
+    if verdict.winner is None:
+        return "No winner.", reason
+    name = printable(names[verdict.winner], _MAX_VALUE_LENGTH)
+    if reason.startswith(f"{name} "):
+        reason = f"It{reason.removeprefix(name)}"
+    return f"Choose {name}.", reason
+
+
+def describe_verdict(verdict: Verdict, names: Sequence[str]) -> str:
+    """Return the verdict and its reason as one paragraph."""
+    return " ".join(split_verdict(verdict, names))
+
+
+def describe_steps(names: Sequence[str], evaluations: Sequence[Evaluation]) -> list[str]:
+    """Compare the cost and the scenarios of each design with the one before it."""
+    return [
+        f"Compared with {names[index - 1]}, {names[index]} "
+        f"{describe_cost_and_scenario_change(evaluations[index - 1], evaluations[index])}."
+        for index in range(1, len(names))
+    ]
+
+
+def build_cost_row(evaluations: Sequence[Evaluation]) -> TableRow:
+    """Return the totals, each with its difference from the first if that is known."""
+    first = evaluations[0]
+    cells = []
+    for evaluation in evaluations:
+        is_priced = not (first.bill.is_lower_bound or evaluation.bill.is_lower_bound)
+        change = compute_cost_change(first, evaluation)
+        total = format_total(evaluation.bill, format_dollars)
+        if is_priced and change.added:
+            total += " + usage"
+        usd = change.usd if is_priced else None
+        cells.append(Cell(f"{total} ({_format_signed(usd)})" if usd else total))
+    details = tuple(format_monthly_total(evaluation.bill) for evaluation in evaluations)
+    return TableRow("Monthly cost", tuple(cells), details)
+
+
+def build_cost_category_rows(comparison: Comparison) -> list[TableRow]:
+    """Return the categories whose cost differs. A sum without some price is a lower bound."""
+    bills = [evaluation.bill for evaluation in comparison.evaluations]
+    rows = []
+    for category, amounts in comparison.costs[:-1]:
+        gaps = (any(line.category == category for line in bill.unpriced) for bill in bills)
+        cells = tuple(
+            Cell(f"at least {format_dollars(usd)}" if has_gap else format_dollars(usd))
+            for usd, has_gap in zip(amounts, gaps, strict=True)
+        )
+        if len(set(cells)) > 1:
+            rows.append(TableRow(f"  {category}", cells))
+    return rows
+
+
+def _format_signed(usd: Decimal) -> str:
+    return f"{'+' if usd > 0 else ''}{format_dollars(usd)}"
+
+
+def build_overhead_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
+    """Return the finding counts and the self-managed components, if they differ."""
+    findings = tuple(
+        Cell(f"{e.findings.count(Severity.ERROR)} / {e.findings.count(Severity.WARNING)}")
+        for e in evaluations
+    )
+    rows = (
+        TableRow("Errors / warnings", findings),
+        TableRow(
+            "Self-managed components",
+            tuple(Cell(str(len(e.own_work))) for e in evaluations),
+            tuple(", ".join(part.label for part in e.own_work) or "none" for e in evaluations),
+        ),
+    )
+    return [row for row in rows if len(set(row.cells)) > 1]
+
+
+def build_decision_rows(differences: Sequence[DecisionDifferenceRow]) -> list[TableRow]:
+    """Return a row per difference: key decisions, then irreversible ones, then the others."""
+    return [
+        TableRow(
+            difference.title,
+            tuple(
+                Cell(printable(answer, _MAX_VALUE_LENGTH) or "-") for answer in difference.answers
+            ),
+            irreversible=difference.one_way,
+        )
+        for difference in sorted(differences, key=_rank_difference)
+    ]
+
+
+def _rank_difference(row: DecisionDifferenceRow) -> tuple[int, bool, bool]:
+    key = _KEY_DECISIONS.index(row.path) if row.path in _KEY_DECISIONS else len(_KEY_DECISIONS)
+    return key, not row.one_way, not all(row.answers)
+
+
+def build_scenario_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
+    """Return a row per failure scenario whose outcome differs."""
+    required = {result.scenario.id for e in evaluations for result in e.scenarios.required}
+    return [
+        build_scenario_row(results, is_required=results[0].scenario.id in required)
+        for results in find_scenario_differences(evaluations)
+    ]
+
+
+def build_scenario_row(results: Sequence[ScenarioResult], *, is_required: bool) -> TableRow:
+    """Return the row of one scenario, with its causes as details."""
+    title = name_failure(results[0].scenario)
+    return TableRow(
+        f"{title} (required)" if is_required else title,
+        tuple(
+            Cell(describe_outcome(result), _OUTCOME_STYLES[result.outcome]) for result in results
+        ),
+        tuple(_describe_causes(result) for result in results),
+    )
+
+
+def _describe_causes(result: ScenarioResult) -> str:
+    impacts = {"Workloads": describe_impact(result.workloads), "API": describe_impact(result.api)}
+    return " ".join(f"{name} {text[0].lower()}{text[1:]}." for name, text in impacts.items())

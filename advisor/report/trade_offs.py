@@ -1,0 +1,115 @@
+"""Say in a few words what one design gains and loses against another."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import Final, NamedTuple
+
+from advisor.evaluate import Evaluation
+from advisor.model.text import printable
+from advisor.recommend.cost_change import compute_cost_change
+from advisor.recommend.criteria import PLACEHOLDER_RULES
+from advisor.report.scenarios import name_failure
+from advisor.report.summary.screen import format_dollars
+from advisor.report.text import format_count, join_words
+from advisor.rules import Finding, Severity
+from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult, list_differences
+
+_MAX_NAMED: Final = 3
+
+
+class TradeOff(NamedTuple):
+    """One difference, apart from cost."""
+
+    label: str
+    """The scenario's name, or a few words."""
+    text: str
+    is_worse: bool
+
+
+def describe_outcome(result: ScenarioResult) -> str:
+    """Return ``unaffected``, ``API down`` or ``workloads degraded, API down``."""
+    workloads, api = result.workloads.outcome, result.api.outcome
+    if result.survived:
+        return Outcome.UNAFFECTED.value
+    subject = "workloads"
+    if result.unprotected and result.protectable.outcome is Outcome.UNAFFECTED:
+        names = result.unprotected
+        subject = (
+            f"only {format_count(len(names), 'workload') if names[1:] else printable(names[0])}"
+        )
+    if workloads is api:
+        return f"{subject} and API {api}"
+    parts = ((subject, workloads), ("API", api))
+    return ", ".join(
+        f"{name} {outcome}" for name, outcome in parts if outcome is not Outcome.UNAFFECTED
+    )
+
+
+def list_own_problems(evaluation: Evaluation, others: Sequence[Evaluation]) -> list[Finding]:
+    """Return the errors and warnings of ``evaluation`` that one of ``others`` does not have.
+
+    Placeholders are left out, because they say nothing about the architecture.
+    """
+    fired = [{finding.rule for finding in other.findings.fired} for other in others]
+    own = {
+        finding.rule: finding
+        for finding in evaluation.findings.fired
+        if finding.severity is not Severity.ADVICE
+        and finding.rule not in PLACEHOLDER_RULES
+        and any(finding.rule not in rules for rules in fired)
+    }
+    return sorted(own.values(), key=lambda finding: finding.severity is not Severity.ERROR)
+
+
+def list_trade_offs(before: Evaluation, after: Evaluation) -> list[TradeOff]:
+    """List the differences in scenarios and operational overhead, the losses first."""
+    trade_offs = []
+    for change in list_differences(before.scenarios, after.scenarios):
+        name = name_failure(change.scenario)
+        trade_offs.append(
+            TradeOff(name, f"{name} ({describe_outcome(change.after)})", change.worse)
+        )
+    if more := len(after.own_work) - len(before.own_work):
+        direction = "more" if more > 0 else "fewer"
+        components = format_count(abs(more), f"{direction} self-managed component")
+        trade_offs.append(
+            TradeOff("More upkeep" if more > 0 else "Less upkeep", components, more > 0)
+        )
+    return sorted(trade_offs, key=lambda trade_off: not trade_off.is_worse)
+
+
+def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
+    """Return a phrase such as ``costs $240/month less (-10%)``."""
+    if before.bill.is_lower_bound or after.bill.is_lower_bound:
+        return "has an unknown cost difference (prices are missing)"
+    change = compute_cost_change(before, after)
+    usd = change.priced_usd
+    share = usd / before.bill.total if before.bill.total else Decimal(0)
+    percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
+    amount = f"{format_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}{percent}"
+    text = f"costs {amount}" if usd else "costs the same"
+    if change.usd is None:  # charges without a price could reverse the sign
+        text += f" before usage charges for {join_words((*change.added, *change.removed))}"
+    return text
+
+
+def describe_cost_and_scenario_change(before: Evaluation, after: Evaluation) -> str:
+    """Return ``costs $188/month more (+9%) and does better in 1 failure scenario (AZ down)``."""
+    changes = list_differences(before.scenarios, after.scenarios)
+    worse = [change for change in changes if change.worse]
+    better = [change for change in changes if not change.worse]
+    clauses = [
+        f"does {direction} in {_name_scenarios(group)}"
+        for direction, group in (("worse", worse), ("better", better))
+        if group
+    ]
+    cost = describe_cost_change(before, after)
+    return join_words([cost, *(clauses or ["has the same outcome in every failure scenario"])])
+
+
+def _name_scenarios(changes: Sequence[ScenarioChange]) -> str:
+    titles = [name_failure(change.scenario) for change in changes]
+    named = f" ({', '.join(titles)})" if len(titles) <= _MAX_NAMED else ""
+    return f"{format_count(len(titles), 'failure scenario')}{named}"
