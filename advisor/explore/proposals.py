@@ -81,7 +81,7 @@ class Proposals:
     graviton_saving_usd: Decimal | None = None
     """What the cheapest proposal would save per month on arm64, if that was not chosen."""
     best_by_platform: tuple[Proposal, ...] = ()
-    """The design to choose on each platform, whatever the budget. Only set if it was asked for."""
+    """If asked for: the design to choose on each platform, or its cheapest if none fits."""
 
     @property
     def recommended(self) -> Proposal | None:
@@ -193,10 +193,11 @@ def _choose_for_each_platform(
     candidates: Candidates, wishes: DesignRequirements, by: SearchContext
 ) -> tuple[Proposal, ...]:
     every = [*candidates.on_demand, *candidates.with_spot]
-    choices = (
-        recommend_proposal([each for each in every if each.platform == cheapest.platform]).proposal
-        for cheapest in candidates.list_cheapest_by_platform()
-    )
+    limit, choices = wishes.budget_usd, []
+    for cheapest in candidates.list_cheapest_by_platform():
+        own = [each for each in every if each.platform == cheapest.platform]
+        affordable = [p for p in own if limit is None or p.evaluation.bill.fits_budget(limit)]
+        choices.append(recommend_proposal(affordable).proposal if affordable else cheapest)
     return tuple(
         _record_budget(_confirm(each, candidates, by), wishes.budget_usd, by) for each in choices
     )

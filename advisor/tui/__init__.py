@@ -55,6 +55,8 @@ class WizardContext:
     parameters: Parameters | None = None
     """Availability model parameters. None selects the bundled ones."""
     export_target: str | None = None
+    region: str = "eu-central-1"
+    """The Region that a new design starts with."""
     theme: str | None = None
     keys: Mapping[str, Any] = field(default_factory=dict)
     """Custom key bindings by binding ID."""

@@ -245,13 +245,13 @@ class AdvisorApp(BaseApp[WizardResult]):
 
     # --- the open design ------------------------------------------------------------------------
 
-    def _show_design(self, work: OpenDesign) -> None:
+    def _show_design(self, work: OpenDesign, view: str = "decide", question: str = "") -> None:
         """Make ``work`` the open design and show its screen."""
         from advisor.tui.screens.design import DesignScreen
 
         self.work = work
         work.changed.subscribe(self, self._schedule_autosave)
-        self.push_screen(self._prepare_screen(DesignScreen(work, self.opening)))
+        self.push_screen(self._prepare_screen(DesignScreen(work, self.opening, view, question)))
 
     def _schedule_autosave(self, _: OpenDesign) -> None:
         if self._autosave is None:
@@ -333,7 +333,7 @@ class AdvisorApp(BaseApp[WizardResult]):
     @in_background(exclusive=True, group="dialog")
     async def on_start_chosen(self, event: StartChosen) -> None:
         """Open what was chosen on the start screen."""
-        from advisor.tui.screens.start import StartItemKind
+        from advisor.tui.start_items import StartItemKind
 
         item = event.item
         if item.origin is StartItemKind.PROPOSE:
@@ -355,14 +355,18 @@ class AdvisorApp(BaseApp[WizardResult]):
             )
 
     async def _propose(self) -> None:
-        """Show the proposal form and open the selected proposal as an unsaved design."""
-        from advisor.tui.screens.propose import ProposeScreen
+        """Ask the five questions, and open the chosen design as an unsaved one."""
+        from advisor.tui.screens.new_design import NewDesignScreen
 
-        by = self.opening.build_search_context()
-        design = await self.push_screen_wait(ProposeScreen(by)) if by is not None else None
-        if design is not None:
-            proposed = OpenDesign(self, self.opening, design, saved=False)
-            await self._open(design.name, lambda: proposed)
+        context = self.opening.build_search_context()
+        if context is None:
+            self.notify("Cannot recommend a design: no rules are loaded.", severity="warning")
+            return
+        chosen = await self.push_screen_wait(NewDesignScreen(context, self.opening.region))
+        if chosen is not None:
+            work = OpenDesign(self, self.opening, chosen.design, saved=False)
+            # The Region is already answered, so the decisions begin with the number of AZs.
+            self._show_design(work, "review" if chosen.skip_to_review else "decide", "zone-count")
 
     def _open_source(self, source: LoadedDesign) -> OpenDesign:
         for warning in source.warnings:
@@ -381,7 +385,8 @@ class AdvisorApp(BaseApp[WizardResult]):
     @in_background(exclusive=True, group="dialog")
     async def action_compare(self) -> None:
         """Choose designs and show them side by side, the open one first."""
-        from advisor.tui.screens.compare import CompareScreen, choose_designs
+        from advisor.tui.screens.compare import CompareScreen
+        from advisor.tui.screens.compare_picker import choose_designs
 
         screen = await choose_designs(self, self.opening, self.work)
         if screen is not None:

@@ -8,6 +8,7 @@ from advisor import api
 from advisor.actions.load import load_reference
 from advisor.catalog import Catalog
 from advisor.inputs import InputOptions, LoadedDesign
+from advisor.model.infrastructure import Placement
 from advisor.rules import Finding
 from advisor.session import DesignEvaluator, Session
 from advisor.store.designs import DesignStore
@@ -62,6 +63,7 @@ def prepare_wizard(
         recoveries=NullRecoveryStore(home) if read_only else RecoveryStore(home),
         source=initial.as_source() if initial else None,
         export_target=export_target,
+        region=context.settings.region or str(Placement().region),
         theme=context.settings.theme,
         keys=context.settings.keys,
         reload=reload_prices,

@@ -20,7 +20,7 @@ WIZARD = (sys.executable, "-m", "advisor")
 
 def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
-        shown.shows("Describe your workload")
+        shown.shows("Answer five questions")
         shown.press("n", "Enter")
         shown.shows("Prices differ by up to a third")
         shown.press("e")

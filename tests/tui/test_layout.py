@@ -21,7 +21,7 @@ from advisor.tui.node_groups import (
     find_unused_node_group_name,
 )
 from advisor.tui.questions import WizardQuestion, build_question
-from advisor.tui.screens.start import format_relative_time
+from advisor.tui.start_items import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text

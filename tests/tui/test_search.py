@@ -2,27 +2,21 @@
 
 from __future__ import annotations
 
-import re
-import threading
 from collections.abc import Callable
 from dataclasses import replace
 
 import pytest
-from textual.widgets import Input
 
 from advisor import presets
 from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
 from advisor.explore import PlatformFront, SearchResult, VariableSetting
-from advisor.explore.proposals import DesignRequirements, Proposal, Proposals
 from advisor.explore.search import SettingChange
 from advisor.model import paths
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.tui.app import AdvisorApp
-from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.detail_list import Detailed
 from tests.support.screen import settled, until
-from tests.tui.typing_text import type_text
 
 Wizard = Callable[..., AdvisorApp]
 WIDE = (120, 40)
@@ -118,97 +112,3 @@ async def test_a_line_of_the_bill_sets_the_answer_behind_it_free(
         assert "one per zone → one for all" not in await settled(pilot)
         await pilot.press("left")
         assert "one per zone → one for all" in await settled(pilot), "the cheaper one"
-
-
-async def test_a_load_leads_to_a_design(
-    wizard: Wizard, rules: RuleBook, found: SearchResult, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    asked: list[DesignRequirements] = []
-
-    def propose(wishes: DesignRequirements, by: object) -> Proposals:
-        asked.append(wishes)
-        return Proposals((Proposal(("cheapest",), "kops", found),), (), "medium", (0.2, 0.4), True)
-
-    monkeypatch.setattr("advisor.tui.screens.propose.propose", propose)
-    app = wizard(None, rules=rules)
-    async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("enter")
-        await settled(pilot)
-        type_text(app, "many")
-        await pilot.press("enter")
-        assert "Pods: 'many' is not a number." in await settled(pilot)
-        type_text(app, "250")
-        app.screen.query_one("#wish-access", Input).value = "8.8.4"
-        await pilot.press("enter")
-        assert "API allowlist: '8.8.4' does not appear" in await settled(pilot)
-        type_text(app, "8.8.4.0/24, 9.9.9.9")
-        await pilot.press("enter")
-        text = await until(pilot, lambda text: "Best trade-offs that meet" in text)
-        assert "Cheapest" in text
-        await pilot.press("enter")
-        await settled(pilot)
-        assert isinstance(app.screen, DesignScreen)
-        assert app.work
-        assert app.work.design.name == "my-cluster"
-        assert app.work.design.control_plane.endpoint.public_cidrs == ("8.8.4.0/24", "9.9.9.9/32")
-        assert not app.work.is_saved
-    assert [each.pods for each in asked] == [250]
-
-
-@pytest.mark.slow
-async def test_a_search_says_how_long_it_takes_and_is_stopped_with_the_form_kept(
-    wizard: Wizard, rules: RuleBook, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    go_on, threads, steps = threading.Event(), [], []
-
-    def propose(wishes, by):
-        threads.append(threading.current_thread())
-        for done in range(3):
-            by.progress(done, 3)
-            steps.append(done)
-            go_on.wait(30 * done)
-
-    monkeypatch.setattr("advisor.tui.screens.propose.propose", propose)
-    app = wizard(None, rules=rules)
-    async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("enter")
-        await settled(pilot)
-        type_text(app, "250")
-        await pilot.press("enter")
-        assert "platform 2 of 3, about 1 s left" in await until(pilot, lambda text: "left" in text)
-        await pilot.press("escape")
-        go_on.set()
-        threads[0].join()
-        assert steps == [0, 1]
-        assert "Enter: find designs" in await settled(pilot)
-        assert app.screen.query_one("#wish-pods", Input).value == "250"
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("field", "text"), [("access", "8.8"), ("name", "My Shop")])
-async def test_what_is_mistyped_after_the_search_is_refused_in_words(
-    wizard: Wizard,
-    rules: RuleBook,
-    found: SearchResult,
-    monkeypatch: pytest.MonkeyPatch,
-    field,
-    text,
-) -> None:
-    fitting = Proposals((Proposal(("cheapest",), "kops", found),), (), "medium", (0.2, 0.4), True)
-    monkeypatch.setattr("advisor.tui.screens.propose.propose", lambda *_: fitting)
-    app = wizard(None, rules=rules)
-    async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("enter")
-        await settled(pilot)
-        await pilot.press("enter")
-        await until(pilot, lambda shown: "Best trade-offs that meet" in shown)
-        app.screen.query_one(f"#wish-{field}", Input).value = text
-        await pilot.press("enter")
-        assert re.search(f"✖ .*{text}", await settled(pilot))
-        assert app.work is None
-
-        app.screen.query_one(f"#wish-{field}", Input).value = "" if field == "access" else "shop"
-        lines = (await settled(pilot)).splitlines()
-        y = next(i for i, line in enumerate(lines) if "Cheapest" in line)
-        await pilot.click(offset=(lines[y].index("Cheapest"), y))
-        assert "not saved" in await settled(pilot), "once it is mended, a click opens the design"

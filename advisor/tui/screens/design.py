@@ -30,6 +30,7 @@ from advisor.tui.step_questions import (
 from advisor.tui.theme import render_finding_counts
 from advisor.tui.widgets.footer import Footer
 from advisor.tui.widgets.frame import (
+    VIEW_KEYS,
     VIEWS,
     TitleBar,
     ViewBar,
@@ -47,7 +48,7 @@ _DEBOUNCE_SECONDS: Final = 0.03
 _BURST_SECONDS: Final = 0.1
 _DESCRIPTIVE_FIELDS: Final = ("name", "title", "story", "sources")
 """Fields that saving changes, which has no effect to report."""
-_EXPORT: Final = "export"
+_REVIEW: Final = "review"
 
 
 class DesignScreen(Screen[None]):
@@ -59,7 +60,7 @@ class DesignScreen(Screen[None]):
 
     BINDINGS: ClassVar[list[BindingType]] = [
         *(
-            Binding(view[0], f"view('{view}')", title, id=f"view.{view}")
+            Binding(VIEW_KEYS[view], f"view('{view}')", title, id=f"view.{view}")
             for view, title in VIEWS.items()
         ),
         Binding("escape", "back", "Back", show=False, id="view.back"),
@@ -101,15 +102,19 @@ class DesignScreen(Screen[None]):
         Binding("q", "app.leave", "Quit", id="design.quit"),
     ]
 
-    def __init__(self, work: OpenDesign, opening: WizardContext) -> None:
+    def __init__(
+        self, work: OpenDesign, opening: WizardContext, view: str = DECIDE, question: str = ""
+    ) -> None:
+        """Create the screen, which opens on ``view``, or on the ``question`` with that ID."""
         super().__init__()
         self.work = work
         sight = QuestionFilter(short_path=opening.short_path and work.is_new)
         first = list_route_steps(work.design, sight)[0]
-        self.look = NavigationState(step=first, sight=sight, visited={first})
+        self.look = NavigationState(step=first, view=view, sight=sight, visited={first})
         self.shown = work.evaluation
         """The evaluation on screen, which can briefly lag behind the design during input."""
         self._opening = opening
+        self._first_question = question
         self._timer: Timer | None = None
         self._drawn_at = 0.0
         self._can_resize = False
@@ -132,6 +137,10 @@ class DesignScreen(Screen[None]):
         if self.work.save_status == "imported" and self.shown.findings.fired:
             # A user who imports a file usually wants to see its findings first.
             self.action_view("findings")
+        elif self.look.view != DECIDE:
+            self.action_view(self.look.view)
+        elif self._first_question:
+            self.open_question(self._first_question)
         else:
             self._draw()
             self._decide.take_focus()
@@ -336,6 +345,9 @@ class DesignScreen(Screen[None]):
     def on_step_chosen(self, event: messages.StepChosen) -> None:
         """Show the step that was selected in the step list."""
         event.stop()
+        if event.enter and not self._has_questions(event.step):
+            self.action_view(_REVIEW)
+            return
         self.go_to(event.step)
         if event.enter:
             self._decide.take_focus()
@@ -349,16 +361,20 @@ class DesignScreen(Screen[None]):
             self._pane.action_edge(1)
 
     def action_step(self, direction: int) -> None:
-        """Go to the next or previous step that has questions, or to Export after the last."""
+        """Go to the next or previous step that has questions, or to Review after the last."""
         asked = list_route_steps(self.work.design, self.look.sight)
         position = STEP_ORDER.index(self.look.step) + direction
         while 0 <= position < len(STEP_ORDER):
-            if STEP_ORDER[position] in asked:
+            if STEP_ORDER[position] in asked and self._has_questions(STEP_ORDER[position]):
                 self.go_to(STEP_ORDER[position])
                 return
             position += direction
         if direction > 0:
-            self.action_view(_EXPORT)
+            self.action_view(_REVIEW)
+
+    def _has_questions(self, step: Step) -> bool:
+        """Return False for the Review step, unless its optional title and rationale are wanted."""
+        return step is not Step.REVIEW or self.look.sight.everything
 
     def on_view_chosen(self, event: messages.ViewChosen) -> None:
         """Switch to the clicked tab."""

@@ -6,13 +6,12 @@ import contextlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from enum import StrEnum
 from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Horizontal, VerticalScroll
+from textual.containers import Horizontal
 from textual.content import Content
 from textual.message import Message
 from textual.screen import Screen
@@ -21,168 +20,22 @@ from textual.widgets import OptionList, Static
 from textual.widgets.option_list import Option, OptionDoesNotExist
 
 from advisor import __version__, presets
-from advisor.compare import DecisionDifferenceRow, find_decision_differences
 from advisor.errors import AdvisorError
-from advisor.evaluate import Evaluation
-from advisor.model.design import Design
-from advisor.store.designs import DesignListEntry, DesignStore
-from advisor.store.recovery import RecoveredDesign, RecoveryStore
+from advisor.report.summary.screen import format_dollars
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
 from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
-from advisor.tui.summary import (
-    format_whole_dollars,
-    render_price_basis,
-    render_requirements,
-    render_total,
+from advisor.tui.start_items import (
+    HEADINGS,
+    StartItem,
+    StartItemKind,
+    list_start_items,
+    summarize_unsaved_work,
 )
-from advisor.tui.theme import render_finding_counts
 from advisor.tui.widgets.footer import Footer
+from advisor.tui.widgets.start_preview import StartPreview
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
-
-# --- list items ----------------------------------------------------------------------------------
-
-_MINUTE = 60
-_HOUR = 60 * _MINUTE
-_DAY = 24 * _HOUR
-
-
-def format_relative_time(then: datetime, now: datetime) -> str:
-    """Format a past time as ``just now``, ``5 minutes ago``, ``yesterday`` or a date."""
-    seconds = (now - then).total_seconds()
-    if seconds < _MINUTE:
-        return "just now"
-    if seconds < _HOUR:
-        return _format_units_ago(int(seconds // _MINUTE), "minute")
-    if seconds < _DAY:
-        return _format_units_ago(int(seconds // _HOUR), "hour")
-    if seconds < 2 * _DAY:
-        return "yesterday"
-    return f"on {then.astimezone():%Y-%m-%d}"
-
-
-def _format_units_ago(number: int, unit: str) -> str:
-    return f"{number} {unit}{'' if number == 1 else 's'} ago"
-
-
-class StartItemKind(StrEnum):
-    """The kind of item in the start list."""
-
-    PROPOSE = "propose"
-    RECOVERY = "recovery"
-    SAVED = "saved"
-    PRESET = "preset"
-    FILE = "file"
-    COMPARE = "compare"
-
-
-HEADINGS = {
-    StartItemKind.PROPOSE: "New design",
-    StartItemKind.RECOVERY: "Unsaved work from an earlier session",
-    StartItemKind.SAVED: "Saved designs",
-    StartItemKind.PRESET: "Start from a preset",
-    StartItemKind.FILE: "Other actions",
-}
-
-
-@dataclass(frozen=True, slots=True)
-class StartItem:
-    """One item in the start list."""
-
-    origin: StartItemKind
-    name: str
-    note: str
-    recovery: RecoveredDesign | None = None
-    entry: DesignListEntry | None = None
-    """The saved design that this item is, or that its unsaved work is based on."""
-
-    @property
-    def id(self) -> str:
-        """An ID that is unique within the start list."""
-        return f"{self.origin}:{self.recovery.id if self.recovery else self.name}"
-
-    @property
-    def is_broken(self) -> bool:
-        """Whether the item is a saved file that cannot be loaded."""
-        return self.recovery is None and self.entry is not None and bool(self.entry.problem)
-
-    def changes(self) -> Sequence[DecisionDifferenceRow]:
-        """Return how unsaved work differs from its original. Raises ``AdvisorError``."""
-        if self.recovery is None:
-            return ()
-        design = self.recovery.design()
-        if self.entry is not None and self.entry.design is not None:
-            return find_decision_differences((self.entry.design, design))
-        if design.name in presets.names():
-            return find_decision_differences((presets.load(design.name), design))
-        return ()
-
-    def design(self) -> Design | None:
-        """Return the item's design, or None for an action. Raises ``AdvisorError``."""
-        if self.recovery is not None:
-            return self.recovery.design()
-        if self.entry is not None:
-            if self.entry.problem is not None:
-                raise self.entry.problem
-            return self.entry.design
-        return presets.load(self.name) if self.origin is StartItemKind.PRESET else None
-
-
-def list_start_items(
-    store: DesignStore, recoveries: RecoveryStore, now: datetime
-) -> Sequence[StartItem]:
-    """Return all start list items, with unsaved work first. Raises ``StorageError``."""
-    begin = StartItem(
-        StartItemKind.PROPOSE, "Describe your workload", "find designs that fit your budget"
-    )
-    newest = sorted(store.entries(), key=lambda entry: entry.modified, reverse=True)
-    entries = {entry.name: entry for entry in newest}
-    found = [
-        StartItem(
-            StartItemKind.RECOVERY,
-            each.origin or _get_recovery_name(each),
-            format_relative_time(each.saved_at, now),
-            recovery=each,
-            entry=entries.get(each.origin),
-        )
-        for each in recoveries.pending()
-    ]
-    found += [_build_saved_design_item(entry, now) for entry in entries.values()]
-    found += [
-        StartItem(StartItemKind.PRESET, name, presets.summary(name)[0]) for name in presets.names()
-    ]
-    return [
-        begin,
-        *found,
-        StartItem(StartItemKind.FILE, "Open a file", "design, Terraform, eksctl, kops"),
-        StartItem(StartItemKind.COMPARE, "Compare designs", "presets and saved designs"),
-    ]
-
-
-def _get_recovery_name(recovery: RecoveredDesign) -> str:
-    """Return the display name for work that was never saved."""
-    try:
-        return recovery.design().name
-    except AdvisorError:
-        return "a new design"
-
-
-def _build_saved_design_item(entry: DesignListEntry, now: datetime) -> StartItem:
-    if entry.design is None:
-        problem = entry.problem.message.splitlines()[0] if entry.problem else "not readable"
-        return StartItem(StartItemKind.SAVED, entry.name, f"✖ {problem}", entry=entry)
-    design = entry.design
-    note = design.title or f"{design.provisioner.tool.value}, {design.placement.region}"
-    return StartItem(
-        StartItemKind.SAVED,
-        entry.name,
-        f"{note}, {format_relative_time(entry.modified, now)}",
-        entry=entry,
-    )
-
-
-# --- the screen ----------------------------------------------------------------------------------
 
 
 @dataclass
@@ -211,7 +64,8 @@ class StartScreen(Screen[None]):
     AUTO_FOCUS = "#starts"
 
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("n", "presets", "Presets", id="start.new"),
+        Binding("n", "new_design", "New design", id="start.new"),
+        Binding("p", "presets", "Presets", id="start.presets"),
         Binding("o", "app.open_file", "Open a file", id="start.file"),
         Binding("c", "app.compare", "Compare", id="start.compare"),
         Binding("x", "discard", "Discard", id="start.discard"),
@@ -233,14 +87,13 @@ class StartScreen(Screen[None]):
             Content.assemble(
                 (" k8s-advisor", "bold $text-primary"),
                 (f" {__version__}", "$foreground-disabled"),
-                ("   Cost and risk advisor for Kubernetes on AWS", _MUTED),
+                ("   Architecture advisor for Kubernetes on AWS", _MUTED),
             ),
             id="banner",
         )
         with Horizontal(id="start-body"):
             yield StartList(id="starts", compact=True)
-            with VerticalScroll(id="preview", can_focus=False):
-                yield Static(id="preview-text")
+            yield StartPreview(self._opening)
         yield Footer()
         yield TooSmall()
 
@@ -291,12 +144,11 @@ class StartScreen(Screen[None]):
             if design is not None:
                 bill = self._opening.evaluator(design).bill
                 # The preview explains the asterisk.
-                self._prices[item.id] = format_whole_dollars(bill.total) + (
-                    "*" if bill.commitments else " "
-                )
+                total = format_dollars(bill.total) + ("+" if bill.is_lower_bound else "")
+                self._prices[item.id] = total + ("*" if bill.commitments else " ")
             if design is not None and item.recovery is not None:
                 item = replace(
-                    item, note=f"{item.note}: {_summarize_unsaved_work(item.changes(), design)}"
+                    item, note=f"{item.note}: {summarize_unsaved_work(item.changes(), design)}"
                 )
                 self._items[item.id] = item
         except AdvisorError:
@@ -327,40 +179,12 @@ class StartScreen(Screen[None]):
             self.post_message(StartChosen(self.current))
 
     def _preview(self) -> None:
-        start = self.current
-        if start is not None:
-            self.query_one("#preview-text", Static).update(self._render_preview(start))
-            self.query_one("#preview").scroll_home(animate=False)
+        if self.current is not None:
+            self.query_one(StartPreview).show(self.current)
 
-    def _render_preview(self, start: StartItem) -> Content:
-        try:
-            design = start.design()
-            if design is None:
-                return Content.styled(start.note, _MUTED)
-            figures = _render_key_figures(self._opening.evaluator(design))
-        except AdvisorError as problem:
-            return Content.assemble(
-                (f"✖ {problem.message}", "$text-error"),
-                f"\n\n{problem.hint}",
-                ("\n\nThe file was not changed.", _MUTED),
-            )
-        about = (
-            f"{design.provisioner.tool.value}, {design.placement.region}, "
-            f"Kubernetes {design.kubernetes.version}"
-        )
-        return Content.assemble(
-            (design.title or design.name, "bold"),
-            "\n",
-            (about, _MUTED),
-            "\n\n",
-            figures,
-            "\n\n",
-            *(
-                f"{each.title}\n  {each.answers[0] or '-'} → {each.answers[1] or '-'}\n"
-                for each in start.changes()
-            ),
-            "" if start.recovery else design.story.strip(),
-        )
+    def action_new_design(self) -> None:
+        """Start a new design."""
+        self.post_message(StartChosen(StartItem(StartItemKind.PROPOSE, "", "")))
 
     def action_presets(self) -> None:
         """Move the cursor to the first preset."""
@@ -392,15 +216,6 @@ class StartScreen(Screen[None]):
         self.fill()
 
 
-def _summarize_unsaved_work(changes: Sequence[DecisionDifferenceRow], design: Design) -> str:
-    """Summarize unsaved work by its first change, or else by tool, pod count and region."""
-    if not changes:
-        tool, pods = design.provisioner.tool.value, design.workload.pods
-        return f"{tool}, {pods} pods, {design.placement.region}"
-    first = f"{changes[0].title}: {changes[0].answers[1] or '-'}"
-    return f"{first}, and {len(changes) - 1} more" if changes[1:] else first
-
-
 def _build_list_options(
     found: Sequence[StartItem], prices: Mapping[str, str]
 ) -> list[Option | None]:
@@ -426,9 +241,3 @@ def _render_item_line(start: StartItem, price: str) -> Content:
     return Content.assemble(
         (mark, "$text-warning"), f"{name:<{_NAME_WIDTH}}{column}", (start.note, style)
     )
-
-
-def _render_key_figures(evaluation: Evaluation) -> Content:
-    total = Content("  ").join((render_total(evaluation), render_price_basis(evaluation)))
-    findings = Content("Findings ") + (render_finding_counts(evaluation.findings.fired) or "none")
-    return Content("\n").join([total, *render_requirements(evaluation, 40), findings])

@@ -52,7 +52,7 @@ _SCENARIOS_SHARE: Final = 0.35
 class VariantsScreen(Screen[SearchResult | None]):
     """Lists variants of the open design and returns the one to apply."""
 
-    CSS_PATH: ClassVar = ["design.tcss", "compare.tcss"]
+    CSS_PATH: ClassVar = ["design.tcss", "variants.tcss"]
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("enter", "take", "Apply", priority=True, id="variants.take"),
         Binding("left", "along(-1)", "Cheaper", priority=True, key_display="←", id="variants.less"),

@@ -59,7 +59,7 @@ class ViewSwitcher(ContentSwitcher):
         from advisor.tui.screens import views  # the first paint needs none
 
         if not self.query(f"#{name}"):
-            view = views.build_view(name)
+            view = views.build_view(name, self.work, self._opening)
             view.display = False
             self.screen.call_next(self.mount(view))  # the view must be mounted to get focus
         view = self.get_child_by_id(name)

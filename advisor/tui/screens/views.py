@@ -9,6 +9,7 @@ from textual.widget import Widget
 
 from advisor.explore.resizing import resize_to_fit_workload
 from advisor.report.cost_outlook import describe_undersizing
+from advisor.tui.screens.review import ReviewView
 from advisor.tui.widgets import cost_rows
 from advisor.tui.widgets.availability_rows import (
     build_availability_rows,
@@ -22,6 +23,7 @@ from advisor.tui.widgets.topology import FailureImpactDisplay, TopologyView
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.tui import WizardContext
+    from advisor.tui.open_design import OpenDesign
     from advisor.tui.screens.export import ExportController
     from advisor.tui.screens.finding_actions import FindingActions
 
@@ -33,14 +35,16 @@ KINDS: Final[Mapping[str, type[Widget]]] = {
 """The widget classes of views with their own key bindings. Other views use a plain list."""
 
 
-def build_view(name: str) -> Widget:
+def build_view(name: str, work: OpenDesign, opening: WizardContext) -> Widget:
     """Create the empty widget for the view ``name``."""
+    if name == "review":
+        return ReviewView(work, opening)
     return KINDS.get(name, Detailed)(id=name)
 
 
 def focus_view(view: Widget) -> None:
     """Move the focus to ``view``."""
-    if isinstance(view, Detailed | ExportView | TopologyView):
+    if isinstance(view, Detailed | ExportView | ReviewView | TopologyView):
         view.take_focus()
 
 
@@ -59,8 +63,10 @@ def show_exports(view: Widget, exports: ExportController) -> None:
 def update_list_view(
     view: Widget, evaluation: Evaluation, actions: FindingActions, opening: WizardContext
 ) -> None:
-    """Update the Findings, Cost or Availability view."""
-    if isinstance(view, FindingsView):
+    """Update the Findings, Cost, Availability or Review view."""
+    if isinstance(view, ReviewView):
+        view.show(evaluation)
+    elif isinstance(view, FindingsView):
         waivers = evaluation.design.waivers
         view.show_findings(
             evaluation.findings, waivers, offers=actions.offers_fixes, note=actions.note

@@ -17,6 +17,7 @@ _DROPPED_FIRST: Final = (
     "view.availability",
     "view.bill",
     "view.findings",
+    "view.review",
     "step.next",
     "design.variants",
     "view.export",

@@ -17,11 +17,13 @@ VIEWS: Final = {
     "bill": "Cost",
     "availability": "Availability",
     "topology": "Topology",
+    "review": "Review",
     "export": "Export",
 }
-"""Title of each view by ID. The first letter of the ID is the view's key."""
+"""Title of each view by ID."""
+VIEW_KEYS: Final = {view: view[0] for view in VIEWS} | {"review": "V"}  # r and R are taken
 
-_ROOMY: Final = 70
+_ROOMY: Final = 79
 
 
 class TitleBar(Widget):
@@ -86,12 +88,13 @@ class ViewBar(Widget):
             style = "bold reverse" if few_colours else "bold $foreground on $primary-muted"
         own_key = f"view.{view}" in getattr(self.app, "own_keys", ())
         key_style = style if own_key else f"underline {style}"
-        if title.lower().startswith(view[0]):
+        if title.lower().startswith(VIEW_KEYS[view]):
             label = Content.assemble((title[0], key_style), (title[1:], style))
-        elif own_key:
+        elif own_key or self.size.width < _ROOMY:
             label = Content.styled(title, style)
         else:  # the title does not start with the key
-            label = Content.assemble((f"{title} (", style), (view[0], key_style), (")", style))
+            key = (VIEW_KEYS[view], key_style)
+            label = Content.assemble((f"{title} (", style), key, (")", style))
         parts = [Content.styled(" ", style), label]
         note = self._notes.get(view)
         if note and self.size.width >= 100:
@@ -99,8 +102,9 @@ class ViewBar(Widget):
                 Content.styled(" ", style),
                 note.stylize(style) if view == self._current else note,
             ]
-        gap = " " if self.size.width >= _ROOMY else ""
-        return [*parts, Content.styled(" ", style), Content(gap)]
+        if self.size.width < _ROOMY:
+            return parts
+        return [*parts, Content.styled(" ", style), Content(" ")]
 
     def on_click(self, event: events.Click) -> None:
         """Switch to the clicked tab."""

@@ -1,0 +1,155 @@
+"""Turn the answers that start a new design into a recommended design and its alternatives."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final, NamedTuple
+
+from advisor.actions.propose import build_requirements
+from advisor.actions.workload import read_workload, workload_from_totals
+from advisor.catalog import Catalog
+from advisor.errors import AdvisorError
+from advisor.evaluate import Evaluation
+from advisor.explore import SearchContext
+from advisor.explore.platforms import apply_decision
+from advisor.explore.proposals import DesignRequirements, Proposal, Proposals, propose
+from advisor.explore.requirements import NetworkAccess, PodRequests, complete_goals
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
+from advisor.plan.resources import HOURS_PER_WEEK
+from advisor.session import apply_changes
+
+DEFAULT_NAME: Final = "my-cluster"
+
+
+@dataclass(frozen=True, slots=True)
+class NewDesignAnswers:
+    """What the user needs from a new cluster. None leaves a value to its default."""
+
+    environment: Environment
+    pods: int
+    budget_usd: int | None
+    region: str
+    network: NetworkAccess
+    manifests: str = ""
+    """A file or folder with the workload. It replaces ``pods`` and the totals."""
+    name: str = DEFAULT_NAME
+    tool: Tool | None = None
+    vcpus: float | None = None
+    memory_gib: float | None = None
+    largest_pod_vcpus: float | None = None
+    largest_pod_gib: float | None = None
+    peak_factor: float | None = None
+    hours_per_week: int = HOURS_PER_WEEK
+    availability_percent: float | None = None
+    survive_zone: bool | None = None
+    required_scenario: ScenarioId | None = None
+    spot: bool = True
+    graviton: bool = False
+    commitment: Purchase = Purchase.ON_DEMAND
+    node_fee_usd: float | None = None
+    api_allowlist: tuple[str, ...] = ()
+    vpc_id: str = ""
+
+
+class Suggestion(NamedTuple):
+    """A design to start from."""
+
+    proposal: Proposal
+    evaluation: Evaluation
+    """The proposal with the user's name, budget, API allowlist and VPC."""
+    relaxed: tuple[str, ...] = ()
+    """The requirements that the design gives up, if no design meets them all."""
+
+
+class Suggestions(NamedTuple):
+    """The designs to start from. The first is the recommended one or, if none fits, the closest."""
+
+    answers: NewDesignAnswers
+    requirements: DesignRequirements
+    proposals: Proposals
+    designs: tuple[Suggestion, ...]
+
+
+def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Suggestions:
+    """Return the recommended design, the other proposals, and one for each remaining platform.
+
+    Raises:
+        AdvisorError: The manifests cannot be read, the answers contradict each other, or no
+            platform can run the workload.
+    """
+    requirements = _build_requirements(answers, context.catalog)
+    proposals = propose(requirements, context, compare_graviton=False, every_platform=True)
+    designs = tuple(
+        Suggestion(proposal, _apply_own_values(proposal, answers, context), relaxed)
+        for proposal, relaxed in _order_proposals(proposals)
+    )
+    return Suggestions(answers, requirements, proposals, designs)
+
+
+def _order_proposals(proposals: Proposals) -> Iterator[tuple[Proposal, tuple[str, ...]]]:
+    """Yield each design with what it gives up. Exceeding the budget beats dropping a scenario."""
+    fitting = sorted(proposals.fitting, key=lambda other: other is not proposals.recommended)
+    compromises = sorted(
+        proposals.compromises, key=lambda other: other.proposal is not proposals.closest
+    )
+    listed: list[tuple[Proposal, tuple[str, ...]]] = [
+        *((proposal, ()) for proposal in fitting),
+        *((compromise.proposal, compromise.wishes) for compromise in compromises),
+    ]
+    yield from listed
+    platforms = {proposal.platform for proposal, _ in listed}
+    yield from (
+        (other, ()) for other in proposals.best_by_platform if other.platform not in platforms
+    )
+
+
+def _build_requirements(answers: NewDesignAnswers, catalog: Catalog) -> DesignRequirements:
+    if answers.manifests:
+        workload, largest_pod = read_workload([answers.manifests]), None
+    else:
+        workload = workload_from_totals(answers.pods, answers.vcpus, answers.memory_gib)
+        largest_pod = _get_largest_pod(answers)
+    goals = complete_goals(
+        answers.environment,
+        answers.availability_percent,
+        answers.survive_zone,
+        answers.hours_per_week,
+    )
+    return replace(
+        build_requirements(workload, answers.region, catalog, largest_pod, answers.peak_factor),
+        **goals._asdict(),
+        budget_usd=answers.budget_usd,
+        network=answers.network,
+        required_scenarios=(answers.required_scenario,) if answers.required_scenario else (),
+        tool=answers.tool,
+        commitment=answers.commitment,
+        node_fee_usd=answers.node_fee_usd,
+        spot=answers.spot,
+        graviton=answers.graviton,
+    )
+
+
+def _get_largest_pod(answers: NewDesignAnswers) -> PodRequests | None:
+    vcpus, memory_gib = answers.largest_pod_vcpus, answers.largest_pod_gib
+    if vcpus is None and memory_gib is None:
+        return None
+    if vcpus is None or memory_gib is None:
+        raise AdvisorError("Enter both the vCPUs and the GiB of the largest pod, or neither.")
+    return PodRequests(vcpus, memory_gib)
+
+
+def _apply_own_values(
+    proposal: Proposal, answers: NewDesignAnswers, context: SearchContext
+) -> Evaluation:
+    """Evaluate the proposal with the answers that the search does not need.
+
+    A design over budget keeps the budget too, so that the wizard goes on showing the gap.
+    """
+    changes: dict[str, Any] = {"name": answers.name, "goals.monthly_budget_usd": answers.budget_usd}
+    if answers.api_allowlist:
+        changes["control_plane.endpoint.public_cidrs"] = list(answers.api_allowlist)
+    design = apply_changes(proposal.design, changes)
+    if answers.vpc_id:
+        design = apply_decision(design, "vpc", answers.vpc_id)
+    return context.evaluate(design)

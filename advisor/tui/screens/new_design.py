@@ -1,0 +1,248 @@
+"""The screen that asks five questions and recommends a design while they are answered."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple
+
+from textual.app import ComposeResult
+from textual.binding import Binding, BindingType
+from textual.containers import Horizontal, Vertical, VerticalScroll
+from textual.content import Content
+from textual.screen import Screen
+from textual.timer import Timer
+
+from advisor import decisions
+from advisor.actions.new_design import NewDesignAnswers, Suggestions, suggest_designs
+from advisor.catalog import Catalog
+from advisor.errors import AdvisorError
+from advisor.model.design import Design
+from advisor.report.new_design import list_suggestion_notes
+from advisor.report.scenarios import describe_result, name_failure
+from advisor.report.search_results import make_progress_reporter
+from advisor.report.text import wrap_text
+from advisor.tui.background import BackgroundSearch, Finished, Progressed, Result
+from advisor.tui.screens.dialogs import Reading
+from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
+from advisor.tui.theme import MUTED
+from advisor.tui.widgets.architecture import ArchitecturePicture
+from advisor.tui.widgets.banner import build_banner
+from advisor.tui.widgets.detail_list import Fluid
+from advisor.tui.widgets.footer import Footer
+from advisor.tui.widgets.requirements_form import RequirementsForm
+from advisor.tui.widgets.suggestions import SuggestionPane
+from advisor.tui.widgets.summary import SummaryPane
+
+if TYPE_CHECKING:
+    from advisor.explore import SearchContext
+
+_TYPING_PAUSE_SECONDS: Final = 0.25
+"""A search starts after this pause, so that 1500 is not searched as 1, 15 and 150 first."""
+
+
+class NewDesign(NamedTuple):
+    """The design that the user chose, and whether to skip its questions."""
+
+    design: Design
+    skip_to_review: bool
+
+
+class NewDesignScreen(Screen[NewDesign | None]):
+    """The five questions, the designs that answer them, and the highlighted design's details."""
+
+    CSS_PATH: ClassVar = ["design.tcss", "new_design.tcss"]
+    AUTO_FOCUS = "#field-environment"
+    BINDINGS: ClassVar[list[BindingType]] = [
+        Binding("ctrl+o,m", "more", "More settings", id="propose.more"),
+        Binding("f1,question_mark,a", "details", "Details", id="propose.details"),
+        Binding("escape", "back", "Back", key_display="Esc", id="propose.back"),
+    ]
+
+    def __init__(self, context: SearchContext, region: str) -> None:
+        """``region`` is the initial answer to the Region question."""
+        super().__init__()
+        self._search_context = context
+        self._form = RequirementsForm(_label_regions(context.catalog), region)
+        self._list = SuggestionPane()
+        self._summary: SummaryPane | None = None
+        self._answers: NewDesignAnswers | None = None
+        self._suggestions: Suggestions | None = None
+        self._timer: Timer | None = None
+        self._search: BackgroundSearch | None = None
+        self._early_choice: SuggestionPane.Chosen | None = None
+        """A choice that was made before the search ended."""
+
+    def compose(self) -> ComposeResult:
+        """Create the form, the list of designs and the panes about the highlighted one."""
+        yield build_banner("New design", "You can change every answer later.")
+        with Vertical(id="new-design"):
+            with Horizontal(id="needs"):
+                yield self._form
+                with VerticalScroll(id="assumptions", classes="pane", can_focus=False) as pane:
+                    pane.border_title = "Assumptions"
+                    yield Fluid()
+            yield self._list
+            yield Horizontal(ArchitecturePicture(classes="pane"), id="suggestion-details")
+        yield Footer()
+        yield TooSmall()
+
+    def on_unmount(self) -> None:
+        """Stop any running search."""
+        self._stop_search()
+
+    def on_resize(self) -> None:
+        """Update the focus when the terminal crosses the minimum size."""
+        self.call_after_refresh(update_focus_after_resize, self, self._form.take_focus)
+
+    # --- searching ------------------------------------------------------------------------------
+
+    def on_requirements_form_changed(self, event: RequirementsForm.Changed) -> None:
+        """Search again for the new answers."""
+        event.stop()
+        if event.answers == self._answers:
+            return
+        self._answers, self._early_choice = event.answers, None
+        self._stop_search()
+        if event.answers is None:
+            self._list.show_status("Correct the marked answer")
+        else:
+            self._list.show_status("Searching...")
+            self._timer = self.set_timer(_TYPING_PAUSE_SECONDS, self._start_search)
+
+    def _start_search(self) -> None:
+        answers = self._answers
+        if answers is None:
+            return
+        progress = make_progress_reporter(BackgroundSearch.report)
+        context = replace(self._search_context, progress=progress)
+
+        def search() -> Iterator[Suggestions]:
+            yield suggest_designs(answers, context)
+
+        self._stop_search()
+        self._search = BackgroundSearch(self.post_message, search)
+
+    def _stop_search(self) -> None:
+        if self._timer is not None:
+            self._timer.stop()
+        if self._search is not None:
+            self._search.stop()
+        self._timer = self._search = None
+
+    def on_progressed(self, event: Progressed) -> None:
+        """Show the search progress."""
+        event.stop()
+        if self._search is not None:
+            self._list.show_status(f"Searching: {event.text}")
+
+    def on_result(self, event: Result) -> None:
+        """Show the designs, unless an answer has changed since the search began."""
+        event.stop()
+        suggestions: Suggestions = event.value
+        if suggestions.answers != self._answers:
+            return
+        self._suggestions, self._search = suggestions, None
+        self._list.show(suggestions)
+        self.query_one(Fluid).show(self._render_assumptions)
+        self._show_details()
+        if self._early_choice is not None:
+            self.on_suggestion_pane_chosen(self._early_choice)
+
+    def on_finished(self, event: Finished) -> None:
+        """Show why the search failed."""
+        event.stop()
+        if event.problem is not None and self._search is not None:
+            self._show_problem(event.problem)
+
+    def _show_problem(self, problem: AdvisorError) -> None:
+        self._suggestions = self._search = self._early_choice = None
+        self._list.show_problem(f"{problem.message} {problem.hint}".rstrip())
+        self.query_one(Fluid).show(self._render_assumptions)
+        self._show_details()
+
+    # --- the highlighted design -----------------------------------------------------------------
+
+    def on_suggestion_pane_highlighted(self, event: SuggestionPane.Highlighted) -> None:
+        """Draw the highlighted design."""
+        event.stop()
+        self._show_details()
+
+    def _show_details(self) -> None:
+        suggestion = self._list.current
+        self.query_one("#suggestion-details").visible = suggestion is not None
+        if suggestion is not None:
+            picture = self.query_one(ArchitecturePicture)
+            picture.border_title = Content(f"Architecture: {suggestion.proposal.platform}")
+            picture.show(suggestion.evaluation)
+            if self._summary is None:
+                self._summary = SummaryPane(suggestion.evaluation)
+                self.mount(self._summary, after=picture)
+            self._summary.show(suggestion.evaluation)
+
+    def _render_assumptions(self, width: int) -> Content:
+        notes = list_suggestion_notes(self._suggestions) if self._suggestions else []
+        lines = (
+            line for note in notes for line in wrap_text(f"· {note}", "", max(width, 20), "  ")
+        )
+        return Content.styled("\n".join(lines), MUTED)
+
+    def on_suggestion_pane_chosen(self, event: SuggestionPane.Chosen) -> None:
+        """Open the highlighted design, as soon as it belongs to the current answers."""
+        event.stop()
+        if self._answers is None:
+            self._form.focus_problem()
+        elif self._timer is not None or self._search is not None:
+            self._early_choice = event
+        elif (suggestion := self._list.current) and self.is_active:  # a double click opens it once
+            self.dismiss(NewDesign(suggestion.evaluation.design, event.skip_to_review))
+
+    # --- moving around --------------------------------------------------------------------------
+
+    def on_requirements_form_completed(self, event: RequirementsForm.Completed) -> None:
+        """Continue in the list of designs."""
+        event.stop()
+        self._list.take_focus()
+
+    def on_suggestion_pane_left(self, event: SuggestionPane.Left) -> None:
+        """Return to the questions."""
+        event.stop()
+        self._form.take_focus()
+
+    def action_more(self) -> None:
+        """Show or hide the other settings."""
+        self._form.toggle_settings()
+
+    def action_details(self) -> None:
+        """Show the assumptions and every failure scenario, for which the panes may lack room."""
+        if (suggestion := self._list.current) is None:
+            return
+        evaluation = suggestion.evaluation
+        scenarios = (
+            Content.assemble(
+                (f"{name_failure(result.scenario):<27}", MUTED), describe_result(result)
+            )
+            for result in evaluation.scenarios
+        )
+        lines = (
+            Content.styled("What happens if", "bold"),
+            *scenarios,
+            Content.styled("\nAssumptions", "bold"),
+            self._render_assumptions(min(self.size.width, 84) - 6),
+        )
+        self.app.push_screen(Reading(suggestion.proposal.platform, Content("\n").join(lines)))
+
+    def action_back(self) -> None:
+        """Return from the list to the questions, or from there to the start screen."""
+        if self._list.has_focus_within:
+            self._form.take_focus()
+        else:
+            self.dismiss(None)
+
+
+def _label_regions(catalog: Catalog) -> dict[str, str]:
+    """Return the Regions with prices, by a label that includes the city."""
+    decision = decisions.find_decision_by_id("region")
+    assert decision is not None
+    options = decisions.options(decision, Design(name="new"), catalog)
+    return {option.label: str(option.value) for option in options}

@@ -1,0 +1,165 @@
+"""What the start screen offers: a new design, unsaved work, saved designs, presets and actions."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from advisor import presets
+from advisor.compare import DecisionDifferenceRow, find_decision_differences
+from advisor.errors import AdvisorError
+from advisor.model.design import Design
+from advisor.store.designs import DesignListEntry, DesignStore
+from advisor.store.recovery import RecoveredDesign, RecoveryStore
+
+if TYPE_CHECKING:
+    pass
+
+
+_MINUTE = 60
+_HOUR = 60 * _MINUTE
+_DAY = 24 * _HOUR
+
+
+def format_relative_time(then: datetime, now: datetime) -> str:
+    """Format a past time as ``just now``, ``5 minutes ago``, ``yesterday`` or a date."""
+    seconds = (now - then).total_seconds()
+    if seconds < _MINUTE:
+        return "just now"
+    if seconds < _HOUR:
+        return _format_units_ago(int(seconds // _MINUTE), "minute")
+    if seconds < _DAY:
+        return _format_units_ago(int(seconds // _HOUR), "hour")
+    if seconds < 2 * _DAY:
+        return "yesterday"
+    return f"on {then.astimezone():%Y-%m-%d}"
+
+
+def _format_units_ago(number: int, unit: str) -> str:
+    return f"{number} {unit}{'' if number == 1 else 's'} ago"
+
+
+class StartItemKind(StrEnum):
+    """The kind of item in the start list."""
+
+    PROPOSE = "propose"
+    RECOVERY = "recovery"
+    SAVED = "saved"
+    PRESET = "preset"
+    FILE = "file"
+    COMPARE = "compare"
+
+
+HEADINGS = {
+    StartItemKind.PROPOSE: "New design",
+    StartItemKind.RECOVERY: "Unsaved work from an earlier session",
+    StartItemKind.SAVED: "Saved designs",
+    StartItemKind.PRESET: "Start from a preset",
+    StartItemKind.FILE: "Other actions",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class StartItem:
+    """One item in the start list."""
+
+    origin: StartItemKind
+    name: str
+    note: str
+    recovery: RecoveredDesign | None = None
+    entry: DesignListEntry | None = None
+    """The saved design that this item is, or that its unsaved work is based on."""
+
+    @property
+    def id(self) -> str:
+        """An ID that is unique within the start list."""
+        return f"{self.origin}:{self.recovery.id if self.recovery else self.name}"
+
+    @property
+    def is_broken(self) -> bool:
+        """Whether the item is a saved file that cannot be loaded."""
+        return self.recovery is None and self.entry is not None and bool(self.entry.problem)
+
+    def changes(self) -> Sequence[DecisionDifferenceRow]:
+        """Return how unsaved work differs from its original. Raises ``AdvisorError``."""
+        if self.recovery is None:
+            return ()
+        design = self.recovery.design()
+        if self.entry is not None and self.entry.design is not None:
+            return find_decision_differences((self.entry.design, design))
+        if design.name in presets.names():
+            return find_decision_differences((presets.load(design.name), design))
+        return ()
+
+    def design(self) -> Design | None:
+        """Return the item's design, or None for an action. Raises ``AdvisorError``."""
+        if self.recovery is not None:
+            return self.recovery.design()
+        if self.entry is not None:
+            if self.entry.problem is not None:
+                raise self.entry.problem
+            return self.entry.design
+        return presets.load(self.name) if self.origin is StartItemKind.PRESET else None
+
+
+def list_start_items(
+    store: DesignStore, recoveries: RecoveryStore, now: datetime
+) -> Sequence[StartItem]:
+    """Return all start list items, with unsaved work first. Raises ``StorageError``."""
+    begin = StartItem(StartItemKind.PROPOSE, "Answer five questions", "get a recommended design")
+    newest = sorted(store.entries(), key=lambda entry: entry.modified, reverse=True)
+    entries = {entry.name: entry for entry in newest}
+    found = [
+        StartItem(
+            StartItemKind.RECOVERY,
+            each.origin or _get_recovery_name(each),
+            format_relative_time(each.saved_at, now),
+            recovery=each,
+            entry=entries.get(each.origin),
+        )
+        for each in recoveries.pending()
+    ]
+    found += [_build_saved_design_item(entry, now) for entry in entries.values()]
+    found += [
+        StartItem(StartItemKind.PRESET, name, presets.summary(name)[0]) for name in presets.names()
+    ]
+    return [
+        begin,
+        *found,
+        StartItem(StartItemKind.FILE, "Open a file", "design, Terraform, eksctl, kops"),
+        StartItem(StartItemKind.COMPARE, "Compare designs", "presets and saved designs"),
+    ]
+
+
+def _get_recovery_name(recovery: RecoveredDesign) -> str:
+    """Return the display name for work that was never saved."""
+    try:
+        return recovery.design().name
+    except AdvisorError:
+        return "a new design"
+
+
+def _build_saved_design_item(entry: DesignListEntry, now: datetime) -> StartItem:
+    if entry.design is None:
+        problem = entry.problem.message.splitlines()[0] if entry.problem else "not readable"
+        return StartItem(StartItemKind.SAVED, entry.name, f"✖ {problem}", entry=entry)
+    design = entry.design
+    note = design.title or f"{design.provisioner.tool.value}, {design.placement.region}"
+    return StartItem(
+        StartItemKind.SAVED,
+        entry.name,
+        f"{note}, {format_relative_time(entry.modified, now)}",
+        entry=entry,
+    )
+
+
+def summarize_unsaved_work(changes: Sequence[DecisionDifferenceRow], design: Design) -> str:
+    """Summarize unsaved work by its first change, or else by tool, pod count and region."""
+    if not changes:
+        tool, pods = design.provisioner.tool.value, design.workload.pods
+        return f"{tool}, {pods} pods, {design.placement.region}"
+    first = f"{changes[0].title}: {changes[0].answers[1] or '-'}"
+    return f"{first}, and {len(changes) - 1} more" if changes[1:] else first

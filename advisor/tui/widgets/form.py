@@ -1,0 +1,170 @@
+"""Form controls that hold one typed value each, and the rows that label them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, ClassVar, Final
+
+from textual import events
+from textual.binding import Binding, BindingType
+from textual.containers import Horizontal
+from textual.content import Content
+from textual.validation import ValidationResult, Validator
+from textual.widget import Widget
+from textual.widgets import Input, RadioButton, RadioSet, Select, Static
+
+from advisor.errors import AdvisorError
+from advisor.tui.theme import CHOSEN, OPEN
+
+_NUMBER_CHARACTERS: Final = r"\$?[0-9,.]*"
+
+
+class _ChoiceButton(RadioButton):
+    """A radio button whose state shows without color."""
+
+    BUTTON_LEFT = BUTTON_RIGHT = ""
+    BUTTON_INNER = OPEN
+
+    def watch_value(self) -> None:
+        self.BUTTON_INNER = CHOSEN if self.value else OPEN
+        super().watch_value()
+
+
+class ChoiceField(RadioSet, inherit_bindings=False):
+    """One of a few values, in a line. Left and Right choose; Up and Down belong to the form."""
+
+    BINDINGS: ClassVar[list[BindingType]] = [
+        Binding("right,space", "choose(1)", "Choose", key_display="←→", id="form.choose_next"),
+        Binding("left", "choose(-1)", "Previous choice", show=False, id="form.choose_previous"),
+    ]
+
+    def __init__(self, name: str, choices: Mapping[str, Any]) -> None:
+        """``choices`` maps labels to values. The first one is the default."""
+        buttons = [_ChoiceButton(label, index == 0) for index, label in enumerate(choices)]
+        buttons[0].BUTTON_INNER = CHOSEN
+        super().__init__(*buttons, name=name, id=f"field-{name}", compact=True)
+        self._buttons, self._values = buttons, tuple(choices.values())
+
+    def read(self) -> Any:
+        """Return the chosen value."""
+        return self._values[max(0, self.pressed_index)]
+
+    def action_choose(self, direction: int) -> None:
+        """Choose the next or the previous value."""
+        self._buttons[(self.pressed_index + direction) % len(self._buttons)].value = True
+
+
+class ListField(Select[Any], inherit_bindings=False):
+    """One of many values. Space opens the list, and typing searches it."""
+
+    BINDINGS: ClassVar[list[BindingType]] = [
+        Binding("space,right", "show_overlay", "List", id="form.list"),
+    ]
+
+    def __init__(self, name: str, choices: Mapping[str, Any], value: Any) -> None:
+        super().__init__(
+            choices.items(),
+            allow_blank=False,
+            value=value,
+            name=name,
+            id=f"field-{name}",
+            compact=True,
+        )
+
+    def read(self) -> Any:
+        """Return the chosen value."""
+        return self.value
+
+    def check_consume_key(self, key: str, character: str | None) -> bool:
+        """Keep letters and digits from running commands, because they start a search."""
+        return character is not None and character.isalnum()
+
+    def on_key(self, event: events.Key) -> None:
+        """Open the list and search for the typed character."""
+        if not self.expanded and self.check_consume_key(event.key, event.character):
+            event.stop()
+            self.action_show_overlay()
+            search = events.Key(event.key, event.character)
+            self.app.call_later(self.query_one("SelectOverlay").post_message, search)
+
+
+class _ParseValidator(Validator):
+    """Accepts the text that ``parse`` accepts."""
+
+    def __init__(self, parse: Callable[[str], object]) -> None:
+        super().__init__()
+        self._parse = parse
+
+    def validate(self, value: str) -> ValidationResult:
+        try:
+            self._parse(value.strip())
+        except AdvisorError as problem:
+            return self.failure(problem.message)
+        return self.success()
+
+
+class TextField(Input):
+    """Text that ``parse`` converts to a value, or rejects with an ``AdvisorError``."""
+
+    def __init__(
+        self, name: str, parse: Callable[[str], Any], value: str = "", placeholder: str = ""
+    ) -> None:
+        super().__init__(
+            value,
+            placeholder,
+            validators=_ParseValidator(parse),
+            name=name,
+            id=f"field-{name}",
+            compact=True,
+        )
+        self._parse = parse
+
+    def read(self) -> Any:
+        """Return the parsed value. Raises ``AdvisorError``."""
+        return self._parse(self.value.strip())
+
+
+class NumberField(TextField):
+    """A number within a range. With a ``placeholder`` it is optional, and None if empty."""
+
+    def __init__(
+        self,
+        name: str,
+        low: float,
+        high: float,
+        *,
+        value: str = "",
+        placeholder: str = "",
+        whole: bool = False,
+    ) -> None:
+        self._low, self._high, self._whole, self._optional = low, high, whole, bool(placeholder)
+        super().__init__(name, self._parse_number, value, placeholder)
+        self.restrict = _NUMBER_CHARACTERS
+
+    def _parse_number(self, text: str) -> float | None:
+        if not text and self._optional:
+            return None
+        try:
+            number = (int if self._whole else float)(text.removeprefix("$").replace(",", ""))
+        except ValueError:
+            number = None
+        if number is None or not self._low <= number <= self._high:
+            kind = "a whole number" if self._whole else "a number"
+            raise AdvisorError(f"Enter {kind} from {self._low:,} to {self._high:,}.")
+        return number
+
+
+Field = ChoiceField | ListField | TextField
+
+
+class FormRow(Horizontal):
+    """A label, followed by fields and the words between them."""
+
+    def __init__(self, label: str, explanation: str, *parts: Field | str) -> None:
+        children: list[Widget] = [
+            Static(Content(part), classes="form-unit") if isinstance(part, str) else part
+            for part in parts
+        ]
+        super().__init__(Static(Content(label), classes="form-label"), *children)
+        self.label, self.explanation = label, explanation
+        self.fields: Sequence[Field] = [part for part in parts if not isinstance(part, str)]

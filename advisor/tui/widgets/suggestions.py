@@ -1,0 +1,189 @@
+"""The table of designs to start from, with the reason for the highlighted one."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import ClassVar, Final
+
+from textual.app import ComposeResult
+from textual.binding import Binding, BindingType
+from textual.containers import Vertical
+from textual.content import Content
+from textual.message import Message
+from textual.widgets import OptionList, Static
+
+from advisor.actions.new_design import Suggestion, Suggestions
+from advisor.evaluate import Evaluation
+from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
+from advisor.report.proposals import describe_proposal_nodes
+from advisor.report.summary.screen import format_dollars
+from advisor.report.totals import format_total
+from advisor.report.trade_offs import list_trade_offs
+from advisor.tui.summary import render_summary_line
+from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
+from advisor.tui.widgets.columns import Cells, align_columns
+from advisor.tui.widgets.detail_list import ReadingList
+
+_TRADE_OFFS: Final = "▲ worse, ✓ better"
+
+
+class SuggestionList(ReadingList):
+    """The rows of the table."""
+
+    BINDINGS: ClassVar[list[BindingType]] = [
+        Binding("enter", "choose(False)", "Go through its decisions", id="propose.open"),
+        Binding("e", "choose(True)", "Review and export", id="propose.export"),
+    ]
+
+    def action_choose(self, skip_to_review: bool) -> None:
+        """Ask to open the highlighted design."""
+        self.post_message(SuggestionPane.Chosen(skip_to_review))
+
+    def action_cursor_up(self) -> None:
+        """Move up, or leave the list at its top."""
+        if self.highlighted:
+            super().action_cursor_up()
+        else:
+            self.post_message(SuggestionPane.Left())
+
+
+class SuggestionPane(Vertical):
+    """The recommended design and its alternatives. They are dimmed while they are out of date."""
+
+    @dataclass
+    class Chosen(Message):
+        """The user wants to open the highlighted design."""
+
+        skip_to_review: bool
+
+    class Highlighted(Message):
+        """The cursor is on another design."""
+
+    class Left(Message):
+        """The cursor left the top of the list."""
+
+    def __init__(self) -> None:
+        super().__init__(classes="pane")
+        self.border_title = "Designs"
+        self._suggestions: Suggestions | None = None
+        self._shortfall = Static(classes="suggestion-shortfall")
+        self._header = Static(classes="suggestion-header")
+        self._list = SuggestionList(compact=True)
+        self._reason = Static(classes="suggestion-reason")
+        self._summary = Static(classes="suggestion-summary")
+
+    def compose(self) -> ComposeResult:
+        """Create the table, with the shortfall above it, and the reason and requirements below."""
+        yield from (self._shortfall, self._header, self._list, self._reason, self._summary)
+
+    @property
+    def current(self) -> Suggestion | None:
+        """The highlighted design."""
+        if self._suggestions is None or self._list.highlighted is None:
+            return None
+        return self._suggestions.designs[self._list.highlighted]
+
+    def take_focus(self) -> None:
+        """Focus the list."""
+        self.screen.set_focus(self._list)
+
+    def show_status(self, text: str) -> None:
+        """Say why the designs do not match the answers yet."""
+        self.border_title = Content.assemble("Designs ", (text, f"not bold {MUTED}"))
+        self.add_class("-stale")
+
+    def show(self, suggestions: Suggestions) -> None:
+        """List the designs, with the cursor on the first one."""
+        shortfall = describe_shortfall(suggestions)
+        self._replace(suggestions, Content.styled(f"▲ {shortfall}" if shortfall else "", WARNING))
+
+    def show_problem(self, text: str) -> None:
+        """Replace the designs with the reason why there are none."""
+        self._replace(None, Content.styled(f"✖ {text}", ERROR))
+
+    def _replace(self, suggestions: Suggestions | None, notice: Content) -> None:
+        self._suggestions, self.border_title = suggestions, "Designs"
+        self.remove_class("-stale")
+        self._shortfall.display = bool(notice)
+        self._shortfall.update(notice)
+        self._draw(0)
+
+    def on_resize(self) -> None:
+        """Fit the table to the new width."""
+        self._draw(self._list.highlighted or 0)
+
+    def _draw(self, highlighted: int) -> None:
+        lines = _render_table(self._suggestions, self.size.width) if self._suggestions else []
+        self._header.update(lines[0].stylize(MUTED) if lines[1:] else "")
+        with self.prevent(OptionList.OptionHighlighted):
+            self._list.set_options(lines[1:])
+            self._list.highlighted = highlighted if lines[1:] else None
+        self._draw_reason()
+
+    def _draw_reason(self) -> None:
+        suggestion = self.current
+        if self._suggestions is None or suggestion is None:
+            self._reason.update("")
+            self._summary.update("")
+        else:
+            self._reason.update(Content(explain_suggestion(suggestion, self._suggestions)))
+            self._summary.update(render_summary_line(suggestion.evaluation, self.size.width))
+
+    def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
+        """Explain the highlighted design."""
+        event.stop()
+        self._draw_reason()
+        self.post_message(self.Highlighted())
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        """Open the design when its highlighted row is clicked."""
+        event.stop()
+        self.post_message(self.Chosen(skip_to_review=False))
+
+
+def _render_table(suggestions: Suggestions, width: int) -> list[Content]:
+    """Return the header line, then a line per design. The trade-offs get the remaining width."""
+    budget = "" if suggestions.answers.budget_usd is None else "Budget"
+    header = ("", "Platform and worker nodes", "Per month", budget)
+    rows = [header, *(_build_row(design, suggestions) for design in suggestions.designs)]
+    lines = align_columns(rows if budget else [row[:-1] for row in rows], width, right={2})
+    if width - lines[0].cell_length < len(_TRADE_OFFS) + 2 or not suggestions.designs[1:]:
+        return lines
+    first = suggestions.designs[0].evaluation
+    trade_offs = (_render_trade_offs(first, design.evaluation) for design in suggestions.designs)
+    return [
+        Content.assemble(line, "  ", cell).truncate(width, ellipsis=True)
+        for line, cell in zip(lines, (_TRADE_OFFS, *trade_offs), strict=True)
+    ]
+
+
+def _render_trade_offs(first: Evaluation, other: Evaluation) -> Content:
+    return Content("  ").join(
+        Content.styled(f"▲ {change.label}", WARNING)
+        if change.is_worse
+        else Content.styled(f"✓ {change.label}", SUCCESS)
+        for change in list_trade_offs(first, other)
+    )
+
+
+def _build_row(suggestion: Suggestion, suggestions: Suggestions) -> Cells:
+    first, evaluation = suggestions.designs[0], suggestion.evaluation
+    label = label_suggestion(suggestion, suggestions)
+    is_recommended = suggestion is first and bool(suggestions.proposals.fitting)
+    return (
+        Content.styled(f"★ {label}", f"bold {SUCCESS}") if is_recommended else f"  {label}",
+        describe_proposal_nodes(suggestion.proposal),
+        format_total(evaluation.bill, format_dollars),
+        _render_budget(suggestion, suggestions.answers.budget_usd),
+    )
+
+
+def _render_budget(suggestion: Suggestion, budget_usd: int | None) -> Content:
+    bill = suggestion.evaluation.bill
+    if budget_usd is None:
+        return Content()
+    if bill.total > budget_usd:
+        return Content.styled(f"✖ {format_dollars(bill.total - budget_usd)} over", ERROR)
+    return (
+        Content.styled("✓ fits", SUCCESS) if bill.fits_budget(budget_usd) else Content("? unknown")
+    )

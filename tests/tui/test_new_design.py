@@ -1,0 +1,192 @@
+"""From the start screen through the five questions to an export, with real rules and searches."""
+
+import re
+import threading
+
+import pytest
+from textual.widgets import Input
+
+from advisor.actions import new_design
+from advisor.evaluate import evaluate
+from advisor.rules import RuleBook
+from advisor.tui.screens import new_design as new_design_screen
+from tests.support.screen import screen_text
+from tests.tui.conftest import TODAY
+from tests.tui.typing_text import type_text
+
+MAX_KEYS = 25
+PLACEHOLDER = re.compile(r"YOUR-|example[-.]com|203\.0\.113\.")
+VALUES = {
+    "State store bucket": "s3://acme-state",
+    "API allowlist": "52.28.10.0/24",
+    "Application domain": "apps.acme.test",
+    "OIDC discovery bucket": "s3://acme-oidc",
+    "Backup bucket": "acme-backups",
+    "GitOps repository URL": "https://git.acme.test/apps",
+}
+
+
+class User:
+    """Counts the keys that it presses. Typed values do not count."""
+
+    def __init__(self, pilot):
+        self.pilot, self.app, self.keys = pilot, pilot.app, 0
+
+    async def wait_for(self, text, *, without="\0"):
+        for _ in range(300):  # enough for a search on a busy machine
+            screen = screen_text(self.app)
+            if text in screen and without not in screen:
+                return screen
+            await self.pilot.pause(0.1)
+        pytest.fail(f"Expected {text!r} without {without!r} in:\n{screen}")
+
+    async def press(self, keys, *, then="", without="\0"):
+        self.keys += len(keys.split())
+        await self.pilot.press(*keys.split())
+        return await self.wait_for(then, without=without)
+
+    async def type(self, text):
+        type_text(self.app, text)
+        await self.pilot.pause()
+
+    async def choose_row(self, row):
+        """Move down from the first design to the one whose line contains ``row``."""
+        lines = screen_text(self.app).partition("Platform and worker nodes")[2].splitlines()[1:]
+        await self.press("down " * next(at for at, line in enumerate(lines) if row in line))
+
+
+@pytest.fixture(scope="module")
+def context(catalog):
+    rules = RuleBook.bundled(catalog)
+    return {"rules": rules, "evaluator": lambda design: evaluate(design, catalog, rules, TODAY)}
+
+
+@pytest.fixture(scope="module")
+def searches():
+    """The results by answers, so that tests with the same answers search once."""
+    return {}
+
+
+@pytest.fixture
+def app(wizard, context, searches, monkeypatch, tmp_path):
+    def suggest(answers, search_context):
+        if answers not in searches:
+            searches[answers] = new_design.suggest_designs(answers, search_context)
+        return searches[answers]
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    return wizard(None, short_path=True, **context)
+
+
+@pytest.mark.parametrize(
+    ("row", "target", "command"),
+    [
+        ("kops,", "kops", "kops create -f"),
+        ("Recommended", "eksctl", "eksctl create cluster"),
+        ("Recommended", "cloudformation", "aws cloudformation deploy"),
+    ],
+)
+async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, command):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter", then="What do you need?")
+        await user.press("enter")
+        await user.type("60")
+        await user.press("enter")
+        await user.type("2,500")
+        await user.press("enter enter enter", then="Budget $2,500: met", without="Searching")
+        await user.choose_row(row)
+        review = await user.press("e", then="Before you export")
+        announced = int(re.search(r"Fill in (\d) placeholders", review)[1])
+
+        form = await user.press("i", then="an empty row stays")
+        titles = sorted((title for title in VALUES if title in form), key=form.index)
+        assert len(titles) == len(app.screen.query(Input)) == announced
+        for title in titles:
+            await user.type(VALUES[title])
+            await user.press("enter")
+        await user.wait_for("Before you export", without="placeholder")
+
+        lines = (await user.press("enter", then="Export targets")).splitlines()
+        own, wanted = (
+            next(at for at, line in enumerate(lines) if line.startswith(f"   {name} "))
+            for name in (app.work.design.provisioner.tool.value, target)
+        )
+        await user.press(("down " if wanted > own else "up ") * abs(wanted - own))
+        await user.press("enter", then=f"Export for {target}")
+        assert f"$ {command}" in await user.press("enter", then="Written")
+        design = app.work.design
+
+    print(f"{target}: {user.keys} keys")  # noqa: T201 - shown with -rP
+    assert user.keys <= MAX_KEYS
+    assert (design.workload.pods, design.goals.monthly_budget_usd) == (60, 2500)
+    files = [file for file in (tmp_path / f"my-cluster-{target}").rglob("*") if file.is_file()]
+    written = "\n".join(file.read_text() for file in files)
+    assert VALUES["API allowlist"] in written
+    assert PLACEHOLDER.findall(written) == []
+
+
+async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("n", then="What do you need?")
+        await user.press("down down 9 x 0 down down right")
+        screen = await user.wait_for("No design fits your budget of $90.", without="Searching")
+        assert "Closest" in screen
+        assert "★" not in screen
+        await user.press("enter enter", then="not saved")
+        assert app.screen.look.sight.pinned == "zone-count"
+        design = app.work.design
+    assert design.goals.monthly_budget_usd == 90
+    assert design.goals.survive_zone_loss, "a budget never overrides a required scenario"
+    assert not design.control_plane.endpoint.public
+
+
+async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch):
+    searched = []
+    monkeypatch.setattr(new_design_screen, "_TYPING_PAUSE_SECONDS", 0.001)
+
+    def suggest(answers, _):
+        searched.append(answers)
+        raise new_design.AdvisorError("Nothing to see.")
+
+    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter", then="✖ Nothing to see.")
+        await user.press("enter 0 enter", then="Size: Enter a whole number from 1 to 150,000.")
+        assert app.focused.name == "pods"
+        await user.type("7")
+        await user.press("tab")
+        await user.type("no/such/folder")
+        await user.press("enter", then="Cannot find no/such/folder")
+        await user.type("")
+        await user.press("ctrl+o", then="Largest pod")
+        await user.type("My Shop")
+        await user.press("ctrl+o", then="✖ Name:", without="Largest pod")
+        await user.press("enter enter", then="Largest pod")
+        assert app.focused.name == "name", "choosing a design leads to the hidden mistake"
+        assert app.work is None
+    assert {(answers.pods, answers.manifests, answers.name) for answers in searched} <= {
+        (100, "", "my-cluster"),
+        (7, "", "my-cluster"),
+    }
+
+
+async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeypatch):
+    may_finish, suggest = threading.Event(), new_design_screen.suggest_designs
+
+    def wait_and_suggest(answers, search_context):
+        may_finish.wait(120)
+        return suggest(answers, search_context)
+
+    monkeypatch.setattr(new_design_screen, "suggest_designs", wait_and_suggest)
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter", then="Searching")
+        await user.press("enter 6 0 enter 2 5 0 0 enter enter enter e")
+        assert app.work is None
+        may_finish.set()
+        await user.wait_for("Before you export")
+        assert app.work.design.workload.pods == 60
