@@ -2,7 +2,8 @@
 #
 # Preferences apply in order. `when` is a CEL condition on the current design, and `prefer` one on
 # the design that an option leads to. Both read `design` and `plan` as rules do. `reason` is a
-# clause about the preferred option, and can contain CEL expressions in braces.
+# clause about the preferred option, and can contain CEL expressions in braces. Between whole
+# designs, a `minor` preference counts only after cost.
 preferences:
   - id: maintained-software
     questions: [control-plane, tool, cni, load-balancer, ingress]
@@ -24,6 +25,17 @@ preferences:
       ref: "kops documentation, High Availability"
       url: https://kops.sigs.k8s.io/operations/high_availability/
       seen: 2026-08
+
+  # The guide asks for several AZs. The number is k8s-advisor's.
+  - id: three-zones-in-production
+    questions: [zone-count]
+    when: design.goals.survive_zone_loss && design.goals.environment == "production"
+    prefer: plan.zone_count >= 3
+    reason: an AZ outage takes a third of the nodes instead of half
+    source:
+      ref: "EKS Best Practices Guide, EKS Data Plane"
+      url: https://github.com/aws/aws-eks-best-practices/blob/master/latest/bpg/reliability/dataplane.adoc
+      seen: 2026-05
 
   - id: several-zones-in-production
     questions: [zone-count]
@@ -80,6 +92,7 @@ preferences:
       seen: 2026-12
 
   - id: complete-tool
+    minor: true
     questions: [tool]
     when: "!design.control_plane.managed && design.etcd.topology != 'dedicated'"
     prefer: design.control_plane.managed || design.provisioner.tool == "kops"
@@ -87,6 +100,7 @@ preferences:
     source: *kops-ha
 
   - id: recommended-version
+    minor: true
     questions: [kubernetes-version]
     when: "!is_imported"
     prefer: design.kubernetes.version == recommended_version
@@ -107,6 +121,7 @@ preferences:
     source: *eks-subnets
 
   - id: vpc-cni-on-eks
+    minor: true
     questions: [cni]
     when: >-
       design.control_plane.managed
@@ -119,6 +134,7 @@ preferences:
       seen: 2026-05
 
   - id: stable-cni
+    minor: true
     questions: [cni]
     when: "!design.control_plane.managed"
     prefer: design.network.cni in ["cilium", "cilium-eni", "calico", "amazonvpc"]
@@ -126,6 +142,7 @@ preferences:
     source: {ref: "kops documentation, Networking", url: "https://kops.sigs.k8s.io/networking/", seen: 2026-08}
 
   - id: cilium-by-default
+    minor: true
     questions: [cni]
     when: "!design.control_plane.managed && !(design.network.cni in ['calico', 'amazonvpc', 'cilium-eni'])"
     prefer: design.network.cni == "cilium"
@@ -146,6 +163,7 @@ preferences:
       seen: 2026-05
 
   - id: alb-for-http
+    minor: true
     questions: [load-balancer, ingress]
     when: >-
       design.control_plane.managed && design.mesh.kind != "istio"
@@ -156,6 +174,7 @@ preferences:
     source: *eks-load-balancing
 
   - id: gateway-api
+    minor: true
     questions: [ingress]
     when: design.load_balancing.ingress != "none"
     prefer: "!(design.load_balancing.ingress in ['alb', 'skipper', 'ingress-nginx'])"

@@ -10,7 +10,10 @@ from typing import Annotated, Any
 from pydantic import BaseModel, ConfigDict, Field
 
 WorkloadDowntime = Annotated[
-    str, Field(description="Total workload downtime and availability; the figure to quote.")
+    str, Field(description="Estimate that rests on assumed rates. Prefer to quote scenarios.")
+]
+ScenarioOutcomes = Annotated[
+    dict[str, str], Field(description="Outcome by failure scenario; those left out are unaffected.")
 ]
 
 
@@ -168,6 +171,9 @@ class CompareResponse(InputSummary):
     )
     errors: list[int]
     differences: list[DecisionDifference]
+    recommended: str | None = Field(default=None, description="Absent if no design is the best.")
+    reason: str = ""
+    scenarios: list[ScenarioOutcomes] = []
 
 
 class ServiceState(Response):
@@ -328,6 +334,9 @@ class ProposedDesign(CostQualifiers):
     """A design proposed for a workload. Only the requested proposal includes ``design``."""
 
     best_in: list[str]
+    recommended: bool = False
+    reason: str | None = None
+    scenarios: ScenarioOutcomes = {}
     platform: str
     usd_month: str
     workload_downtime: WorkloadDowntime

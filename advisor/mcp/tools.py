@@ -24,6 +24,7 @@ from advisor.mcp import responses
 from advisor.mcp.recommendations import name_question, summarize_advice
 from advisor.model.text import printable
 from advisor.model.vocabulary import Environment, Purchase, Tool
+from advisor.recommend import choose_design
 from advisor.report.availability import get_downtime_estimates
 from advisor.report.downtime import NO_WORKERS, format_headline
 from advisor.report.findings import summarize_finding_counts
@@ -276,7 +277,18 @@ class AdvisorTools:
             raise AdvisorError("compare needs two to five designs.")
         result = api.compare(loaded)
         evaluations = result.comparison.evaluations
+        verdict = choose_design(evaluations, result.names)
         return responses.CompareResponse(
+            recommended=None if verdict.winner is None else result.names[verdict.winner],
+            reason=verdict.reason,
+            scenarios=[
+                {
+                    r.scenario.id.value: r.outcome.value
+                    for r in evaluation.scenarios
+                    if not r.survived
+                }
+                for evaluation in evaluations
+            ],
             designs=[each.design.name for each in evaluations],
             as_of=context.today.isoformat(),
             usd_month=[f"{each.bill.total:f}" for each in evaluations],
@@ -541,6 +553,9 @@ class AdvisorTools:
         ] = None,
         spot: bool = True,
         graviton: bool = False,
+        required_scenarios: Annotated[
+            Sequence[str], Field(description="Further scenarios to survive, such as no-launches.")
+        ] = (),
     ) -> responses.ProposeResponse:
         """Propose the cheapest, most available and lowest-maintenance designs for a workload."""
         from advisor.report.proposals import proposals_data
@@ -564,6 +579,7 @@ class AdvisorTools:
             largest_pod=(largest_pod[0], largest_pod[1]) if largest_pod else None,
             spot=spot,
             graviton=graviton,
+            required_scenarios=required_scenarios,
         )
         wishes, guessed = result.requirements, result.estimated_pods
         data = proposals_data(wishes, result.proposals, guessed, context.today)
@@ -621,6 +637,9 @@ def _summarize_variant(point: Mapping[str, Any], *, whole: bool) -> responses.De
 def _summarize_proposal(each: Mapping[str, Any], wanted: str | None) -> responses.ProposedDesign:
     return responses.ProposedDesign(
         best_in=each["best_in"],
+        recommended=each["recommended"],
+        reason=each["reason"],
+        scenarios={s["id"]: s["outcome"] for s in each["scenarios"] if not s["survived"]},
         platform=each["platform"],
         usd_month=each["monthly_usd"],
         **_build_cost_qualifiers(each),

@@ -139,12 +139,6 @@ def list_preference_tests(
             yield _build_preference_test(preference)
 
 
-def list_cost_tests() -> Iterator[Test]:
-    """Yield the tests of cost and of operational overhead."""
-    yield Test(Criterion.COST, _select_cheapest)
-    yield Test(Criterion.OPERATIONS, _select_lowest(lambda c: len(c.evaluation.own_work)))
-
-
 def _build_preference_test(preference: Preference) -> Test:
     def select(candidates: Sequence[Candidate]) -> list[Candidate]:
         results = {candidate: preference.is_met_by(candidate.facts) for candidate in candidates}
@@ -184,3 +178,9 @@ def _select_cheapest(candidates: Sequence[Candidate]) -> list[Candidate]:
         for candidate in candidates
         if not any(is_materially_cheaper(o.evaluation, candidate.evaluation) for o in candidates)
     ]
+
+
+COST_TEST: Final = Test(Criterion.COST, _select_cheapest)
+OPERATIONS_TEST: Final = Test(
+    Criterion.OPERATIONS, _select_lowest(lambda c: len(c.evaluation.own_work))
+)

@@ -92,7 +92,11 @@ def _list_sizes(
     assert current is not None
     wanted = InstanceFilter(group.architecture, len(pool_zones(group, design)), _OLDEST_GENERATION)
     length = max(len(group.instance_types), TYPES_FOR_SPOT if group.spot_percent else 1)
-    is_resized = _count_nodes(design, group, group.instance_types, catalog, keep) is not None
+    # Beside a NodePool, a node group runs system pods, and the workload does not size it.
+    is_system = any(pool.kind in _SELF_SELECTING for pool in design.nodes.pools)
+    is_resized = not is_system and bool(
+        _count_nodes(design, group, group.instance_types, catalog, keep)
+    )
     sizes = []
     for names in list_instance_types_by_size(catalog, region, wanted):
         types = tuple(n for n in names if n[0] in _GENERAL_SERIES and n[1].isdigit())[:length]

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from advisor.decisions import Decision
 from advisor.decisions.conditions import is_eks
 from advisor.decisions.offers import name_tool
+from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
@@ -13,6 +16,9 @@ from advisor.recommend.capabilities import is_imported
 from advisor.recommend.option_rows import OptionRow
 from advisor.scenarios import ScenarioId
 from advisor.update_behavior import UpdateBehavior, get_update_behavior
+
+_MEMORY_MARGIN: Final = 4 / 3
+"""Totals are often estimates, and running out of memory kills pods where CPU only throttles."""
 
 
 def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -> str:
@@ -32,9 +38,27 @@ def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -
         return f"It keeps {name_tool(old)}, which this design uses; {{name}} would {{cost}}."
     if old == new and not is_asked and is_eks(before) != is_eks(after):
         return "It keeps your control plane; {name} would replace it and {cost}."
+    if decision.id == "pool-types" and _leaves_little_memory(row):
+        return "{name} would {cost}, but leaves little memory beyond the requests."
     if _may_break_unknown_requirement(row):
         return "{name} would {cost}, but it is not set whether an AZ outage must be survived."
     return ""
+
+
+def _leaves_little_memory(row: OptionRow) -> bool:
+    """Return whether the nodes get less memory per vCPU than totals alone can justify."""
+    workload = row.baseline.design.workload
+    if row.evaluation is None or workload.shapes or not workload.cpu_requests_vcpus:
+        return False
+    old, new = map(_compute_gib_per_vcpu, (row.baseline, row.evaluation))
+    requested = workload.memory_requests_gib / workload.cpu_requests_vcpus
+    return 0 < new < min(old, requested * _MEMORY_MARGIN)
+
+
+def _compute_gib_per_vcpu(evaluation: Evaluation) -> float:
+    facts = evaluation.plan.facts
+    vcpus = facts.get("vcpus_desired")
+    return float(facts.get("memory_gib_desired") or 0) / vcpus if vcpus else 0.0
 
 
 def _may_break_unknown_requirement(row: OptionRow) -> bool:

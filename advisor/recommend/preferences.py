@@ -30,6 +30,8 @@ class Preference:
     prefer: str
     reason: str
     source: str
+    is_minor: bool
+    """Whether it yields to cost between whole designs, which differ in much else."""
 
     def applies_to(self, facts: Variables) -> bool:
         """Return whether the preference matters for a design."""
@@ -97,6 +99,7 @@ def _load() -> _Preferences:
             prefer=entry["prefer"],
             reason=entry["reason"],
             source=entry["source"]["ref"],
+            is_minor=entry.get("minor", False),
         )
         for entry in compiled["preferences"]
     )

@@ -10,11 +10,12 @@ from advisor.decisions.typed_values import format_answer
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.cost_change import compute_cost_change, is_materially_cheaper
 from advisor.recommend.criteria import (
+    COST_TEST,
+    OPERATIONS_TEST,
     Candidate,
     Criterion,
     Test,
     choose,
-    list_cost_tests,
     list_preference_tests,
     list_requirement_tests,
 )
@@ -56,7 +57,7 @@ def select_option(
         )
         if not is_decided and any(rows[candidate].is_current for candidate in best):
             return Selection(None, _describe_preference(len(best), len(rows)))
-    tests += list_cost_tests()
+    tests += (COST_TEST, OPERATIONS_TEST)
     best, failed = choose(candidates, tests)
     winner = _break_tie(best, rows)
     runner_up = _find_runner_up(decision, winner, rows, tests)

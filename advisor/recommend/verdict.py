@@ -11,10 +11,11 @@ from advisor.model.design import Design
 from advisor.recommend.capabilities import list_removed_capabilities
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.recommend.criteria import (
+    COST_TEST,
+    OPERATIONS_TEST,
     Candidate,
     Criterion,
     choose,
-    list_cost_tests,
     list_preference_tests,
     list_requirement_tests,
 )
@@ -53,8 +54,10 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
         return _decline(f"The designs have different {difference}, so none is the best.")
     tests = chain(
         list_requirement_tests(None),
-        list_preference_tests(list_preferences(), candidates),
-        list_cost_tests(),
+        list_preference_tests((p for p in list_preferences() if not p.is_minor), candidates),
+        [COST_TEST],
+        list_preference_tests((p for p in list_preferences() if p.is_minor), candidates),
+        [OPERATIONS_TEST],
     )
     best, failed = choose(candidates, tests)
     winner = min(best, key=_get_total)
@@ -68,12 +71,13 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     if len(best) > 1:
         return _describe_tie(winner, min((c for c in best if c is not winner), key=_get_total))
     rival = min(failed, key=_get_total)
-    by_cost = failed[rival].criterion in (Criterion.COST, Criterion.OPERATIONS)
+    test = failed[rival]
+    by_cost = test in (COST_TEST, OPERATIONS_TEST) or (test.preference and test.preference.is_minor)
     if by_cost and winner.evaluation.bill.is_lower_bound:
         reason = f"Part of the cost of {winner.name} has no price, so the totals do not compare."
         return Verdict(None, reason, Criterion.COST)
-    reason = explain_choice(winner, rival, failed[rival], winner.name)
-    return Verdict(candidates.index(winner), reason, failed[rival].criterion)
+    reason = explain_choice(winner, rival, test, winner.name)
+    return Verdict(candidates.index(winner), reason, test.criterion)
 
 
 def _get_total(candidate: Candidate) -> float:

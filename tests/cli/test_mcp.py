@@ -86,6 +86,13 @@ def test_recommend_holds_answers_and_compares_the_options_asked_for(tools: Advis
     assert result.asked.recommended in [option.value for option in result.asked.options]
 
 
+def test_compare_names_no_winner_between_different_requirements(tools: AdvisorTools) -> None:
+    result = tools.compare(["eks-standard", "dev"], AT)
+    assert result.recommended is None
+    assert "different" in result.reason
+    assert [outcomes.get("zone") for outcomes in result.scenarios] == [None, "down"]
+
+
 def test_search_rules_returns_the_best_matches_first(tools: AdvisorTools) -> None:
     found = tools.search_rules("IMDSv2")
     assert "NODE-013" in [each.id for each in found.rules[:3]]

@@ -101,6 +101,14 @@ def test_instance_types_come_with_their_size_price_and_node_count():
     )
 
 
+@pytest.mark.parametrize(("memory_gib", "series"), [(16, "m"), (8, "c")])
+def test_less_memory_per_vcpu_needs_a_workload_that_clearly_allows_it(memory_gib, series):
+    session = open_session("eks-standard")
+    answer(session, "cpu-requests", 8)
+    answer(session, "memory-requests", memory_gib)
+    assert advise(session, "pool-types").recommendation.value[0][0] == series
+
+
 def evaluate(preset, changes=None):
     return get_context().evaluate(paths.replace(presets.load(preset), changes or {}))
 
