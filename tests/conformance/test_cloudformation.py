@@ -35,9 +35,11 @@ from tests.conformance.sample_sizes import sample_size
 from tests.support.cloudformation_plan import comparable, differences
 from tests.support.cloudformation_templates import Document, Template, document, refusals
 from tests.support.design_corpus import Advice, designs
-from tests.support.oracles import cfn_lint
+from tests.support.exported_folders import answer_preset, list_text
+from tests.support.oracles import cfn_lint, get_region
 from tests.support.programs import require_program
 from tests.unit.formats.cloudformation.test_export import VARIANTS
+from tests.unit.formats.eks.test_addon_permissions import CERT_MANAGER, IRSA
 
 pytestmark = pytest.mark.conformance
 
@@ -85,9 +87,28 @@ def _exports() -> dict[str, Export]:
 def test_cfn_lint_finds_nothing() -> None:
     names, texts = zip(*((name, found.text) for name, found in _exports().items()), strict=True)
     assert len(names) > COUNT
+    regions = map(get_region, _exports().values())
     with ProcessPoolExecutor(WORKERS) as pool:
-        found = dict(zip(names, pool.map(cfn_lint, texts), strict=True))
+        found = dict(zip(names, pool.map(cfn_lint, texts, regions), strict=True))
     assert {name: lines for name, lines in found.items() if lines} == {}
+
+
+@pytest.mark.parametrize(
+    ("target", "preset", "changes"),
+    [
+        ("eksctl", "eks-private", {}),
+        ("eksctl", "spot-saver", {}),
+        ("terraform", "eks-standard", CERT_MANAGER | IRSA),
+    ],
+)
+def test_cfn_lint_accepts_the_other_stacks_of_an_export(
+    target: str, preset: str, changes: dict[str, Any]
+) -> None:
+    exported = exporters.export(target, answer_preset(preset, changes), CATALOG)
+    stacks = {n: t for n, t in list_text(exported).items() if "\nAWSTemplateFormatVersion" in t}
+    assert "aws/addons.yaml" in stacks
+    findings = {name: cfn_lint(text, get_region(exported)) for name, text in stacks.items()}
+    assert findings == {name: [] for name in stacks}
 
 
 def test_nothing_that_aws_would_refuse() -> None:

@@ -23,12 +23,15 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.formats import writing as exporters
+from advisor.formats.eksctl.permissions import KARPENTER_ACTIONS
 from advisor.formats.writing import Export
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.resources import EndpointSize, ResourceKind
 from advisor.rules import RuleBook, Severity
+from tests.support.fake_tools.eksctl import STACK_EXPORTS
 from tests.support.go_oracles import build_oracle, download_source
+from tests.support.oracles import list_eksctl_configs
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -128,6 +131,16 @@ DESIGNS: dict[str, tuple[str, Changes]] = {
         {"nodes.pools": [{"name": "eks-jobs", "kind": "fargate"}], "autoscaling.engine": "none"},
     ),
     "ipv6": ("eks-standard", _IPV6),
+    "ipv6-irsa": ("eks-standard", _IPV6 | {"identity.irsa": True, "identity.pod_identity": False}),
+    "ipv6-auto": ("eks-auto", _IPV6),
+    "ipv6-karpenter": ("spot-saver", _IPV6),
+    "ipv6-peers": ("eks-standard", _IPV6 | {"network.peer_cidrs": ["10.9.0.0/16", "fd00:9::/48"]}),
+    "private-over-vpn": ("eks-private", {"network.peer_cidrs": ["192.168.8.0/22"]}),
+    "node-role": ("eks-standard", {"identity.irsa": False, "identity.pod_identity": False}),
+    "node-role-for-pods": (
+        "eks-standard",
+        {"identity.irsa": False, "identity.pod_identity": False, f"{_WORKERS}.imds.hops": 2},
+    ),
     "existing-vpc": (
         "eks-standard",
         {
@@ -372,17 +385,12 @@ def verdicts(tmp_path_factory: pytest.TempPathFactory) -> dict[str, dict[str, An
 
 
 def _configs(name: str) -> dict[str, str]:
-    """The ClusterConfigs of an export; a second one where groups come beside Auto Mode."""
+    """The ClusterConfigs of an export; a second one where node groups are created later."""
     if name in DESIGNS:
         found = _exported(name)
     else:
         found = exporters.export("eksctl", _design("eks-standard", _AUTO_AND_GROUPS), CATALOG)
-    second = {
-        f"{name}-nodegroups.yaml": each.text
-        for each in found.files
-        if each.name.endswith("-nodegroups.yaml")
-    }
-    return {f"{name}.yaml": found.text, **second}
+    return list_eksctl_configs(name, found)
 
 
 def _refusing(evaluation: Evaluation) -> set[str]:
@@ -404,10 +412,34 @@ def test_no_rule_says_that_eksctl_refuses_it(name: str, evaluations: dict[str, E
     assert _refusing(evaluations[name]) & errors == set()
 
 
-@pytest.mark.parametrize("name", [*DESIGNS, "auto-and-groups", "auto-and-groups-nodegroups"])
+@pytest.mark.parametrize(
+    "name", [*DESIGNS, "auto-and-groups", "auto-and-groups-nodegroups", "private-nodegroups"]
+)
 def test_eksctl_accepts_the_export(name: str, verdicts: dict[str, dict[str, Any]]) -> None:
     verdict = verdicts[name]
     assert verdict["verdict"] == "accept", f"{verdict.get('stage')}: {verdict.get('message')}"
+
+
+def test_the_private_stack_admits_operators_and_exports_what_ours_imports(
+    verdicts: dict[str, dict[str, Any]],
+) -> None:
+    template = verdicts["private-over-vpn"]["templates"]["cluster"]
+    rules = (resource["Properties"] for resource in template["Resources"].values())
+    admitted = {
+        r.get("CidrIp") for r in rules if r.get("GroupId") == {"Ref": "ControlPlaneSecurityGroup"}
+    }
+    assert admitted == {"10.0.0.0/16", "192.168.8.0/22"}
+    assert all("Export" in template["Outputs"][name] for name in STACK_EXPORTS)
+
+
+def test_eksctl_grants_the_karpenter_actions_that_we_leave_to_it(
+    verdicts: dict[str, dict[str, Any]],
+) -> None:
+    policy = verdicts["karpenter"]["templates"]["karpenter"]["Resources"][
+        "KarpenterControllerPolicy"
+    ]
+    statements = policy["Properties"]["PolicyDocument"]["Statement"]
+    assert {action for s in statements for action in s["Action"]} >= KARPENTER_ACTIONS
 
 
 @pytest.mark.parametrize("rule", REFUSED)
@@ -463,7 +495,8 @@ def test_every_endpoint_of_the_plan_is_made_by_someone(
     found = _exported(name)
     stacks = [yaml.safe_load(f.text) for f in found.files if f.name.endswith("-endpoints.yaml")]
     made = verdicts[name].get("resources", {}).get("AWS::EC2::VPCEndpoint", 0)
-    made += sum(len(stack["Resources"]) for stack in stacks)
+    kinds = [resource["Type"] for stack in stacks for resource in stack["Resources"].values()]
+    made += kinds.count("AWS::EC2::VPCEndpoint")
     made += found.text.count("aws ec2 create-vpc-endpoint")
     assert made == len(planned)
 

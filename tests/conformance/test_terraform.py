@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+import subprocess
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
@@ -165,6 +167,9 @@ def test_the_applied_export_passes_check_and_can_be_taken_over(
         if FULL:
             tofu.run(root, "plan", "-detailed-exitcode")  # fails on drift
 
+        if name == APPLIED[0]:
+            assert_teardown_lifts_the_protection(tofu, root)
+
         sign_in(monkeypatch, tofu.aws_url)
         running = read_live(LiveCluster(design.name, design.placement.region), catalog=CATALOG)
         imported = plan_takeover(tofu, running.design, tmp_path / "takeover")
@@ -173,6 +178,16 @@ def test_the_applied_export_passes_check_and_can_be_taken_over(
         applied = [e for each in resources if each["type"] == kind for e in each["instances"]]
         assert imported[kind] == {each["attributes"]["id"] for each in applied}, kind
     assert list_check_errors(tmp_path / "takeover" / "plan.json") <= planned_errors
+
+
+def assert_teardown_lifts_the_protection(tofu: OpenTofu, root: Path) -> None:
+    destroy = ("plan", "-destroy", "-refresh=false")
+    assert "prevent_destroy" in tofu.run(root, *destroy, check=False).stderr
+    (copy,) = re.findall(r"^cp .*", (root / "README.md").read_text("utf-8"), re.MULTILINE)
+    subprocess.run(copy.split(), cwd=root, check=True)
+    update = tofu.run(root, "plan", "-refresh=false", "-target=aws_eks_cluster.this").stdout
+    assert re.search(r"deletion_protection += true -> false", update)
+    tofu.run(root, *destroy)
 
 
 def assert_imports_as(plan_or_state: str, design: Design) -> None:

@@ -205,6 +205,13 @@ def _access(template: Template) -> Iterator[str]:
         yield "EKS lets managed nodes in by itself, and the entry collides"
 
 
+def _auto_mode_egress(template: Template) -> Iterator[str]:
+    routes = [name for name, route in template.of("EC2::Route").items() if "NatGatewayId" in route]
+    is_auto = "ComputeConfig" in template.one("EKS::Cluster")
+    if is_auto and routes and template.before("Cluster").isdisjoint(routes):
+        yield "Auto Mode launches nodes before they have egress"
+
+
 def _addon_roles(template: Template) -> Iterator[str]:
     for name, addon in template.of("EKS::Addon").items():
         if {"ServiceAccountRoleArn", "PodIdentityAssociations"} <= addon.keys():
@@ -375,5 +382,5 @@ def _references(template: Template) -> Iterator[str]:
 
 _CHECKS: tuple[Check, ...] = (
     _cluster, _logs, _access, _addons, _managed, _images, _start, _scaling_groups, _disks,
-    _fargate, _roles, _descriptions, _references, _addon_roles,
+    _fargate, _roles, _descriptions, _references, _addon_roles, _auto_mode_egress,
 )  # fmt: skip

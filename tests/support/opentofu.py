@@ -25,7 +25,16 @@ _REQUIRED_VARIABLES: Final = {
     "internet_gateway_id": "igw-0a1b",
 }
 """Values for the variables that exports declare without a default."""
-_PROVIDER_BLOCK: Final = re.compile(r'^provider "aws" \{\n.*?^\}\n', re.MULTILINE | re.DOTALL)
+_PROVIDER_BLOCK: Final = """\
+provider "aws" {
+  region = var.aws_region
+
+  default_tags {
+    tags = local.tags
+  }
+}
+"""
+_COMMENT: Final = re.compile(r"^ *#.*\n| +# .*", re.MULTILINE)
 
 
 class OpenTofu:
@@ -89,23 +98,26 @@ class OpenTofu:
         self.run(root, "apply", "-auto-approve", "-parallelism=30", *options)
         return json.loads(self.run(root, "show", "-json").stdout)
 
-    def plan_together(self, root: Path, names: Sequence[str]) -> list[dict[str, Any]]:
+    def plan_together(self, root: Path, names: Sequence[str], region: str) -> list[dict[str, Any]]:
         """Plan the named subdirectories as modules of one root; return the JSON log messages.
 
         Starting the provider takes most of a plan's time, so the modules share one instance.
-        Their own provider blocks are removed from their files.
+        Their provider block, which must be the same in all, therefore moves to the root.
         """
-        lines = ['provider "aws" { region = "eu-central-1" }']
+        lines = [f'variable "aws_region" {{ default = "{region}" }}', "locals { tags = {} }"]
+        lines.append(_PROVIDER_BLOCK)
         for name in names:
             lines += [f'module "{MODULE_PREFIX}{name}" {{', f'source = "./{name}"']
-            for file in (root / name).glob("*.tf"):
-                text = _PROVIDER_BLOCK.sub("", file.read_text("utf-8"))
-                file.write_text(text, "utf-8")
-                lines += [
-                    f'{variable} = "{value}"'
-                    for variable, value in _REQUIRED_VARIABLES.items()
-                    if f'variable "{variable}"' in text
-                ]
+            settings = root / name / "terraform.tf"
+            text = _COMMENT.sub("", settings.read_text("utf-8")).replace(_PROVIDER_BLOCK, "")
+            assert 'provider "aws"' not in text, f"{name} has another provider block:\n{text}"
+            settings.write_text(text, "utf-8")
+            declared = (root / name / "variables.tf").read_text("utf-8")
+            lines += [
+                f'{variable} = "{value}"'
+                for variable, value in _REQUIRED_VARIABLES.items()
+                if f'variable "{variable}"' in declared
+            ]
             lines.append("}\n")
         (root / "main.tf").write_text("\n".join(lines), "utf-8")
         self.run(root, "init")

@@ -87,12 +87,25 @@ def kops(exports: Mapping[str, Export], folder: Path, release: str = "1.36") -> 
 
 
 def eksctl(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]:
-    """eksctl 0.230: loads, defaults and validates the config and builds its templates."""
-    configs = _write(exports, folder)
+    """eksctl 0.230: loads, defaults and validates the configs and builds their templates."""
+    configs = folder / "files"
+    configs.mkdir()
+    for name, export in exports.items():
+        for file, text in list_eksctl_configs(name, export).items():
+            (configs / file).write_text(text, encoding="utf-8")
     output = folder / "verdicts.jsonl"
     command = [build_oracle("eksctl"), str(configs), str(output)]
     subprocess.run(command, check=True, timeout=_HOUR, capture_output=True)
-    return _verdicts(output)
+    verdicts = _verdicts(output)
+    later = {name: verdicts.get(f"{name}-nodegroups", verdicts[name]) for name in exports}
+    return {name: verdicts[name] if later[name].accepted else later[name] for name in exports}
+
+
+def list_eksctl_configs(name: str, export: Export) -> dict[str, str]:
+    """Return the configs that the README passes to eksctl, under the oracle's file names."""
+    texts = {export.file: export.text} | {file.name: file.text for file in export.files}
+    later = re.findall(r"eksctl create nodegroup -f (\S+)", "\n".join(export.commands))
+    return {f"{name}.yaml": export.text} | {f"{name}-nodegroups.yaml": texts[f] for f in later}
 
 
 _DEFINITIONS: Final = {
@@ -166,8 +179,9 @@ def cloudformation(exports: Mapping[str, Export], folder: Path) -> dict[str, Ver
     """cfn-lint, and for stacks of EKS what AWS refuses beyond it; no files are needed."""
     del folder
     texts = {name: export.text for name, export in exports.items()}
+    regions = map(get_region, exports.values())
     with ProcessPoolExecutor(2) as pool:
-        linted = dict(zip(texts, pool.map(cfn_lint, texts.values()), strict=True))
+        linted = dict(zip(texts, pool.map(cfn_lint, texts.values(), regions), strict=True))
     return {name: _of_template(text, linted[name]) for name, text in texts.items()}
 
 
@@ -179,12 +193,17 @@ def _of_template(text: str, found: list[str]) -> Verdict:
     return Verdict(not found, "; ".join(found), kinds)
 
 
-def cfn_lint(text: str) -> list[str]:
-    """What cfn-lint says to a template, warnings and advice included."""
+def get_region(export: Export) -> str:
+    """Return the Region in which the README's commands create the cluster."""
+    return re.findall(r"--region (\S+)", "\n".join(export.commands))[0]
+
+
+def cfn_lint(text: str, region: str = "eu-central-1") -> list[str]:
+    """What cfn-lint says to a template in a Region, warnings and advice included."""
     from cfnlint.decode.decode import decode_str
 
     template, mistakes = decode_str(text)
-    found = mistakes or _linter().validate_template(template)
+    found = mistakes or _linter(region).validate_template(template)
     messages = (f"{match.rule.id} {match.message}" for match in found)
     return [message for message in messages if not _is_outdated_gp3_limit(message)]
 
@@ -196,13 +215,12 @@ def _is_outdated_gp3_limit(message: str) -> bool:
 
 
 @cache
-def _linter() -> Any:
+def _linter(region: str) -> Any:
     """cfn-lint with its rules: to load them takes as long as to read half a template."""
     from cfnlint.config import ConfigMixIn
-    from cfnlint.helpers import REGION_PRIMARY
     from cfnlint.runner import Runner
 
-    return Runner(ConfigMixIn(regions=[REGION_PRIMARY]))
+    return Runner(ConfigMixIn(regions=[region]))
 
 
 def terraform(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]:
@@ -215,8 +233,11 @@ def terraform(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]
             if done.returncode:
                 verdicts[name] = Verdict(False, f"fmt: {done.stdout[-1000:]}{done.stderr}")
         # An error in one module stops the plan, so the others are planned again without it.
-        while pending := [name for name in exports if name not in verdicts][:_MODULES_PER_PLAN]:
-            log = tofu.plan_together(folder, pending)
+        regions = {name: get_region(export) for name, export in exports.items()}
+        while waiting := [name for name in exports if name not in verdicts]:
+            region = regions[waiting[0]]
+            pending = [name for name in waiting if regions[name] == region][:_MODULES_PER_PLAN]
+            log = tofu.plan_together(folder, pending, region)
             verdicts |= _rejected_modules(log, pending) or _planned_modules(log, pending)
     return verdicts
 

@@ -29,6 +29,7 @@ from advisor.formats.eks.resource_selection import (
 from advisor.formats.export_draft import (
     ExportDraft,
     has_private_nodes,
+    uses_cluster_autoscaler,
 )
 from advisor.formats.storage_class import build_storage_class
 from advisor.formats.yaml.comments import Documents
@@ -127,6 +128,16 @@ def order_companion_files(draft: ExportDraft, parts: Collection[str]) -> Compani
         manifests=tuple(draft.file(part) for part in ("nodepools", "storage") if part in parts),
         manifests_after={"karpenter": draft.file("karpenter")} if "karpenter" in parts else {},
     )
+
+
+def describe_node_group_replacement(design: Design) -> list[str]:
+    """Return the note about the size of a replaced node group, if an autoscaler can change it."""
+    note = (
+        "Another instance type or AMI type replaces a managed node group. The new group starts at "
+        "its desired size, so first set that to the number of nodes that it has now."
+    )
+    is_scaled = uses_cluster_autoscaler(design) and not uses_auto_mode(design)
+    return [note] if is_scaled and filter_pools_by_form(design, ComputeForm.MANAGED) else []
 
 
 def describe_self_managed_upgrades(design: Design) -> list[str]:

@@ -288,7 +288,9 @@ def describe_deployment(draft: EksctlExportContext) -> Deployment:
         "get_role_arn", get_karpenter_role_name(design)
     )
     native = [
-        each.name for each in installation.addons if each.native and is_granted_by_config(each)
+        each.name
+        for each in installation.addons
+        if each.native and is_granted_by_config(each, design)
     ]
     addons = (
         use_eksctl_karpenter_role(each, design) if each.name == "karpenter" and each.chart else each
@@ -420,6 +422,8 @@ def _describe_creation(draft: EksctlExportContext) -> Iterator[str]:
             "Create the node groups after the VPC endpoints. The Amazon VPC CNI gets its "
             "credentials through the eks-auth endpoint, which eksctl does not create."
         )
+    if any(pool.ssh for pool in list_node_group_pools(design)):
+        yield "eksctl uploads ~/.ssh/id_rsa.pub as the SSH key of the nodes, so it must exist."
     if needs_prepared_key(design):
         yield (
             "eksctl utils enable-secrets-encryption switches the new cluster to the KMS key from "

@@ -14,6 +14,7 @@ from advisor.addons.addon import Addon
 from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Credentials
 from advisor.formats.eks.addon_statements import build_addon_statements
+from advisor.formats.eks.features import list_node_group_pools
 from advisor.formats.eks.iam_policies import (
     build_ipv6_cni_policy,
     build_policy_document,
@@ -50,11 +51,22 @@ KARPENTER_ACTIONS: Final = frozenset(
 """The actions that eksctl's policy for Karpenter already allows."""
 
 
-def is_granted_by_config(addon: Addon) -> bool:
+def is_granted_by_config(addon: Addon, design: Design) -> bool:
     """Return whether the config gives an EKS add-on its permissions."""
     if addon.name == "external-dns":
         return addon.credentials == Credentials.POD_IDENTITY
-    return addon.name in ("aws-vpc-cni", *_NODE_POLICIES)
+    if addon.name in _NODE_POLICIES:
+        return _has_addon_roles(design) or _accepts_node_policies(design)
+    return addon.name == "aws-vpc-cni"
+
+
+def _has_addon_roles(design: Design) -> bool:
+    return design.identity.pod_identity or needs_oidc_provider(design)
+
+
+def _accepts_node_policies(design: Design) -> bool:
+    """Return whether no group sets disablePodIMDS, with which eksctl rejects withAddonPolicies."""
+    return all(pool.imds.hops > 1 for pool in list_node_group_pools(design))
 
 
 def build_addon_iam(draft: ExportDraft, name: str) -> dict[str, Any]:
@@ -91,7 +103,7 @@ def build_node_group_iam(draft: ExportDraft) -> dict[str, Any] | None:
 
     eksctl waits for the add-ons, so the install script would grant the permissions too late.
     """
-    if draft.design.identity.pod_identity or needs_oidc_provider(draft.design):
+    if _has_addon_roles(draft.design) or not _accepts_node_policies(draft.design):
         return None
     addons = resolve_eks_installation(draft).addons
     keys = [_NODE_POLICIES[a.name] for a in addons if a.native and a.name in _NODE_POLICIES]

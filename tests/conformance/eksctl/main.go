@@ -6,7 +6,7 @@
 // loading, the loader of the command, defaulting, validation, and the CloudFormation templates of
 // the cluster, its node groups and Karpenter. What eksctl asks EC2 meanwhile is answered from the
 // file itself: everything it names exists. INPUT is a folder of *.yaml files; OUTPUT gets one JSON
-// line a file: verdict, stage and message of a refusal, and the resources of the templates.
+// line a file: verdict, stage and message of a refusal, and the templates with their resources.
 package main
 
 import (
@@ -31,13 +31,12 @@ import (
 	"github.com/weaveworks/eksctl/pkg/ctl/cmdutils/filter"
 	"github.com/weaveworks/eksctl/pkg/eks"
 	"github.com/weaveworks/eksctl/pkg/nodebootstrap"
+	"github.com/weaveworks/eksctl/pkg/utils/nodes"
 	"github.com/weaveworks/eksctl/pkg/vpc"
 )
 
-// Placeholders for what eksctl looks up or uploads before it writes a template.
+// Placeholders for what eksctl learns from EKS and from the cluster's stack.
 const (
-	anImage   = "ami-0123456789abcdef0"
-	anSSHKey  = "oracle"
 	ownSubnet = "subnet-own-"
 	newest    = "1.37"
 )
@@ -48,12 +47,14 @@ type verdict struct {
 	Stage     string         `json:"stage,omitempty"`
 	Message   string         `json:"message,omitempty"`
 	Resources map[string]int `json:"resources,omitempty"`
+	// Templates has the stacks of the cluster and of Karpenter.
+	Templates map[string]json.RawMessage `json:"templates,omitempty"`
 }
 
 // A stage is a part of the command, by the name under which its refusals are reported.
 type stage struct {
 	name string
-	run  func(context.Context, *cmdutils.Cmd, map[string]int) error
+	run  func(context.Context, *cmdutils.Cmd, *verdict) error
 }
 
 var stages = []stage{
@@ -61,15 +62,18 @@ var stages = []stage{
 	{"init", initialize},
 	{"create", prepare},
 	{"vpc", placeVPC},
+	{"normalize", normalize},
 	{"parts", checkParts},
 	{"cluster", buildCluster},
 	{"nodegroups", buildNodeGroups},
 }
 
-// Groups beside Auto Mode come in a second file, for `eksctl create nodegroup -f`.
+// A file with this suffix is checked for `eksctl create addon -f` and `eksctl create nodegroup -f`.
 const secondFile = "-nodegroups.yaml"
 
-var stagesOfSecondFile = []stage{{"load", loadNodeGroups}, {"init", initialize}}
+var stagesOfSecondFile = []stage{
+	{"addons", loadAddons}, {"load", loadNodeGroups}, {"init", initialize},
+}
 
 func main() {
 	if len(os.Args) != 3 {
@@ -89,6 +93,9 @@ func checkAllFiles(input, output string) error {
 		return fmt.Errorf("no configs in %s (%v)", input, err)
 	}
 	slices.Sort(files)
+	if err := useHomeWithSSHKey(filepath.Join(input, "home")); err != nil {
+		return err
+	}
 	out, err := os.Create(output)
 	if err != nil {
 		return err
@@ -113,35 +120,39 @@ func checkOneFile(file string) (result verdict) {
 	command := &cmdutils.Cmd{
 		CobraCommand: &cobra.Command{}, ClusterConfigFile: file, Validate: true,
 	}
-	resources := map[string]int{}
+	built := verdict{Resources: map[string]int{}, Templates: map[string]json.RawMessage{}}
 	wanted := stages
 	if strings.HasSuffix(file, secondFile) {
 		wanted = stagesOfSecondFile
 	}
 	for _, each := range wanted {
 		result.Stage = each.name
-		if err := each.run(context.Background(), command, resources); err != nil {
+		if err := each.run(context.Background(), command, &built); err != nil {
 			result.Message = err.Error()
 			return result
 		}
 	}
-	result.Verdict, result.Stage, result.Resources = "accept", "", resources
-	return result
+	built.File, built.Verdict = result.File, "accept"
+	return built
 }
 
-func load(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func load(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	return cmdutils.NewCreateClusterLoader(
 		command, filter.NewNodeGroupFilter(), api.NewNodeGroup(), &cmdutils.CreateClusterCmdParams{},
 	).Load()
 }
 
-func loadNodeGroups(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func loadAddons(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
+	return cmdutils.NewCreateOrUpgradeAddonLoader(command).Load()
+}
+
+func loadNodeGroups(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	return cmdutils.NewCreateNodeGroupLoader(
 		command, api.NewNodeGroup(), filter.NewNodeGroupFilter(), &cmdutils.NodeGroupOptions{},
 	).Load()
 }
 
-func initialize(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func initialize(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	// The command asks EKS which versions there are, and takes its own default for none.
 	switch version := &command.ClusterConfig.Metadata.Version; *version {
 	case "", "auto":
@@ -153,7 +164,7 @@ func initialize(_ context.Context, command *cmdutils.Cmd, _ map[string]int) erro
 }
 
 // prepare checks what the command checks before it asks AWS anything.
-func prepare(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func prepare(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	config := command.ClusterConfig
 	if api.IsInvalidNameArg(config.Metadata.Name) {
 		return api.ErrInvalidName(config.Metadata.Name)
@@ -170,32 +181,21 @@ func prepare(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
 	if _, found := config.FindNodeGroupOutpostARN(); found && !config.IsControlPlaneOnOutposts() {
 		return errors.New("creating nodegroups on Outposts when the control plane is not on Outposts is not supported during cluster creation")
 	}
-	for _, group := range bases(config) {
-		if api.IsEnabled(group.SSH.Allow) {
-			group.SSH.PublicKeyName = pointer(anSSHKey)
-		}
-	}
-	for _, group := range config.NodeGroups {
-		if !api.IsAMI(group.AMI) {
-			group.AMI = anImage
-		}
-		if group.InstanceType == "" {
-			group.InstanceType = api.DefaultNodeType
-			if api.HasMixedInstances(group) {
-				group.InstanceType = "mixed"
-			}
-		}
-	}
-	for _, group := range config.ManagedNodeGroups {
-		if group.InstanceType == "" && len(group.InstanceTypes) == 0 && group.LaunchTemplate == nil {
-			group.InstanceType = api.DefaultNodeType
-		}
-	}
 	return nil
 }
 
+// normalize resolves the AMI, the default instance type and the SSH key of each node group.
+func normalize(ctx context.Context, command *cmdutils.Cmd, _ *verdict) error {
+	config := command.ClusterConfig
+	if config.IsControlPlaneOnOutposts() {
+		return nil // exports have no Outposts, whose API is not mocked
+	}
+	service := eks.NewNodeGroupService(provider{cloud: newCloud(config)}, nil, nil)
+	return service.Normalize(ctx, nodes.ToNodePools(config), config)
+}
+
 // checkParts checks what other commands of eksctl check, and this one leaves to EKS.
-func checkParts(_ context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func checkParts(_ context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	for _, profile := range command.ClusterConfig.FargateProfiles {
 		if err := profile.Validate(); err != nil {
 			return err
@@ -210,7 +210,7 @@ func checkParts(_ context.Context, command *cmdutils.Cmd, _ map[string]int) erro
 }
 
 // placeVPC lays the VPC out, or finds the one that exists.
-func placeVPC(ctx context.Context, command *cmdutils.Cmd, _ map[string]int) error {
+func placeVPC(ctx context.Context, command *cmdutils.Cmd, _ *verdict) error {
 	config := command.ClusterConfig
 	cloud := newCloud(config)
 	if !config.HasAnySubnets() {
@@ -231,18 +231,22 @@ func placeVPC(ctx context.Context, command *cmdutils.Cmd, _ map[string]int) erro
 	return config.CanUseForPrivateNodeGroups()
 }
 
-func buildCluster(ctx context.Context, command *cmdutils.Cmd, resources map[string]int) error {
+func buildCluster(ctx context.Context, command *cmdutils.Cmd, result *verdict) error {
 	config := command.ClusterConfig
 	cloud := newCloud(config)
 	set := builder.NewClusterResourceSet(cloud, nil, config.Metadata.Region, config, nil, false)
 	if err := set.AddAllResources(ctx); err != nil {
 		return err
 	}
-	if err := count(set, resources); err != nil {
+	if err := count(set, result.Resources); err != nil {
 		return err
 	}
-	resources["eksctl::Addon"] = len(config.Addons)
-	resources["eksctl::FargateProfile"] = len(config.FargateProfiles)
+	var err error
+	if result.Templates["cluster"], err = set.RenderJSON(); err != nil {
+		return err
+	}
+	result.Resources["eksctl::Addon"] = len(config.Addons)
+	result.Resources["eksctl::FargateProfile"] = len(config.FargateProfiles)
 	if config.Karpenter == nil {
 		return nil
 	}
@@ -250,10 +254,13 @@ func buildCluster(ctx context.Context, command *cmdutils.Cmd, resources map[stri
 	if err := karpenter.AddAllResources(); err != nil {
 		return err
 	}
-	return count(karpenter, resources)
+	if result.Templates["karpenter"], err = karpenter.RenderJSON(); err != nil {
+		return err
+	}
+	return count(karpenter, result.Resources)
 }
 
-func buildNodeGroups(ctx context.Context, command *cmdutils.Cmd, resources map[string]int) error {
+func buildNodeGroups(ctx context.Context, command *cmdutils.Cmd, result *verdict) error {
 	config := command.ClusterConfig
 	if config.VPC.ID == "" {
 		nameSubnets(config.VPC)
@@ -273,7 +280,7 @@ func buildNodeGroups(ctx context.Context, command *cmdutils.Cmd, resources map[s
 		if err := set.AddAllResources(ctx); err != nil {
 			return err
 		}
-		if err := count(set, resources); err != nil {
+		if err := count(set, result.Resources); err != nil {
 			return err
 		}
 	}
@@ -288,7 +295,7 @@ func buildNodeGroups(ctx context.Context, command *cmdutils.Cmd, resources map[s
 		if err := set.AddAllResources(ctx); err != nil {
 			return err
 		}
-		if err := count(set, resources); err != nil {
+		if err := count(set, result.Resources); err != nil {
 			return err
 		}
 	}

@@ -51,8 +51,9 @@ from advisor.formats.eks.resource_selection import (
     needs_oidc_provider,
     uses_access_entries,
 )
-from advisor.formats.export_draft import ExportDraft, is_windows_pool, uses_ipv6
+from advisor.formats.export_draft import ExportDraft, has_private_nodes, is_windows_pool, uses_ipv6
 from advisor.model.vocabulary import EksAuthMode, SubnetRole, SupportType
+from advisor.plan.layout import zones_in_use
 
 # Resources that must exist before the cluster.
 
@@ -230,7 +231,11 @@ def build_cluster_resources(draft: ExportDraft, net: TemplateNetwork) -> dict[st
         **build_secrets_key(draft),
         **build_log_group(draft),
     }
-    found[CLUSTER] = _build_cluster_resource(draft, net, [LOGS] if LOGS in found else [])
+    before = [LOGS] if LOGS in found else []
+    if uses_auto_mode(draft.design):  # it launches nodes as soon as an add-on needs them
+        zones, private = zones_in_use(draft.design), has_private_nodes(draft.design)
+        before += net.list_egress_dependencies(zones, private=private)
+    found[CLUSTER] = _build_cluster_resource(draft, net, before)
     if needs_oidc_provider(draft.design):
         reason = "Enables IAM roles for service accounts (IRSA)."
         properties = {

@@ -12,6 +12,7 @@ from advisor.formats.eks.api_access import describe_disconnection, describe_priv
 from advisor.formats.eks.features import get_control_plane_log_group
 from advisor.formats.eks.in_cluster import (
     describe_eks_deployment,
+    describe_node_group_replacement,
     describe_self_managed_upgrades,
 )
 from advisor.formats.eks.installation import format_kubeconfig_command, list_unprotect_commands
@@ -170,4 +171,5 @@ def _list_operating_notes(draft: ExportDraft, *, reasons: bool) -> Iterator[str]
         f"upgrade, add --parameter-overrides {VERSION}=NEXT-MINOR-VERSION to the deploy command. "
         "The control plane is upgraded first, then each managed node group."
     )
+    yield from describe_node_group_replacement(draft.design)
     yield from describe_self_managed_upgrades(draft.design)

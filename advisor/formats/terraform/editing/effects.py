@@ -45,7 +45,10 @@ _DESCRIPTIONS: Final = {
     Effect.LAUNCH_TEMPLATE: (
         "the change creates a launch template version, which applies as the nodes are replaced"
     ),
-    Effect.REPLACES_NODE_GROUP: "the change replaces the node group and reschedules its pods",
+    Effect.REPLACES_NODE_GROUP: (
+        "the change replaces the node group and reschedules its pods, so first set desired_size "
+        "to the number of nodes that it has now"
+    ),
     Effect.REPLACES_CLUSTER: "the change replaces the cluster",
     Effect.REPLACES_NETWORK: "the change replaces the VPC or its subnets",
     Effect.CREATES: "the change creates resources",

@@ -53,9 +53,16 @@ def test_eksctl_gives_the_cloudwatch_agent_an_irsa_role():
 
 
 def test_eksctl_gives_the_node_role_the_permissions_of_addons_that_it_waits_for():
-    config = yaml.safe_load(export_standard("eksctl", STORAGE_AND_METRICS | NODE_ROLE).text)
+    changes = STORAGE_AND_METRICS | NODE_ROLE | {"nodes.pools[0].imds.hops": 2}
+    config = yaml.safe_load(export_standard("eksctl", changes).text)
     for group in config["managedNodeGroups"]:
         assert group["iam"]["withAddonPolicies"] == {"ebs": True, "efs": True, "cloudWatch": True}
+
+
+def test_the_install_script_grants_what_eksctl_rejects_without_imds_for_pods():
+    files = list_text(export_standard("eksctl", STORAGE_AND_METRICS | NODE_ROLE))
+    assert "withAddonPolicies" not in files["eks-standard.yaml"]
+    assert "policy/CloudWatchAgentServerPolicy" in files["addons/install.sh"]
 
 
 @pytest.mark.parametrize("target", TARGETS)
