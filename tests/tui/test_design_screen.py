@@ -323,12 +323,12 @@ async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizar
         await at(pilot, app, Step.WHAT_FOR, "environment")
         for key in ("tab", "2", "enter", *["tab"] * 3, "2", "5", "0", "enter", "3", "0", "enter"):
             app.post_message(events.Key(key, key if len(key) == 1 else None))
-        await until(pilot, lambda text: "30 Services" in text or "30 services" in text)
+        await until(pilot, lambda text: "30 vCPUs" in text)
         design = shown(app).work.design
         assert design.goals.environment == "production", "the digit is for the next question"
         assert str(design.goals.availability_percent) == "99.5"
         assert design.workload.pods == 250
-        assert design.workload.services == 30
+        assert design.workload.cpu_requests_vcpus == 30
 
 
 @pytest.mark.slow

@@ -33,7 +33,7 @@ class EntryInput(Input):
         self.question = question
         self.placeholder = question.range or "not set"
         self.set_class(question.number, "-number")
-        if not is_same or not self.has_focus:
+        if not is_same or self.screen.focused is not self:  # has_focus lags behind a key
             self.reset()
 
     def reset(self) -> None:
