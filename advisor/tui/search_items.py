@@ -17,7 +17,7 @@ from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.widgets.cost_rows import build_cost_rows
 from advisor.tui.widgets.detail_list import DetailRow, pad_or_truncate
-from advisor.tui.widgets.findings import build_finding_rows, row_id
+from advisor.tui.widgets.finding_rows import build_finding_rows, row_id
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -28,7 +28,7 @@ from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.theme import MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.banner import build_banner
-from advisor.tui.widgets.detail_list import Fluid
+from advisor.tui.widgets.fluid import Fluid
 from advisor.tui.widgets.footer import Footer
 from advisor.tui.widgets.requirements_form import RequirementsForm
 from advisor.tui.widgets.suggestions import SuggestionPane

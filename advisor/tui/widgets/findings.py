@@ -2,35 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import ClassVar
 
 from textual.binding import Binding, BindingType
 from textual.content import Content
 
-from advisor import decisions
-from advisor.decisions import STEPS
 from advisor.model.design import Waiver
-from advisor.rules import Finding, Findings, Severity, State
+from advisor.rules import Finding, Findings, State
 from advisor.tui.messages import FindingOpened, FindingShown, FixWanted, WaiverWanted
-from advisor.tui.theme import SEVERITY_SYMBOLS, WAIVED
 from advisor.tui.widgets.detail_list import (
     Detailed,
     DetailRow,
-    build_heading_row,
-    pad_or_truncate,
     truncate_text,
+)
+from advisor.tui.widgets.finding_rows import (
+    UNUSED_WAIVER_PREFIX,
+    build_finding_rows,
+    row_id,
 )
 
 _MUTED = "$foreground-muted"
-_TITLES = {
-    Severity.ERROR: "Errors: rejected by AWS or the tool, or a requirement is not met",
-    Severity.WARNING: "Warnings: works, but has a known failure mode",
-    Severity.ADVICE: "Advice: trade-offs to consider",
-}
-_STEP_TITLES = {info.step: info.title for info in STEPS}
-_IDLE = "idle-"
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +133,7 @@ class FindingsView(Detailed):
         if row is None:
             return
         finding = self._findings.get(row.id)
-        rule = finding.rule if finding else row.id.removeprefix(_IDLE)
+        rule = finding.rule if finding else row.id.removeprefix(UNUSED_WAIVER_PREFIX)
         self.post_message(WaiverWanted(rule))
 
     def _post_highlighted_finding(self) -> None:
@@ -168,85 +161,6 @@ def make_findings_header_renderer(findings: Findings, note: str = "") -> Callabl
         return Content.assemble(line, "\n", truncate_text(note, width - 2))
 
     return draw
-
-
-def build_finding_rows(findings: Findings, waivers: Sequence[Waiver] = ()) -> list[DetailRow]:
-    """Build the rows: active findings by severity, then waived, then not evaluated."""
-    return list(_iter_finding_rows(findings, waivers))
-
-
-def row_id(finding: Finding) -> str:
-    """Return the unique row ID for a finding."""
-    return f"{finding.state}-{finding.rule}-{finding.path}"
-
-
-def _iter_finding_rows(findings: Findings, waivers: Sequence[Waiver]) -> Iterator[DetailRow]:
-    for severity in Severity:
-        each = [finding for finding in findings.fired if finding.severity is severity]
-        if each:
-            yield build_heading_row(severity, _TITLES[severity])
-            yield from (_build_finding_row(finding) for finding in each)
-    if findings.waived:
-        yield build_heading_row("waived", f"Waived: {len(findings.waived)} temporarily accepted")
-        yield from (_build_finding_row(finding) for finding in findings.waived)
-    idle = [waiver for waiver in waivers if waiver.rule in findings.idle_waivers]
-    if idle:
-        yield build_heading_row("idle", "Unused waivers (press w to remove)")
-        yield from (_build_unused_waiver_row(waiver) for waiver in idle)
-    if findings.not_evaluated:
-        yield build_heading_row("open", "Not evaluated: a required value is not set")
-        yield from (_build_finding_row(finding) for finding in findings.not_evaluated)
-
-
-def _build_finding_row(finding: Finding) -> DetailRow:
-    glyph, style = _get_finding_symbol(finding)
-    settled = finding.path and not finding.about_file
-    step = _STEP_TITLES[decisions.find_step_for_path(finding.path)] if settled else ""
-
-    def draw(width: int) -> Content:
-        right = _get_step_or_waiver_label(finding, step) if width >= 70 else ""
-        room = width - 3 - max(8, len(finding.rule)) - len(right) - 1
-        return Content.assemble(
-            (f"{glyph} ", style),
-            (f"{finding.rule:<8} ", _MUTED),
-            f"{pad_or_truncate(finding.title, room)} ",
-            (right, _MUTED),
-        )
-
-    return DetailRow(row_id(finding), draw, path=finding.path if settled else "")
-
-
-def _get_finding_symbol(finding: Finding) -> tuple[str, str]:
-    if finding.state is State.NOT_EVALUATED:
-        return "?", _MUTED
-    return (WAIVED, _MUTED) if finding.state is State.WAIVED else SEVERITY_SYMBOLS[finding.severity]
-
-
-def _get_step_or_waiver_label(finding: Finding, step: str) -> str:
-    """Return the right-hand column: the waiver status if there is one, else the step."""
-    if finding.waiver is None:
-        return step
-    if finding.state is State.WAIVED:
-        return f"until {finding.waiver.until}"
-    return f"waiver expired {finding.waiver.until}"
-
-
-def _build_unused_waiver_row(waiver: Waiver) -> DetailRow:
-    def draw(width: int) -> Content:
-        right = f"until {waiver.until}" if width >= 70 else ""
-        room = width - 3 - max(8, len(waiver.rule)) - len(right) - 1
-        return Content.assemble(
-            (f"{WAIVED} {waiver.rule:<8} ", _MUTED),
-            f"{pad_or_truncate(waiver.reason, room)} ",
-            (right, _MUTED),
-        )
-
-    detail = Content.assemble(
-        (f"The waiver for {waiver.rule} matches no finding", "bold"),
-        f"\nUntil {waiver.until}, by {waiver.who}: {waiver.reason}",
-        ("\nPress w to remove the waiver.", _MUTED),
-    )
-    return DetailRow(f"{_IDLE}{waiver.rule}", draw, detail)
 
 
 def _render_finding_summary(finding: Finding) -> Content:

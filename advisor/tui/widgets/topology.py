@@ -17,7 +17,8 @@ from advisor.scenarios import Outcome, ScenarioId
 from advisor.tui.messages import LossFixWanted, LossWanted
 from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
 from advisor.tui.widgets.architecture import ArchitecturePicture
-from advisor.tui.widgets.detail_list import Fluid, truncate_text
+from advisor.tui.widgets.detail_list import truncate_text
+from advisor.tui.widgets.fluid import Fluid
 
 _MUTED: Final = "$foreground-muted"
 _RESTORE: Final = "   Esc: reset"
