@@ -29,13 +29,17 @@ _MAX_PREVIEWED_OPTIONS: Final = 40
 """The number of options nearest the cursor that are evaluated."""
 
 
+ShowPreviews = Callable[[WizardQuestion, Previews], None]
+"""Receives a question with its previews. The user may have just left that question."""
+
+
 class OptionPreviewer:
     """Evaluates one question's options, and then those of the question that follows it.
 
     Pending work is dropped when the design or the active question changes.
     """
 
-    def __init__(self, owner: Widget, session: Session, show: Callable[[Previews], None]) -> None:
+    def __init__(self, owner: Widget, session: Session, show: ShowPreviews) -> None:
         """Create the previewer. ``show`` receives the results as they arrive."""
         self._owner, self._session, self._show = owner, session, show
         self._timer: Timer | None = None
@@ -57,7 +61,7 @@ class OptionPreviewer:
         def show(previews: Previews) -> None:
             # A short table appears at once, so that its columns do not move.
             if previews.is_complete or question.kind is QuestionKind.LIST:
-                self._show(previews)
+                self._show(question, previews)
             if previews.is_complete:
                 self._timer = self._owner.set_timer(IDLE_SECONDS, prepare_next)
 

@@ -113,3 +113,14 @@ async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
         assert app.work.design.nodes.pools[0].min == 6
         await pilot.press("N")
         assert app.work.design.nodes.pools[0].min > 6
+
+
+async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
+    app = wizard()
+    async with app.run_test(size=USUAL) as pilot:
+        app.screen.open_question("region")  # its 34 options take several slices
+        await pilot.press("slash")
+        for key in [*"aws region", "ctrl+u", *"control plane node count", "enter"]:
+            app.post_message(events.Key(key, key if len(key) == 1 else None))
+        text = await until(pilot, lambda text: "Recommended  3 nodes" in text)
+        assert "Recommended  3 nodes" in text

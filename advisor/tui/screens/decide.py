@@ -162,13 +162,8 @@ class DecideView(Vertical):
             following = self._build_questions(route[route.index(self.look.step) + 1])
         return next((question for question in following if question.decision), None)
 
-    @property
-    def _is_previewing_current(self) -> bool:
-        """Whether the pane is still on the question whose options are being evaluated."""
-        return self._previewed is not None and self._previewed[0] == self.pane.current
-
-    def _show_previews(self, previews: Previews) -> None:
-        if not self._is_previewing_current:
+    def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
+        if question != self.pane.current:
             return
         self.pane.update_state(previews=previews)
         self._draw_preview()

@@ -98,11 +98,11 @@ class FindScreen(ModalScreen[SearchItem | None]):
         if item is not None and item.question is not None and item.question.choices:
             self._previews.start(item.question, _get_current_choice_index(item.question))
 
-    def _show_effects(self, previews: Previews) -> None:
+    def _show_effects(self, question: WizardQuestion, previews: Previews) -> None:
         item = self._current
-        if item is None or item.question is None:
+        if item is None or item.question is not question:
             return
-        choices, given = item.question.choices, _get_current_choice_index(item.question)
+        choices, given = question.choices, _get_current_choice_index(question)
 
         def near(position: int) -> int:
             return abs(position - given)
