@@ -128,8 +128,7 @@ class AnswerApplier:
         for on_edit in (None, plain):
             restored = same.apply(design, on_edit)
             if restored is not None and answer.holds_in(restored):
-                if _get_need(design) != _get_need(same.after):
-                    restored = self._adjust_node_counts(design, restored, answer.decision)
+                restored = self._refit(design, restored, answer, same)
                 if not self._adds_errors(restored, plain, same.before):
                     return restored
         return None
@@ -142,7 +141,7 @@ class AnswerApplier:
         if original is None:
             return None
         try:
-            result = self._apply_forward(original, answer)
+            result = self._refit(design, self._apply_forward(original, answer), answer, first)
         except AdvisorError:
             return None
         # The option's label has told the user which tool to expect.
@@ -151,6 +150,12 @@ class AnswerApplier:
         if design != first.after and self._adds_errors(result, plain):
             return None
         return result
+
+    def _refit(self, design: Design, result: Design, answer: Answer, undone: Withdrawal) -> Design:
+        """Adjust the restored node counts if the workload or the nodes were edited since."""
+        if _get_sizing_inputs(design) == _get_sizing_inputs(undone.after):
+            return result
+        return self._adjust_node_counts(design, result, answer.decision)
 
     def _adds_errors(self, design: Design, *others: Design) -> bool:
         return bool(self._list_errors(design).difference(*map(self._list_errors, others)))
@@ -249,5 +254,6 @@ def _get_platform(design: Design) -> tuple[str, bool]:
     return design.provisioner.tool, design.control_plane.managed
 
 
-def _get_need(design: Design) -> tuple[object, ...]:
-    return design.workload, design.goals
+def _get_sizing_inputs(design: Design) -> tuple[object, ...]:
+    goals = design.goals.model_dump(exclude={"monthly_budget_usd"})
+    return design.workload, goals, design.nodes, design.placement.zones

@@ -145,6 +145,16 @@ def test_nodes_follow_the_workload_until_their_number_is_set():
     assert session.resize_offer is None
 
 
+@pytest.mark.parametrize("vcpus", [20, 21])
+def test_going_back_to_a_workload_sizes_the_instance_type_chosen_since(vcpus):
+    session, direct = open_session("eks-standard"), open_session("eks-standard")
+    answer(session, "cpu-requests", 80)
+    for path in (session, direct):
+        answer(path, "pool-types", ["m6a.4xlarge"])
+        answer(path, "cpu-requests", vcpus)
+    assert session.design == direct.design
+
+
 def test_a_stored_design_only_offers_to_resize():
     session = open_session("eks-standard", stored=True)
     assert session.resize_offer is None
