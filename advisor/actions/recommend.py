@@ -100,10 +100,10 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
             except AdvisorError as error:
                 failed.append((answer, error))
         if len(failed) == len(pending):
-            answer, error = failed[0]
+            answer, cause = failed[0]
             raise AdvisorError(
-                f"Cannot set {printable(answer.key)}={printable(answer.text)}. {_explain(error)}",
-                hint=error.hint,
+                f"Cannot set {printable(answer.key)}={printable(answer.text)}. {_explain(cause)}",
+                hint=cause.hint,
             )
         pending = [answer for answer, _ in failed]
 

@@ -107,7 +107,8 @@ class Choice(NamedTuple):
 
 def choose(candidates: Sequence[Candidate], tests: Iterable[Test]) -> Choice:
     """Apply the tests in order. ``best`` keeps the order of ``candidates``."""
-    remaining, failed = list(candidates), {}
+    remaining = list(candidates)
+    failed: dict[Candidate, Test] = {}
     for test in tests:
         if len(remaining) == 1:
             break

@@ -31,7 +31,7 @@ def adjust_node_counts(
     needed_before = _index_groups(resize_node_groups(before, catalog, keep=keep))
     groups_before = _index_groups(before)
     sets_counts = decision.step is Step.WHAT_FOR or decision.id == "pool-types"
-    changes = {}
+    changes: dict[str, int] = {}
     for index, (group, need) in enumerate(zip(after.nodes.pools, needed.nodes.pools, strict=True)):
         old, old_need = groups_before.get(group.name), needed_before.get(group.name)
         if old is None or old_need is None:

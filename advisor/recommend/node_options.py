@@ -37,7 +37,7 @@ _SELF_SELECTING: Final = {PoolKind.KARPENTER: "Karpenter", PoolKind.AUTO_MODE: "
 
 class _Size(NamedTuple):
     usd_hour: Decimal
-    count: int
+    nodes: int
     types: tuple[str, ...]
 
 
@@ -50,7 +50,7 @@ def list_instance_type_options(
     if not explain_fixed_instance_types(group, catalog):
         sizes = _list_sizes(design, group, catalog, keep)
         # The cheapest sizes tend to be a few large nodes, which production should avoid.
-        several = [size for size in sizes if size.count >= _SEVERAL_NODES]
+        several = [size for size in sizes if size.nodes >= _SEVERAL_NODES]
         ranked = dict.fromkeys([*sizes[:_CHEAPEST_LISTED], *several, *sizes])
         others = [size for size in ranked if size.types[0] != group.instance_types[0]]
         lists += [size.types for size in sorted(others[:_MOST_LISTED])]

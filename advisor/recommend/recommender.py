@@ -243,6 +243,7 @@ class Recommender:
         One answer can change the recommendation for another, so this takes several rounds.
         """
         applied: list[Departure] = []
+        skipped: list[Departure] = []
         for _ in range(_MOST_ROUNDS):
             start, skipped = design, []
             questions = _list_architecture_questions(design)
