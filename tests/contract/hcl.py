@@ -1,6 +1,7 @@
 """Evaluates the literals, variables and ``for_each`` keys of an exported Terraform module."""
 
 import json
+import re
 
 import tree_sitter_hcl
 from tree_sitter import Language, Parser
@@ -78,17 +79,25 @@ class Module(Block):
                 return self.read(block, name)
         return self.list_keys(self.select("resource", scope, name)[0])
 
+    def _insert_variables(self, text):
+        return re.sub(r"\$\{(\w+)\.(\w+)\}", lambda m: self._resolve(m[1], m[2], None), text)
+
     def _evaluate_term(self, node, key):
         match node.type:
             case "literal_value":
                 return json.loads(node.text)
+            case "template_expr":
+                return self._insert_variables(json.loads(node.text))
             case "collection_value":
                 return self._evaluate_term(node.named_children[0], key)
             case "tuple":
                 return [self.evaluate(item, key) for item in _children(node, "expression")]
             case "object":
                 pairs = (_children(item, "expression") for item in _children(node, "object_elem"))
-                return {k.text.decode().strip('"'): self.evaluate(v, key) for k, v in pairs}
+                return {
+                    self._insert_variables(k.text.decode().strip('"')): self.evaluate(v, key)
+                    for k, v in pairs
+                }
             case "function_call" if node.text.startswith(b"toset("):
                 (arguments,) = _children(node, "function_arguments")
                 return set(self.evaluate(arguments.named_children[0], key))
