@@ -35,7 +35,7 @@ def test_only_the_kubernetes_repository_changes(run, tmp_path, name):
     folder = tmp_path / "sources"
     folder.mkdir()
     (folder / name).write_text(sources)
-    command = plan_stages(run, "stacked")[0][1][0].removeprefix("sudo ")
+    command = plan_stages(run, "stacked")[1][1][0].removeprefix("sudo ")
     subprocess.run(
         ["bash", "-c", command.replace("/etc/apt/sources.list.d", str(folder))], check=True
     )
@@ -46,20 +46,21 @@ def test_only_the_kubernetes_repository_changes(run, tmp_path, name):
 def test_instances_are_replaced_after_the_stack_update(run, tmp_path, topology):
     stages = plan_stages(run, topology)
     etcd = ["workstation-for-each-etcd-instance"] * (topology == "dedicated")
-    assert [where for where, _ in stages][2:] == [
+    assert [where for where, _ in stages][3:] == [
         *("control-plane-nodes", "workstation", *etcd),
         *("workstation-for-each-worker-node", "workstation"),
     ]
     # On the nodes, only root has a kubeconfig, and workers have none.
-    for command in (line for line in stages[2][1] if "kubectl drain" in line):
-        assert command.startswith("sudo ")
-        assert command.endswith("--kubeconfig /etc/kubernetes/admin.conf")
+    (drain,) = [line for line in stages[3][1] if "kubectl drain" in line]
+    assert drain.startswith("sudo ")
+    assert drain.endswith("--kubeconfig /etc/kubernetes/admin.conf")
 
     folder = ExportedFolder(
         tmp_path, "cloudformation", read_design(DESIGN % topology, "design.yaml")
     )
     folder.toolbox.tools["kubectl"] = lambda call: "aws:///eu-central-1a/i-0123"
-    commands = [line for _, lines in stages[3:] for line in lines if not line.startswith("k8s-")]
+    commands = [line for _, lines in stages[4:] for line in lines if not line.startswith("k8s-")]
+    commands += stages[0][1]
     variables = {"FOLDER": str(folder.path), "BUCKET": "b", "NODE": "n", "INSTANCE": "i-0456"}
     result = folder.run_shell("\n".join(commands), **variables)
     assert result.code == 0, result.output

@@ -27,6 +27,7 @@ from advisor.model import paths
 from advisor.model.design import Design
 from tests.conformance.sample_sizes import sample_size
 from tests.support.go_oracles import KUBEADM_VERSION, build_oracle
+from tests.support.programs import require_program
 from tests.unit.random_designs import designs as any_designs
 
 CATALOG = bundled()
@@ -153,6 +154,18 @@ def test_kubernetes_accepts_every_file(name: str, verdicts: Verdicts) -> None:
     assert found
     refused = {file: line for file, line in found.items() if line["verdict"] != "accept"}
     assert refused == {}
+
+
+@pytest.mark.needs("kubeadm")
+@pytest.mark.parametrize("name", ["ha-kops", "dedicated-etcd"])
+def test_an_older_kubeadm_accepts_its_own_version_unchanged(name: str, tmp_path: Path) -> None:
+    """The oracle is kubeadm 1.36, for which ``filled_in`` rewrites older versions."""
+    preset, changes = DESIGNS[name]
+    design = paths.replace(presets.load(preset), {**changes, "kubernetes.version": "1.34"})
+    file = tmp_path / "kubeadm.yaml"
+    file.write_text(exporters.export("kubeadm", design, CATALOG).text)
+    command = [require_program("kubeadm"), "config", "images", "list", "--config", file]
+    assert "/kube-apiserver:v1.34." in subprocess.check_output(command, text=True)
 
 
 BAD = {

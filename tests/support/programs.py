@@ -29,6 +29,7 @@ INSTALL_COMMANDS: Final = {
     **dict.fromkeys(_KUBERNETES_PROGRAMS, "make kubernetes"),
     "checkov": "make checkov",
     "chromium": "apt-get install chromium",
+    "envsubst": "apt-get install gettext-base",
     "git": "apt-get install git",
     "go": "make oracles",
     "jq": "apt-get install jq",

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC
 from advisor.formats.stack_template import to_stack_name
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import EtcdTopology
@@ -40,7 +41,16 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
     def _has_external_etcd(self) -> bool:
         return self.deployment.design.etcd.topology == EtcdTopology.DEDICATED
 
+    def _quote_stack_name(self) -> str:
+        return quote_shell_word(to_stack_name(self.deployment.design.name))
+
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        # Older stacks keep their CAs elsewhere, so replaced instances would never start.
+        yield UpgradeCommand(
+            f"aws cloudformation describe-stack-resource --stack-name {self._quote_stack_name()} "
+            f"--logical-resource-id {ALARM_TOPIC}{self.deployment.aws_options}",
+            "fails for a stack from an older export, which cannot be updated",
+        )
         yield from self.build_control_plane_commands(change)
         yield from self._build_stack_update(change)
         if self._has_external_etcd():
@@ -54,7 +64,7 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
         design = f'"${{DESIGN:?set DESIGN to the design, at Kubernetes {change.step.rung.end}}}"'
         yield UpgradeCommand(f"k8s-advisor export cloudformation {design} -o {folder}")
         yield UpgradeCommand(
-            f"aws cloudformation deploy --stack-name {quote_shell_word(to_stack_name(name))} "
+            f"aws cloudformation deploy --stack-name {self._quote_stack_name()} "
             f'--template-file "$FOLDER"/{quote_shell_word(name)}.yaml '
             f'--s3-bucket "${{BUCKET:?set BUCKET to an S3 bucket for the template}}" '
             f"--capabilities CAPABILITY_NAMED_IAM{self.deployment.aws_options}",

@@ -50,6 +50,7 @@ for name in null urandom; do
 done
 mount --rbind "$NODE/root/dev" /dev
 mount -t sysfs sysfs /sys
+hostname "$NAME"
 """
 
 
@@ -83,13 +84,13 @@ class Node:
         self._account, self._number = account, number
         self._describe()
         self._create_disks()
-        enter = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
-        variables = {"NODE": str(self.folder), "VOLUME": str(self.volume)}
+        enter = ["unshare", "--net", "--uts", "--pid", "--fork", "--kill-child", "--mount-proc"]
+        variables = {"NODE": str(self.folder), "VOLUME": str(self.volume), "NAME": self.name}
         self._holder = _start_holder([*account.enter, *enter], _MOUNTS, variables)
         namespaces = f"/proc/{self._holder.pid}/ns"
         self.enter = [
             *("nsenter", "--preserve-credentials", f"--user={namespaces}/user"),
-            *(f"--net={namespaces}/net", f"--mount={namespaces}/mnt"),
+            *(f"--net={namespaces}/net", f"--mount={namespaces}/mnt", f"--uts={namespaces}/uts"),
             *(f"--pid={namespaces}/pid_for_children", "env", "-i", f"PATH={self.folder}/bin"),
             *(f"NODE={self.folder}", f"ACCOUNT={account.folder}", "HOME=/run", "GOGC=400"),
             f"BASH_ENV={account.folder}/bashrc",
@@ -168,6 +169,14 @@ class Node:
             f"ip address add {self._primary_address}/{prefix} dev eth0 && "
             f"ip route add default via {gateway} metric 100 && "
             "echo 1 >/proc/sys/net/ipv4/conf/all/arp_notify"
+        )
+
+    def use_fixed_address_only(self) -> None:
+        """Make the member's fixed address the primary one, as on an instance that a user starts."""
+        self.run(
+            f"ip address flush dev eth0 && "
+            f"ip address add {self.address}/{self._subnet.prefixlen} dev eth0 && "
+            f"ip route add default via {self._subnet[1]}"
         )
 
     def attempt(self, command: str) -> subprocess.CompletedProcess[str]:
@@ -259,6 +268,8 @@ class Account:
             "ami/python3": _PYTHON,
             "installable/kubectl": require_program("kubectl"),
         }
+        if envsubst := shutil.which("envsubst"):  # only the kubeadm README needs it
+            links["ami/envsubst"] = envsubst
         for name, target in links.items():
             (self.folder / name).parent.mkdir(exist_ok=True)
             (self.folder / name).symlink_to(target)

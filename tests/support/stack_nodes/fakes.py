@@ -211,7 +211,7 @@ def kubeadm(arguments):
         # The second half gives up after a minute, which a busy host may need to start the API.
         first = "certs,kubeconfig,etcd,control-plane,kubelet-start"
         second = "upload-config,mark-control-plane,bootstrap-token,kubelet-finalize,addon"
-        if run_real("kubeadm", [*arguments, f"{skipped},{second},show-join-command"]):
+        if run_real("kubeadm", [*arguments, f"{skipped},{second},upload-certs,show-join-command"]):
             sys.exit(1)
         deadline = time.monotonic() + 240
         while not os.path.exists("/run/registered") and time.monotonic() < deadline:
