@@ -53,6 +53,8 @@ class TableRow(NamedTuple):
     """A longer text per design, if there is more to say than the cell."""
     irreversible: str = ""
     """Why the difference cannot be changed on a running cluster."""
+    path: str = ""
+    """The design field of a decision."""
 
 
 def split_verdict(verdict: Verdict, names: Sequence[str]) -> tuple[str, str]:
@@ -141,6 +143,7 @@ def build_decision_rows(differences: Sequence[DecisionDifferenceRow]) -> list[Ta
                 Cell(printable(answer, _MAX_VALUE_LENGTH) or "-") for answer in difference.answers
             ),
             irreversible=difference.one_way,
+            path=difference.path,
         )
         for difference in sorted(differences, key=_rank_difference)
     ]

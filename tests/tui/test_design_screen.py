@@ -337,8 +337,9 @@ async def test_enter_leads_from_the_first_question_to_the_export(wizard: Wizard)
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.PLATFORM, "gitops")
         await pilot.press("end", "up", "enter")
-        assert shown(app).look.step is Step.REVIEW, "past the offer to show more questions"
-        await pilot.press("]")
+        assert shown(app).look.view == "review", "past the offer to show more questions"
+        await until(pilot, lambda text: "Continue to Export" in text)
+        await pilot.press("enter")
         assert shown(app).look.view == "export"
         await pilot.press("escape")
         assert shown(app).look.view == "decide"

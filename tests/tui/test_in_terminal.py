@@ -22,15 +22,15 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
         shown.shows("Answer five questions")
         shown.press("n", "Enter")
-        shown.shows("Prices differ by up to a third")
+        shown.shows("Architecture")
         shown.press("e")
         shown.shows("Enter: write   y: copy")
         shown.press("w")
-        shown.shows("Export for kops")
+        shown.shows("Export for cloudformation")
         shown.press("Enter")
         shown.shows("Written:")
-    folder = tmp_path / "ha-kops-kops"
-    assert "kind: Cluster" in (folder / "ha-kops.yaml").read_text(encoding="utf-8")
+    folder = tmp_path / "eks-standard-cloudformation"
+    assert "AWS::EKS::Cluster" in (folder / "eks-standard.yaml").read_text(encoding="utf-8")
     assert "./preflight.sh" in (folder / "README.md").read_text(encoding="utf-8")
 
 

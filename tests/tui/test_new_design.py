@@ -130,7 +130,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
 async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("n", then="What do you need?")
+        await user.press("plus", then="What do you need?")
         await user.press("down down 9 x 0 down down right")
         screen = await user.wait_for("No design fits your budget of $90.", without="Searching")
         assert "Closest" in screen

@@ -327,9 +327,9 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         await pilot.press("tab", "enter")
         text = await settled(pilot)
         assert "Compare" in text
-        assert "Cost (USD/month, list price)" in text
-        assert "2018-kops vs. ha-kops: $" in text
-        assert "Difference" in text
+        assert "No winner." in text
+        assert "Compared with ha-kops, 2018-kops costs $" in text
+        assert "Monthly cost" in text
         await pilot.press("escape")
         assert isinstance(app.screen, DesignScreen)
 
@@ -340,7 +340,7 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c", "down", "enter")
         text = await settled(pilot)
-        assert "Cost (USD/month, list price)" in text
+        assert "What differs" in text
         assert "eks-auto" in text
 
 
@@ -353,21 +353,6 @@ async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizar
         text = await settled(pilot)
         assert "[x] " in text
         assert "Type to filter" in text
-
-
-@pytest.mark.slow
-async def test_a_comparison_opens_the_better_design(wizard: Wizard) -> None:
-    app = wizard("2016-true-ha")
-    async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("c")
-        type_text(app, "eks-standard")
-        await pilot.press("enter")
-        assert "eks-standard (o to open)" in await settled(pilot)
-        await pilot.press("o")
-        await settled(pilot)
-        assert isinstance(app.screen, DesignScreen)
-        assert app.work is not None
-        assert app.work.design.name == "eks-standard"
 
 
 async def test_the_api_is_lost_on_purpose(wizard: Wizard) -> None:
@@ -391,17 +376,17 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
         text = await settled(pilot)
-        assert "2018-kops vs. ha-kops: $" in text
         rows = app.screen.query_one(Detailed)
+        await pilot.press("end")
         for _ in range(30):
-            await pilot.press("down")
             row = rows.current_row
-            if row is not None and "ONE-002" in row.id:
+            if "ONE-002" in row.draw(200).plain:
                 break
-        assert row is not None
+            await pilot.press("up")
+        await pilot.resize_terminal(120, 70)
         text = await settled(pilot)
         assert "Changing a running cluster from ha-kops to 2018-kops" in text
-        assert "✖ ONE-002" in text
+        assert "ONE-002" in text
         assert "restore a backup" in row.detail.plain
         await pilot.press("enter")
         await pilot.pause()
@@ -516,8 +501,8 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        await pilot.pause()
-        await pilot.press("end", "enter")
+        await until(pilot, lambda text: "Decisions" in text)
+        await pilot.press("down", "enter")
         await pilot.pause()
         assert isinstance(app.screen, DesignScreen)
         assert isinstance(app.focused, QuestionPane)

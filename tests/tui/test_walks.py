@@ -54,6 +54,10 @@ class User:
         await self.press("slash", then="Search questions")
         return await self.enter(query, then=then)
 
+    async def open(self, question, *, then):
+        self.app.screen.open_question(question)
+        return await self.press("", then=then)
+
     async def enter_subnets(self, *, then):
         for number in range(1, 7):
             await self.type(f"subnet-0123456789abcdef{number} 10.0.{number * 32}.0/19")
@@ -123,9 +127,9 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
     async with start("ha-kops") as user:
         await user.press("s", then="Save the design")
         await user.enter("prod-kops", then="prod-kops  saved")
-        await user.press("] ]", then="External (switches to kubeadm)")
+        await user.open("etcd-topology", then="External")
         await user.press("down enter", then="5 members")
-        await user.press("down enter", then="4/7  Network")
+        await user.press("down enter", then="NAT gateways")
         await user.press("S", then="Save the design")
         await user.enter("prod-ext", then="prod-ext  saved")
         await user.press("e", then="i: fill in 5 placeholders")
@@ -136,7 +140,7 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
         await user.enter_backup_bucket_and_git_url()
         written = await user.write_export(tmp_path / "out")
         await user.press("s c", then="Compare prod-ext with")
-        await user.enter("prod-kops", then="prod-kops vs. prod-ext")
+        await user.enter("prod-kops", then="Choose prod-kops.")
     assert "clusterName: prod-ext" in written
     first, second = (store.load(name).design for name in ("prod-kops", "prod-ext"))
     assert (first.name, first.etcd.topology, first.title) == ("prod-kops", "stacked", "")
@@ -147,23 +151,20 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
 @pytest.mark.slow
 async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_path):
     async with start("eks-standard") as user:
-        await user.press("]", then="2/7  Control plane")
-        await user.press("enter up enter", then="3/7  etcd")
-        await user.press("enter", then="4/7  Network")
-        await user.press("enter enter", then="Enter a VPC ID")
-        await user.enter(VPC, then="overlapping CIDRs")
-        await user.press("tab enter", then=f"Subnets of {VPC}")
+        await user.open("tool", then="Provisioning tool")
+        await user.press("up enter", then="· eksctl ·")
+        await user.open("vpc", then="Existing VPC ID")
+        await user.enter(VPC, then="VPC CIDR ·")
+        await user.press("enter enter", then=f"Subnets of {VPC}")
         await user.enter("subnet-0a", then="expected an ID and a CIDR")
-        await user.enter_subnets(then="6 listed")
+        await user.enter_subnets(then="CNI plugin")
         await user.press("] ]", then="Add a node group")
-        await user.press("down enter", then="pool-2, 2 of 2")
-        await user.press("enter", then="Names the node group")
-        await user.enter("gpu", then="gpu, 2 of 2")
-        await user.press("enter", then="Type to filter")
-        await user.enter("g5.x", then="The minimum size")
-        await user.press("tab tab enter", then="Pods select these nodes")
-        await user.enter("workload=gpu", then="Only pods that tolerate")
-        await user.press("enter", then="Only pods that tolerate")
+        await user.press("down enter", then="pool-2")
+        await user.enter("gpu", then="Instance types")
+        await user.press("right", then="Type to filter")
+        await user.enter("g5.x", then="Minimum")
+        await user.open("pool-labels", then="labels")
+        await user.enter("workload=gpu", then="taints")
         await user.enter("nvidia.com/gpu=true:NoSchedule", then="Karpenter")
         await user.press("e", then="i: fill in 5 placeholders")
         await user.press("i", then="Used as the file name")

@@ -64,8 +64,8 @@ class StartScreen(Screen[None]):
     AUTO_FOCUS = "#starts"
 
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("n", "new_design", "New design", id="start.new"),
-        Binding("p", "presets", "Presets", id="start.presets"),
+        Binding("plus", "new_design", "New design", key_display="+", id="start.questions"),
+        Binding("p,n", "presets", "Presets", id="start.new"),
         Binding("o", "app.open_file", "Open a file", id="start.file"),
         Binding("c", "app.compare", "Compare", id="start.compare"),
         Binding("x", "discard", "Discard", id="start.discard"),

@@ -69,7 +69,7 @@ class DifferenceTable(Detailed):
         def convert(row: TableRow) -> DetailRow:
             line = next(index for index, other in enumerate(table, start=1) if other is row)
             detail = _render_detail(row, self._names)
-            return DetailRow(f"row-{line}", lambda width: align(width)[line], detail)
+            return DetailRow(f"row-{line}", lambda width: align(width)[line], detail, row.path)
 
         rows = [convert(entry) if isinstance(entry, TableRow) else entry for entry in entries]
         self.show(lambda width: align(width)[0], rows)
@@ -132,10 +132,10 @@ def _build_finding_rows(
     if findings:
         yield build_heading_row(section, title)
     for index, finding in enumerate(findings):
-        yield build_finding_row(f"{section}-{index}", finding)
+        yield build_finding_row(f"{section}-{index}", finding, finding.path)
 
 
-def build_finding_row(row_id: str, finding: Finding, path: str = "") -> DetailRow:
+def build_finding_row(row_id: str, finding: Finding, path: str) -> DetailRow:
     """Build a row with a finding's title, and its message and remediation as details."""
     line = Content.assemble(
         render_severity_symbol(finding.severity), f" {finding.title} ", (finding.rule, MUTED)
