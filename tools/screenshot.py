@@ -62,8 +62,9 @@ _CHROMIUM_OPTIONS = (
 class ScreenshotSpec:
     """A screenshot of the wizard: the question to open, and the keys to press there."""
 
-    design: str
-    question: str
+    design: str | None
+    """None for the start screen."""
+    question: str = ""
     """The ID of a decision."""
     keys: tuple[str, ...] = ()
     size: tuple[int, int] = (120, 36)
@@ -71,6 +72,9 @@ class ScreenshotSpec:
 
 SCREENSHOTS = {
     "wizard": ScreenshotSpec("ha-kops", "control-plane-count", ("up",)),
+    "new-design": ScreenshotSpec(
+        None, keys=("enter", "enter", *"60", "enter", *"1500"), size=(120, 40)
+    ),
 }
 
 _TEXT = re.compile(r'x="([\d.]+)"( y="[\d.]+") textLength="([\d.]+)"([^>]*>)((?:&#160;)+)([^<]*)')
@@ -109,19 +113,25 @@ def build_wizard_options(folder: Path, design: str | None) -> WizardContext:
     )
 
 
+def _is_computing(app: AdvisorApp) -> bool:
+    """Return whether the screen still waits for previews or for a search."""
+    panes = app.screen.query(QuestionPane)
+    is_searching = bool(app.screen.query("SuggestionPane.-stale"))
+    return is_searching or any(not pane.state.previews.is_complete for pane in panes)
+
+
 async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
     """Run the wizard and return its screen as SVG."""
     app = AdvisorApp(build_wizard_options(folder, picture.design))
     async with app.run_test(size=picture.size) as pilot:
         await pilot.pause()
-        screen = app.screen
-        assert isinstance(screen, DesignScreen)
-        screen.open_question(picture.question)
-        pane = screen.query_one(QuestionPane)
+        if picture.question:
+            assert isinstance(app.screen, DesignScreen)
+            app.screen.open_question(picture.question)
         for key in ("", *picture.keys):
             await (pilot.press(key) if key else pilot.pause())
             async with asyncio.timeout(_TIMEOUT_SECONDS):
-                while app.crash is None and not pane.state.previews.is_complete:
+                while app.crash is None and _is_computing(app):
                     await pilot.pause(0.1)
         await pilot.pause(0.5)
         svg = app.export_screenshot(title="k8s-advisor")
