@@ -66,7 +66,7 @@ def list_own_problems(evaluation: Evaluation, others: Sequence[Evaluation]) -> l
 def list_trade_offs(before: Evaluation, after: Evaluation) -> list[TradeOff]:
     """List the differences in scenarios and operational overhead, the losses first."""
     trade_offs = []
-    for change in list_differences(before.scenarios, after.scenarios):
+    for change in filter(_is_known, list_differences(before.scenarios, after.scenarios)):
         name = name_failure(change.scenario)
         trade_offs.append(
             TradeOff(name, f"{name} ({describe_outcome(change.after)})", change.worse)
@@ -98,15 +98,20 @@ def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
 def describe_cost_and_scenario_change(before: Evaluation, after: Evaluation) -> str:
     """Return ``costs $188/month more (+9%) and does better in 1 failure scenario (AZ down)``."""
     changes = list_differences(before.scenarios, after.scenarios)
-    worse = [change for change in changes if change.worse]
-    better = [change for change in changes if not change.worse]
-    clauses = [
-        f"does {direction} in {_name_scenarios(group)}"
-        for direction, group in (("worse", worse), ("better", better))
-        if group
-    ]
+    known = [change for change in changes if _is_known(change)]
+    groups = {
+        "does worse": [change for change in known if change.worse],
+        "does better": [change for change in known if not change.worse],
+        "may differ": [change for change in changes if not _is_known(change)],
+    }
+    clauses = [f"{verb} in {_name_scenarios(group)}" for verb, group in groups.items() if group]
     cost = describe_cost_change(before, after)
     return join_words([cost, *(clauses or ["has the same outcome in every failure scenario"])])
+
+
+def _is_known(change: ScenarioChange) -> bool:
+    """Return False if a missing value leaves it open which design does better."""
+    return Outcome.UNKNOWN not in (change.before.outcome, change.after.outcome)
 
 
 def _name_scenarios(changes: Sequence[ScenarioChange]) -> str:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -104,8 +103,9 @@ def test_the_comment_has_cost_findings_and_replacements(run: Run, repository: Pa
     assert done.code == 0
     assert done.out.startswith(revision.COMMENT_MARKER)
     assert "/month more" in done.out
-    assert "does better in" in done.out
-    assert re.search(r"\| AZ down \(required\) \| workloads down \| \w+", done.out)
+    assert "does better in 1 failure scenario (NAT gateway fails)" in done.out
+    assert "may differ in 1 failure scenario (AZ down)" in done.out, "its outcome is unknown now"
+    assert "| NAT gateway fails | workloads down | workloads degraded |" in done.out
     assert "min/yr" not in done.out
     assert "(requires a replacement node group)" in done.out
     resolved = done.out.partition("**Resolved findings**")[2]

@@ -162,7 +162,7 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
         await user.type("no/such/folder")
         await user.press("enter", then="Cannot find no/such/folder")
         await user.type("")
-        await user.press("ctrl+o", then="Largest pod")
+        assert "Designs" in await user.press("ctrl+o", then="Largest pod")
         await user.type("My Shop")
         await user.press("ctrl+o", then="✖ Name:", without="Largest pod")
         await user.press("enter enter", then="Largest pod")

@@ -38,7 +38,7 @@ class User:
     async def press(self, keys, *, then):
         await self.pilot.press(*keys.split())
         screen = await until(self.pilot, lambda text: then in text)
-        assert then in screen
+        assert then in screen, screen
         return screen
 
     async def type(self, text):
@@ -129,7 +129,7 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
         await user.enter("prod-kops", then="prod-kops  saved")
         await user.open("etcd-topology", then="External")
         await user.press("down enter", then="5 members")
-        await user.press("down enter", then="NAT gateways")
+        await user.press("down enter", then="not saved")
         await user.press("S", then="Save the design")
         await user.enter("prod-ext", then="prod-ext  saved")
         await user.press("e", then="i: fill in 5 placeholders")
@@ -152,7 +152,8 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
 async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_path):
     async with start("eks-standard") as user:
         await user.open("tool", then="Provisioning tool")
-        await user.press("up enter", then="· eksctl ·")
+        await user.press("up enter", then="not saved")
+        assert user.design.provisioner.tool == "eksctl"
         await user.open("vpc", then="Existing VPC ID")
         await user.enter(VPC, then="VPC CIDR ·")
         await user.press("enter enter", then=f"Subnets of {VPC}")
