@@ -30,6 +30,8 @@ if TYPE_CHECKING:
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
+_FIRST_PAINT_SECONDS: Final = 0.15
+"""The list is drawn before its departures are computed."""
 _REST_SECONDS: Final = 0.01
 """The pause between two questions while departures are computed, in which keys are handled."""
 
@@ -65,7 +67,8 @@ class ReviewView(Horizontal):
         contents = self._build_contents(evaluation)
         self._list.show_contents(contents)
         advice = self._work.session.recommender.iter_advice(self._work.design)
-        self.app.set_timer(_REST_SECONDS, partial(self._advise_next, evaluation, contents, advice))
+        start = partial(self._advise_next, evaluation, contents, advice)
+        self.app.set_timer(_FIRST_PAINT_SECONDS, start)
 
     def _advise_next(
         self, evaluation: Evaluation, contents: ReviewContents, advice: Iterator[Advice]

@@ -31,8 +31,8 @@ class SuggestionList(ReadingList):
     """The rows of the table."""
 
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("enter", "choose(False)", "Go through its decisions", id="propose.open"),
-        Binding("e", "choose(True)", "Review and export", id="propose.export"),
+        Binding("enter", "choose(False)", "Decisions", id="propose.open"),
+        Binding("e", "choose(True)", "Skip to export", id="propose.export"),
     ]
 
     def action_choose(self, skip_to_review: bool) -> None:
