@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, Final
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.containers import Horizontal, Vertical
-from textual.content import Content
 
 from advisor.tui import messages
 from advisor.tui.decision.frame import render_key_hints, render_question_title
@@ -187,7 +186,9 @@ class DecideView(Vertical):
         shown = row.evaluation if row and row.evaluation and not row.is_current else current
         self.picture.preview(current, shown, label, self.look.step)
         self._summary.show(shown)
-        self._summary.border_subtitle = Content("" if shown is current else "preview")
+        title = "Requirements" if shown is current else "Requirements (preview)"
+        if self._summary.border_title != title:  # setting it repaints the whole pane
+            self._summary.border_title = title
         if self.look.view == DECIDE:
             self.summary_bar.show(shown, self.look.change if shown is current else "")
 

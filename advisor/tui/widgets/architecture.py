@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 from textual.geometry import Size
-from textual.widget import Widget
 
 from advisor.report.architecture import Architecture, describe_architecture
 from advisor.tui.picture import Picture, build_picture, render_picture
+from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
@@ -18,15 +18,14 @@ MAX_NODE_GROUPS: Final = 4
 """Further node groups share a row."""
 
 
-class ArchitecturePicture(Widget):
+class ArchitecturePicture(LinesWidget):
     """Components as rows, AZs as columns and costs at the right.
 
     With ``height: auto`` it shows the main components. With any other height, it adds or drops
     details to fit.
     """
 
-    ALLOW_SELECT = False
-    DEFAULT_CSS = "ArchitecturePicture { height: auto; width: 1fr; text-wrap: nowrap; }"
+    DEFAULT_CSS = "ArchitecturePicture { height: auto; width: 1fr; }"
 
     def __init__(self, *, id: str | None = None, classes: str | None = None) -> None:  # noqa: A002
         super().__init__(id=id, classes=classes)
@@ -46,7 +45,9 @@ class ArchitecturePicture(Widget):
         picture = build_picture(architecture, baseline)._replace(subject=subject)
         if picture != self._picture:
             self._picture = picture
-            self.refresh(layout=self._has_auto_height)
+            self.redraw()
+            if self._has_auto_height:
+                self.refresh(layout=True)
 
     @property
     def _has_auto_height(self) -> bool:
@@ -56,10 +57,9 @@ class ArchitecturePicture(Widget):
         """Return the number of lines of the main components."""
         return len(render_picture(self._picture, width)) if self._picture else 0
 
-    def render(self) -> Content:
-        """Render the picture for the current size."""
+    def lay_out(self, size: Size) -> list[Content]:
+        """Return the lines of the picture."""
         if self._picture is None:
-            return Content()
-        width, height = self.size
-        lines = render_picture(self._picture, width, None if self._has_auto_height else height)
-        return Content("\n").join(lines)
+            return []
+        height = None if self._has_auto_height else size.height
+        return render_picture(self._picture, size.width, height)

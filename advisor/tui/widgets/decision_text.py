@@ -5,20 +5,19 @@ from __future__ import annotations
 from textual import events
 from textual.content import Content
 from textual.geometry import Size
-from textual.widget import Widget
 
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.messages import OptionClicked
 from advisor.tui.questions import WizardQuestion
+from advisor.tui.widgets.lines import LinesWidget
 
 
-class DecisionText(Widget):
+class DecisionText(LinesWidget):
     """Draws a question in as many lines as it needs, up to ``max_lines``."""
 
-    ALLOW_SELECT = False
-    DEFAULT_CSS = "DecisionText { height: auto; text-wrap: nowrap; }"
+    DEFAULT_CSS = "DecisionText { height: auto; }"
 
     def __init__(self) -> None:
         super().__init__()
@@ -37,9 +36,11 @@ class DecisionText(Widget):
         self._drawn = None
         # Only a height change needs a new layout of the screen. Otherwise, a repaint is enough.
         width, height = self.size if self.outer_size else (0, 0)
-        self.refresh(layout=not width or len(self._list_lines(width)) != height)
+        self.redraw()
+        if not width or len(self._list_table_lines(width)) != height:
+            self.refresh(layout=True)
 
-    def _list_lines(self, width: int) -> list[TableLine]:
+    def _list_table_lines(self, width: int) -> list[TableLine]:
         if self._question is None:
             return []
         if self._fitted is None or self._fitted[0] != width:
@@ -51,14 +52,14 @@ class DecisionText(Widget):
 
     def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
         """Return the number of lines."""
-        return len(self._list_lines(width))
+        return len(self._list_table_lines(width))
 
-    def render(self) -> Content:
-        """Render the lines for the current width."""
-        return Content("\n").join(line.text for line in self._list_lines(self.size.width))
+    def lay_out(self, size: Size) -> list[Content]:
+        """Return the lines for the width."""
+        return [line.text for line in self._list_table_lines(size.width)]
 
     def on_click(self, event: events.Click) -> None:
         """Report the clicked option."""
-        offset, lines = event.get_content_offset(self), self._list_lines(self.size.width)
+        offset, lines = event.get_content_offset(self), self._list_table_lines(self.size.width)
         if offset is not None and offset.y < len(lines):
             self.post_message(OptionClicked(lines[offset.y].option))

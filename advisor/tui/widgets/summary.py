@@ -5,19 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from textual.content import Content
+from textual.geometry import Size
 from textual.widget import Widget
 
 from advisor.tui.messages import ViewChosen
 from advisor.tui.summary import render_summary, render_summary_line
+from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
 
 
-class SummaryPane(Widget):
+class SummaryPane(LinesWidget):
     """The cost, the requirements, the failure scenarios and the findings, as far as they fit."""
-
-    ALLOW_SELECT = False
 
     def __init__(self, evaluation: Evaluation) -> None:
         super().__init__(id="requirements", classes="pane")
@@ -28,11 +28,11 @@ class SummaryPane(Widget):
         """Draw the figures of ``evaluation``."""
         if evaluation is not self._evaluation:
             self._evaluation = evaluation
-            self.refresh()
+            self.redraw()
 
-    def render(self) -> Content:
-        """Render the figures for the current size."""
-        return Content("\n").join(render_summary(self._evaluation, *self.size))
+    def lay_out(self, size: Size) -> list[Content]:
+        """Return the figures that fit."""
+        return render_summary(self._evaluation, *size)
 
     def on_click(self) -> None:
         """Open the Availability view, which explains the scenarios."""
