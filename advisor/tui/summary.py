@@ -12,7 +12,7 @@ from advisor.evaluate import Evaluation
 from advisor.recommend import Requirement, list_requirements
 from advisor.report.scenarios import name_failure
 from advisor.report.totals import format_without_commitment
-from advisor.scenarios import ScenarioId, ScenarioResult
+from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
 from advisor.tui.outcomes import render_outcome
 from advisor.tui.theme import (
     ERROR,
@@ -136,12 +136,16 @@ def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Cont
 
 
 def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator[Content]:
-    """Render every scenario if they fit, or else those with the worst outcomes."""
+    """Render every scenario if they fit, or else the required ones and the outages first."""
     results: list[ScenarioResult] = list(evaluation.scenarios)
     hidden = Content.styled(f"{len(results) - room} more (a)" if results[room:] else "", FAINT)
     yield align_right(Content.styled("What happens if", "bold"), hidden, width)
     if len(results) > room:
-        results = sorted(results, key=lambda result: -result.outcome.rank)[:room]
+        required = evaluation.scenarios.required
+        results.sort(
+            key=lambda result: (result not in required, result.outcome is not Outcome.DOWN)
+        )
+        del results[room:]
     outcomes = [render_outcome(result) for result in results]
     widest = max(outcome.cell_length for outcome in outcomes)
     for result, outcome in zip(results, outcomes, strict=True):

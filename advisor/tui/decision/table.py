@@ -195,12 +195,14 @@ class OptionTable:
         if position not in self._notes:
             choice, row = self._question.choices[position], self._previews.rows.get(position)
             notes = list_consequences(row, self._scenarios_in_notes) if row else []
-            # Another platform changes many small things, which its trade-off sums up better.
-            is_summed_up = choice.switch and not (row and has_grave_consequence(row))
-            if (not notes or is_summed_up) and choice.tradeoff and not choice.facts:
-                notes.insert(0, Content.styled(choice.tradeoff, MUTED))
+            tradeoff = Content.styled("" if choice.facts else choice.tradeoff, MUTED)
             if choice.switch:
-                notes.insert(0, Content(f"⇄ Switches to {choice.switch}"))
+                # Another platform changes many small things, which its trade-off sums up better.
+                summary = Content() if row and has_grave_consequence(row) else tradeoff
+                switch = Content(f"⇄ Switches to {choice.switch}")
+                notes.insert(0, switch + ". " + summary if summary else switch)
+            elif not notes and tradeoff:
+                notes = [tradeoff]
             if choice.chosen and self._question.assumed:
                 notes.insert(0, Content.styled("? Assumed, Enter to confirm", WARNING))
             self._notes[position] = notes

@@ -180,8 +180,9 @@ class _Layout:
         for name, change in sorted(self._picture.software, key=lambda s: s[1] is Change.NONE):
             sign, style = styles.get(change, ("", MUTED))
             names.append(Content.styled(f"{sign}{name}", style))
-        label = Content("In the cluster").truncate(self._label_width + 1, pad=True)
-        return label + Content.styled(" · ", FAINT).join(names)
+        label, software = Content("In the cluster  "), Content.styled(" · ", FAINT).join(names)
+        indent = min(self._label_width + 1, self._width - software.cell_length)
+        return label.pad_right(max(0, indent - len(label))) + software
 
     def _draw_totals(self, hidden: Sequence[Row]) -> Iterator[Content]:
         rows = self._picture.rows
