@@ -77,6 +77,7 @@ nav:
   - Methods:
       - Worked cost estimates: bills/README.md
       - node-groups.md
+      - methods/scenarios.md
       - methods/availability.md
       - Availability parameters: methods/availability-parameters.md
       - methods/placement.md

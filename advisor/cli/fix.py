@@ -54,7 +54,7 @@ def fix(
 ) -> int:
     """Apply the automatic fixes for the findings in DESIGN, highest severity first.
 
-    Each change is shown with its effect on cost, downtime and findings. A fix is skipped if it
+    Each change is shown with its effect on cost, scenarios and findings. A fix is skipped if it
     would add an error or reintroduce a resolved finding. These fixes are applied only if you select
     them with --rule: fixes for advice, fixes that raise the cost by more than 10%, and changes that
     cannot be made on a running cluster.
@@ -85,7 +85,7 @@ def fix(
 
 
 def _print_fixes(result: FixResult, *, to_stderr: bool) -> None:
-    from advisor.report import downtime, findings, repairs
+    from advisor.report import findings, repairs, scenarios
     from advisor.report.totals import format_monthly_total, format_total
 
     click.echo(repairs.repairs_text(result.repairs), nl=False, err=to_stderr)
@@ -97,7 +97,8 @@ def _print_fixes(result: FixResult, *, to_stderr: bool) -> None:
         total = format_monthly_total(result.evaluation.bill)
         maximum = format_total(result.bill_at_maximum())
         print_status(f"Cost: {total}; {maximum} with all node groups at maximum size.")
-        print_status(f"{downtime.format_labelled_headline(result.evaluation.availability)}.")
+        for required in result.evaluation.scenarios.required:
+            print_status(f"Required scenario {scenarios.describe_requirement(required)}.")
 
 
 def _save(result: FixResult, destination: str) -> None:

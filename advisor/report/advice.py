@@ -19,7 +19,6 @@ from advisor.model import paths
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
-from advisor.report import downtime
 from advisor.report.export import format_edit_risks
 from advisor.report.findings import finding_lines, format_position
 from advisor.report.repairs import (
@@ -96,7 +95,6 @@ def _summary_lines(advice: AdviceResult) -> Iterator[str]:
         number = sum(each.finding.severity is severity for each in advice.remaining_file_findings)
         left += f"; {format_count(number, severity.value)} remaining in the file" if number else ""
     yield (f"{capitalize_first(keys + summarize_fix_counts(advice.repairs))}{left}.")
-    yield from _downtime_lines(advice)
     if advice.edit_error is not None:
         yield (f"Cannot apply the changes to the file: {advice.edit_error.message}")
         if advice.edit_error.hint:
@@ -119,16 +117,6 @@ def describe_fixable_warnings(advice: AdviceResult) -> str:
     return (
         f"{format_count(count, 'warning has', 'warnings have')} an automatic fix" if count else ""
     )
-
-
-def _downtime_lines(advice: AdviceResult) -> Iterator[str]:
-    """Give the downtime headline before and after the fixes, if they change it."""
-    before = downtime.get_workload_minutes(advice.cluster.design_evaluation.availability)
-    change = sum(each.effect.serving_minutes for each in advice.repairs.made)
-    # Renamed keys can change the design before any fix, so the effects would not add up.
-    if before is not None and abs(change) >= downtime.SMALLEST_SHOWN and not advice.renamed_keys:
-        old, new = map(downtime.format_with_percent, (before, before + change))
-        yield f"{downtime.WORKLOAD_LABEL}: {old} -> {new}."
 
 
 def format_manual_steps(advice: AdviceResult, *, in_place: bool) -> Iterator[str]:

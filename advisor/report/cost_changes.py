@@ -12,9 +12,9 @@ from advisor.cost.lines import format_plain_number
 from advisor.cost.sensitivity import AssumptionSensitivity
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.report import downtime
 from advisor.report.findings import format_design_header
 from advisor.report.prices import label_price_kind
+from advisor.report.scenarios import describe_change
 from advisor.report.text import (
     DEFAULT_WIDTH,
     format_count,
@@ -31,6 +31,7 @@ from advisor.report.totals import (
     format_total,
     total_data,
 )
+from advisor.scenarios import list_differences
 
 _MARGIN: Final = "  "
 _MONTHS: Final = 12
@@ -50,10 +51,7 @@ def bill_change_text(
     lines += ["", *_summarize_cost_difference(change, before, after)]
     for note in describe_totals((before, after), (change.before, change.after)):
         lines += ["", *wrap_text(note)]
-    lines += _format_downtime_comparison(change, *evaluations)
-    for name, evaluation in zip((before, after), evaluations, strict=True):
-        if failover := downtime.describe_failover(evaluation):
-            lines += ["", *wrap_text(f"{name}: {failover}")]
+    lines += _format_scenario_differences(*evaluations)
     for category, (was, becomes) in change.by_category().items():
         sums = f"{format_usd(was)} -> {format_usd(becomes)}  {format_signed_usd(becomes - was)}"
         lines += ["", *format_title_with_amounts(str(category), sums)]
@@ -110,35 +108,13 @@ def _describe_item_change(item: CostItemChange) -> str:
     return f"{item.key.description} ({item.key.component}) {format_signed_usd(item.usd)}"
 
 
-def _format_downtime_comparison(
-    change: CostDiff, before: Evaluation, after: Evaluation
-) -> list[str]:
-    """Compare total workload and API downtime in the base case."""
-    lines = [""]
-    for label, was, becomes in (
-        (downtime.WORKLOAD_LABEL, before.availability.serving, after.availability.serving),
-        (downtime.API_LABEL, before.availability.api, after.availability.api),
-    ):
-        if not (was.applies and becomes.applies):
-            continue
-        old, new = was.estimate.base, becomes.estimate.base
-        figures = f"{downtime.format_with_percent(new)} in both designs"
-        if abs(new - old) >= downtime.SMALLEST_SHOWN:
-            figures = (
-                f"{downtime.format_with_percent(old)} -> {downtime.format_with_percent(new)}, "
-                f"{downtime.format_change(new - old)}"
-                f"{_format_cost_per_minute_avoided(change, old - new)}"
-            )
-        lines += wrap_text(f"{label}: {figures}.", hanging=_MARGIN)
-    return lines
-
-
-def _format_cost_per_minute_avoided(change: CostDiff, minutes_saved: float) -> str:
-    """Word the extra monthly cost per minute of yearly downtime avoided, if there is one."""
-    if change.usd <= 0 or minutes_saved <= 0:
-        return ""
-    each = change.usd / Decimal(str(round(minutes_saved, 3)))
-    return f" ({format_usd(each)}/month for each min/yr avoided)"
+def _format_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
+    """Say what the difference in cost buys or gives up."""
+    changes = list_differences(before.scenarios, after.scenarios)
+    if not changes:
+        return ["", *wrap_text("No failure scenario differs.")]
+    rows = (wrap_text(describe_change(change), _MARGIN, hanging=_MARGIN) for change in changes)
+    return ["", "Failure scenarios that differ", *(line for row in rows for line in row)]
 
 
 def _format_change_row(item: CostItemChange) -> tuple[str, str, str, str, str]:

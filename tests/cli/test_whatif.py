@@ -12,7 +12,9 @@ import pytest
 from botocore.session import get_session
 from botocore.validate import ParamValidator
 
+from advisor.scenarios import ScenarioId
 from tests.cli.conftest import Run
+from tests.support.manifests import container, deployment, write_manifests
 
 
 def lost(run: Run, *words: str) -> dict[str, Any]:
@@ -105,6 +107,71 @@ def test_what_cannot_be_lost_is_said(run: Run, words: tuple[str, ...], said: str
     done = run("whatif", "ha-kops", *words)
     assert done.code == 2
     assert said in done.err
+
+
+def test_unknown_scenario_lists_the_names(run: Run) -> None:
+    Path("goal.yaml").write_text(
+        "schema_version: 1\nname: goal\ngoals: {required_scenarios: [flood]}\n", encoding="utf-8"
+    )
+    for words in (("ha-kops", "--scenario", "flood"), ("goal.yaml",)):
+        done = run("whatif", *words)
+        assert done.code == 2
+        assert all(name in done.err for name in ScenarioId), done.err
+
+
+def test_the_table_prices_a_fix_only_where_something_fails(run: Run, monkeypatch) -> None:
+    monkeypatch.setenv("COLUMNS", "200")
+    rows = {line[:18].strip(): line for line in run("whatif", "dev").out.splitlines()}
+    assert re.search(r"no data +API down: .* three control plane nodes", rows["Control plane node"])
+    assert re.search(r"2 yr, 62 min +Degraded: .* a minimum of 4 nodes", rows["No launches"])
+    assert rows["Node"].endswith("Unaffected (10 min failover)")
+
+
+@pytest.mark.parametrize(
+    ("instance_type", "least", "desired", "settings"),
+    [
+        ("m6i.2xlarge", 6, 6, ""),
+        ("m6i.2xlarge", 4, 4, ""),
+        ("c6i.2xlarge", 6, 6, "workload: {memory_requests_gib: 45}"),
+        ("m6i.2xlarge", 3, 6, "autoscaling: {engine: none}"),
+    ],
+    ids=["spare nodes", "too little CPU", "too little memory", "no autoscaler"],
+)
+def test_all_commands_give_the_same_result(run, instance_type, least, desired, settings) -> None:
+    pool = {"name": "workers", "instance_types": [instance_type], "min": least, "desired": desired}
+    text = f"schema_version: 1\nname: d\nnodes: {json.dumps({'pools': [pool]})}\n{settings}\n"
+    Path("d.yaml").write_text(text, encoding="utf-8")
+    lines = run("whatif", "d.yaml", "--format", "json").out.splitlines()
+    scenarios = [json.loads(line)["scenario"] for line in lines]
+    availability = json.loads(run("availability", "d.yaml", "--format", "json").out)
+    assert availability["scenarios"] == scenarios
+    (zone,) = (each for each in scenarios if each["id"] == "zone")
+    failed = lost(run, "d.yaml", "--fail", "zone:a")
+    assert (failed["workloads"], failed["api"]) == (zone["workloads"], zone["api"])
+    assert zone["survived"] == (not failed["down"])
+    assert zone["survived"] == ("AZ-006" not in run("check", "d.yaml").out)
+    assert run("diagram", "d.yaml", "-o", "d.svg").code == 0
+    diagram = Path("d.svg").read_text(encoding="utf-8")
+    assert zone["survived"] == ("Single point of failure: " not in diagram)
+    assert f"In an AZ outage: {zone['outcome']}" in diagram
+
+
+def test_registries_are_read_from_the_manifests(run: Run) -> None:
+    pods = [container(image="quay.io/shop/cart:1"), container(image="redis:8", name="cache")]
+    write_manifests(Path("pods.yaml"), deployment("cart", 3, containers=pods))
+    found = lost(run, "eks-standard", "--load", "pods.yaml", "--incident", "2021-12-22")
+    assert found["workloads"]["cause"] == "moved pods of default/cart cannot pull from docker.io"
+
+
+def test_runbook_escapes_workload_names(run: Run) -> None:
+    name = "<img src=x onerror=alert(1)> [click](http://example.com)"
+    shapes = json.dumps([{"name": name, "volumes": 1}])
+    Path("d.yaml").write_text(
+        f"schema_version: 1\nname: d\nworkload: {{pods: 1, shapes: {shapes}}}\n", encoding="utf-8"
+    )
+    text = run("whatif", "d.yaml", "--fail", "zone:a", "--drill").out
+    assert "onerror" in text
+    assert not re.search(r"(?<!\\)<img|(?<!\\)\[click", text)
 
 
 # --- the rehearsal -----------------------------------------------------------------------------

@@ -92,7 +92,8 @@ def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: 
         f'"Seen every" is the time between incidents in one AZ or Region, and their median '
         f"duration. Source: AWS status history, {seen.period}. Prices are per month."
     )
-    example = max(results.missed or results, key=lambda result: result.outcome.rank).scenario.id
+    candidates = results.missed or [result for result, fix in fixes if fix] or results
+    example = max(candidates, key=lambda result: result.outcome.rank).scenario.id
     arguments = (*cluster.arguments, *cluster.load_arguments, "--scenario", example)
     return join_blocks(
         screen.wrap(_describe_requirements(printable(cluster.name), results), Style.BOLD),

@@ -41,7 +41,7 @@ def test_a_nat_gateway_in_every_zone_instead_of_one() -> None:
     assert (
         "largest change is in NAT and egress (+$83.22), mainly NAT gateway (nat) +$75.92." in answer
     )
-    assert "($16.93/month for each min/yr avoided)" in answer
+    assert "AZ down: down -> unaffected" in answer
     assert "~ nat: NAT gateway 1 -> 3 $37.96 -> $113.88 +$75.92" in shown
     assert "~ nat: public IPv4 address 1 -> 3 $3.65 -> $10.95 +$7.30" in shown
     # The traffic to the gateway in another zone is gone: that is what pays a part of it back.
@@ -70,7 +70,7 @@ def test_a_network_load_balancer_instead_of_a_classic_one() -> None:
     answer = " ".join(shown.split())
     assert "The largest change is in" not in answer, "there is one section only"
     assert "Largest changes: load balancer data processing (services) -$3.20;" in answer
-    assert "Workload downtime: 39 min/yr (99.993%) in both designs." in answer
+    assert "No failure scenario differs." in answer
     assert "[unverified]" not in shown, "list prices carry no mark"
 
 
@@ -81,7 +81,7 @@ def test_three_stacked_masters_or_three_and_five_members_of_etcd() -> None:
     assert "+ etcd: EBS gp2, 64 GiB 5 $38.10 +$38.10" in shown
     assert "~ etcd: EBS gp2, 20 GiB 3 -> 5" in shown or "20 GiB 6 -> 5" in shown
     assert "control-plane: m4.large" not in shown, "the masters stay as they are"
-    assert "Workload downtime: 48 min/yr (99.991%) in both designs." in " ".join(shown.split())
+    assert "No failure scenario differs." in " ".join(shown.split())
 
 
 def test_eks_instead_of_masters_of_ones_own() -> None:
