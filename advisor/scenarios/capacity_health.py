@@ -31,7 +31,9 @@ def check_capacity(
     """
     workers = cluster.workers
     healthy, lost = _count_ec2_nodes(losses)
-    is_lasting = growth_blocked or any(loss.lost and not loss.can_launch for loss in losses)
+    is_lasting = growth_blocked or any(
+        (loss.lost or loss.reclaimed) and not loss.can_launch for loss in losses
+    )
     is_lasting |= bool(failure.zones and lost)
     if all(loss.group.is_fargate for loss in losses):
         return _check_without_nodes(cluster, losses, growth_blocked=growth_blocked)

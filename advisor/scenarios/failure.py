@@ -100,7 +100,7 @@ def apply_failure(
             if pool == group.pool.name:
                 left[zone] = max(0, left[zone] - 1)
         # Spot nodes are interrupted at any time, and without launches nothing replaces them.
-        reclaimed = bool(group.spot) and (no_launches or SPOT in failure.names)
+        reclaimed = group.uses_spot and (no_launches or SPOT in failure.names)
         for zone, count in group.count_reclaimed().items() if reclaimed else ():
             left[zone] = max(0, left[zone] - count)
         can_launch = (

@@ -40,7 +40,7 @@ def list_standard_failures(scenario: ScenarioId, cluster: RunningCluster) -> lis
             used.update(server.zone for server in plane.api_servers if plane.has_load_balancer)
             zones = (zone for zone in _list_distinct_zones(cluster) if zone in used)
             return [Component(f"balancer-node:{zone}", zone) for zone in zones]
-    has_spot = any(group.spot for group in cluster.workers.groups)
+    has_spot = any(group.uses_spot for group in cluster.workers.groups)
     if scenario == ScenarioId.SPOT and not (has_spot or _has_spot_control_plane(cluster)):
         return []
     return [Component(_SERVICES[scenario], "")]
@@ -69,7 +69,7 @@ def explain_absence(scenario: ScenarioId, cluster: RunningCluster) -> Impact:
         case _:
             unknown = list_unknown_pool_fields(design, "spot_percent")
             field = cluster.workers.unknown_nodes or next(iter(unknown), "")
-            cause = "no Spot node is running"
+            cause = "the design uses no Spot Instances"
     return report_unknown(field) if field else Impact(Outcome.UNAFFECTED, cause)
 
 

@@ -47,6 +47,11 @@ class RunningGroup(NamedTuple):
         return self.pool.kind == PoolKind.FARGATE
 
     @property
+    def uses_spot(self) -> bool:
+        """Whether the group has Spot nodes, or launches them as it grows."""
+        return bool(self.pool.spot_percent) and not self.is_fargate
+
+    @property
     def is_diversified(self) -> bool:
         """Whether another instance type can replace reclaimed Spot nodes."""
         return len(set(self.pool.instance_types)) > 1

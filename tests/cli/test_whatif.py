@@ -153,7 +153,7 @@ def test_all_commands_give_the_same_result(run, instance_type, least, desired, s
     assert run("diagram", "d.yaml", "-o", "d.svg").code == 0
     diagram = Path("d.svg").read_text(encoding="utf-8")
     assert zone["survived"] == ("Single point of failure: " not in diagram)
-    assert f"In an AZ outage: {zone['outcome']}" in diagram
+    assert f"AZ outage: {zone['outcome'].capitalize()}" in diagram
 
 
 def test_registries_are_read_from_the_manifests(run: Run) -> None:
