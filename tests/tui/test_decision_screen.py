@@ -1,6 +1,8 @@
 """The decision screen as a user meets it: previews, the recommendation and typed answers."""
 
 import re
+import subprocess
+import sys
 
 import pytest
 from textual import events
@@ -124,3 +126,14 @@ async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
             app.post_message(events.Key(key, key if len(key) == 1 else None))
         text = await until(pilot, lambda text: "Recommended  3 nodes" in text)
         assert "Recommended  3 nodes" in text
+
+
+def test_the_first_paint_does_not_wait_for_networkx():
+    code = (
+        "import sys, advisor.tui.startup, advisor.tui.app, advisor.tui.screens.design\n"
+        "print({'networkx', 'advisor.formats.eksctl'} & set(sys.modules))"
+    )
+    result = subprocess.run(
+        [sys.executable, "-c", code], capture_output=True, text=True, check=True
+    )
+    assert result.stdout == "set()\n"

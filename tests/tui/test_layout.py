@@ -12,7 +12,10 @@ from hypothesis import strategies as st
 from advisor import cost, decisions, plan, presets
 from advisor.catalog import bundled
 from advisor.decisions import Step
+from advisor.formats import eksctl
+from advisor.model import paths
 from advisor.report.cost_estimate import count_stale_lines
+from advisor.rules import Findings, Severity
 from advisor.tui.answers import InvalidAnswerError, get_value_after_choice, parse_typed_answer
 from advisor.tui.field_lookup import locate_question
 from advisor.tui.node_groups import (
@@ -23,8 +26,11 @@ from advisor.tui.node_groups import (
 from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.start_items import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
+from advisor.tui.summary import render_price_basis
 from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
+from advisor.tui.widgets.finding_rows import build_finding_rows
+from tests.tui.conftest import finding
 
 CATALOG = bundled()
 DESIGNS = {name: presets.load(name) for name in presets.names()}
@@ -173,3 +179,25 @@ def test_a_path_leads_to_a_question(path: str, found: str | None) -> None:
 def test_ages(ago: timedelta, words: str) -> None:
     now = datetime(2026, 11, 22, 12, tzinfo=UTC)
     assert format_relative_time(now - ago, now) == words
+
+
+def test_a_long_rule_id_does_not_touch_its_title() -> None:
+    fired = (finding("EKSCTL-233", Severity.WARNING, "EBS CSI driver is missing", ""),)
+    row = next(row for row in build_finding_rows(Findings(fired, (), ())) if not row.heading)
+    assert row.draw(76).plain.startswith("▲ EKSCTL-233 EBS CSI driver")
+    assert row.draw(76).cell_length <= 76
+
+
+@pytest.mark.parametrize("preset", ["ha-kops", "dev"])
+def test_a_total_with_a_savings_plan_is_not_called_a_list_price(judge, preset: str) -> None:
+    evaluation = judge(DESIGNS[preset])
+    basis = render_price_basis(evaluation).plain
+    assert ("list price" in basis) == (not evaluation.bill.commitments)
+
+
+@pytest.mark.parametrize(("assumed", "has_step"), [({}, True), ({"upgrades": ""}, False)])
+def test_an_imported_eksctl_file_gets_no_kops_step(assumed, has_step: bool) -> None:
+    changes = {"upgrades.nodes": "rolling-update", "origin": {"tool": "eksctl", "assumed": assumed}}
+    design = paths.replace(DESIGNS["spot-saver"], changes)
+    notes = [field.note for field in eksctl.coverage(design, CATALOG)]
+    assert any("kops command" in note for note in notes) == has_step

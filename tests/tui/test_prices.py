@@ -33,7 +33,6 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[PriceListServer]:
 @pytest.fixture
 def app(wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AdvisorApp:
     monkeypatch.setenv("K8S_ADVISOR_HOME", str(tmp_path / "home"))
-    monkeypatch.setattr("advisor.tui.previews.AnswerPreviews.start", lambda *_: None)
     found = wizard("ha-kops")
 
     def reload() -> tuple[object, object]:

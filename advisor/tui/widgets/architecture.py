@@ -12,7 +12,7 @@ from advisor.tui.picture import Picture, build_picture, render_picture
 from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
+    from advisor.tui.displayed import Evaluation
 
 MAX_NODE_GROUPS: Final = 4
 """Further node groups share a row."""

@@ -24,7 +24,7 @@ from advisor.tui.theme import MUTED, WARNING
 from advisor.tui.widgets.detail_list import DetailRow, build_heading_row, pad_or_truncate
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
+    from advisor.tui.displayed import Evaluation
 
 _DOWNTIME_TITLES: Final = {
     "serving": WORKLOAD_LABEL,

@@ -14,7 +14,7 @@ from advisor.tui.theme import ERROR
 from advisor.tui.widgets.architecture import MAX_NODE_GROUPS, ArchitecturePicture
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
+    from advisor.tui.displayed import Evaluation
 
 _SUBJECTS: Final = {
     Step.CONTROL_PLANE: model.CONTROL_PLANE,

@@ -13,7 +13,7 @@ from advisor.tui.summary import render_summary, render_summary_line
 from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
+    from advisor.tui.displayed import Evaluation
 
 
 class SummaryPane(LinesWidget):

@@ -10,10 +10,10 @@ from textual.binding import Binding, BindingType
 from textual.containers import VerticalScroll
 from textual.content import Content
 
-from advisor.evaluate import Evaluation
 from advisor.report.architecture import Architecture, describe_architecture
 from advisor.report.scenarios import name_failure
 from advisor.scenarios import Outcome, ScenarioId
+from advisor.tui.displayed import Evaluation
 from advisor.tui.messages import LossFixWanted, LossWanted
 from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
 from advisor.tui.widgets.architecture import ArchitecturePicture
