@@ -10,7 +10,6 @@ from advisor.addons.cluster import ANSWER_FIELDS
 from advisor.addons.resolution import PLACEHOLDER
 from advisor.decisions.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
 from advisor.formats.deployment_model.description import Deployment
-from advisor.formats.eks.features import has_public_endpoint
 from advisor.formats.export_draft import has_dns_zone
 from advisor.formats.export_result import Placeholder
 from advisor.model.design import Design
@@ -77,7 +76,7 @@ def _lacks_client_cidr(design: Design) -> bool:
     """Return whether operators come from a network that the design does not name (CP-035)."""
     plane = design.control_plane
     is_remote = plane.private_path in (PrivatePath.VPN, PrivatePath.DIRECT_CONNECT)
-    is_private = plane.managed and not has_public_endpoint(design)
+    is_private = plane.managed and plane.endpoint.private and not plane.endpoint.public
     return is_private and is_remote and not design.network.peer_cidrs
 
 

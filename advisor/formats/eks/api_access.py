@@ -44,6 +44,8 @@ def list_vpc_cidrs(design: Design) -> tuple[str, ...]:
 def list_api_clients(design: Design) -> list[ApiClients]:
     """Return the networks other than the nodes that can reach the private endpoint."""
     network = design.network
+    # EC2 rejects a second rule for the same CIDR.
+    vpc_cidrs = tuple(cidr for cidr in list_vpc_cidrs(design) if cidr not in network.peer_cidrs)
     clients = [
         ApiClients(
             "peers",
@@ -61,7 +63,7 @@ def list_api_clients(design: Design) -> list[ApiClients]:
         ApiClients(
             "vpc",
             "control_plane.private_path",
-            () if has_public_endpoint(design) else list_vpc_cidrs(design),
+            () if has_public_endpoint(design) else vpc_cidrs,
             "Allows a bastion host, CI runner or VPN endpoint in the VPC to reach the API.",
         ),
     ]

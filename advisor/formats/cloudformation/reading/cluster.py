@@ -271,9 +271,8 @@ def _read_remote_and_peer_cidrs(case: TemplateImport) -> None:
     if found:
         case.read("network.remote_networks", found, listed)
     peers, place = [], None
-    vpcs = (
-        parse_cidr(each.get("CidrBlock")) for each in case.templates.find_by_type("AWS::EC2::VPC")
-    )
+    blocks = case.templates.find_by_type("AWS::EC2::VPC", "AWS::EC2::VPCCidrBlock")
+    vpcs = (parse_cidr(each.get("CidrBlock")) for each in blocks)
     own = [ip_network(each, strict=False) for each in vpcs if each]
     for rule in case.templates.find_by_type("AWS::EC2::SecurityGroupIngress"):
         group = rule.get("GroupId").reference

@@ -54,5 +54,12 @@ def test_a_connected_network_is_admitted_and_imported_without_the_vpc(target):
     assert imported.network.peer_cidrs == (OFFICE,)
 
 
+def test_a_cidr_gets_one_rule_if_it_is_also_listed_as_a_connected_network(target):
+    """The import of a cluster in an existing VPC cannot tell the VPC from other networks."""
+    with_both, with_vpc = (export_private(target, "bastion", peers).text for peers in ([VPC], []))
+    rule = r"extraCIDRs:\n(?: +- .*\n)+|AWS::EC2::SecurityGroupIngress|cluster_security_group_id\n"
+    assert re.findall(rule, with_both) == re.findall(rule, with_vpc) != []
+
+
 def test_a_public_endpoint_needs_no_rule(target):
     assert not list_admitted_cidrs(export(target, answer_preset("eks-standard"), bundled()))
