@@ -197,7 +197,7 @@ def test_a_total_with_a_savings_plan_is_not_called_a_list_price(judge, preset: s
 
 @pytest.mark.parametrize(("assumed", "has_step"), [({}, True), ({"upgrades": ""}, False)])
 def test_an_imported_eksctl_file_gets_no_kops_step(assumed, has_step: bool) -> None:
-    changes = {"upgrades.nodes": "rolling-update", "origin": {"tool": "eksctl", "assumed": assumed}}
-    design = paths.replace(DESIGNS["spot-saver"], changes)
+    design = paths.replace(DESIGNS["spot-saver"], {"upgrades.nodes": "rolling-update"})
+    design = paths.replace(design, {"origin": {"tool": "eksctl", "assumed": assumed}})
     notes = [field.note for field in eksctl.coverage(design, CATALOG)]
     assert any("kops command" in note for note in notes) == has_step

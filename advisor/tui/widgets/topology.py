@@ -51,9 +51,9 @@ def render_failure_impact(
         for key, scenario in _SCENARIO_KEYS.items():
             result = evaluation.scenarios[scenario]
             name = f" {name_failure(result.scenario):<25}"
-            outcome = render_outcome(result).truncate(18, pad=True)
+            verdict = render_outcome(result).truncate(18, pad=True)
             line = Content.assemble(
-                (key, "bold $text-primary"), name, outcome, (result.cause, _MUTED)
+                (key, "bold $text-primary"), name, verdict, (result.cause, _MUTED)
             )
             lines.append(line.truncate(width, ellipsis=True))
         keys = "Press a key to simulate the failure, again for the next one, or i for the API."
