@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from ipaddress import ip_network
+from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from advisor.actions.propose import build_requirements
@@ -15,9 +18,11 @@ from advisor.explore import SearchContext
 from advisor.explore.platforms import apply_decision
 from advisor.explore.proposals import DesignRequirements, Proposal, Proposals, propose
 from advisor.explore.requirements import NetworkAccess, PodRequests, complete_goals
+from advisor.model.design import Design
 from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.session import apply_changes
+from advisor.store.files import validate_design_name
 
 DEFAULT_NAME: Final = "my-cluster"
 
@@ -69,6 +74,42 @@ class Suggestions(NamedTuple):
     requirements: DesignRequirements
     proposals: Proposals
     designs: tuple[Suggestion, ...]
+
+
+def parse_manifest_path(text: str) -> str:
+    """Return an existing file or folder, or an empty string. Raises ``AdvisorError``."""
+    if not text:
+        return ""
+    try:
+        path = Path(text).expanduser()
+        path.stat()
+    except (OSError, RuntimeError, ValueError):
+        raise AdvisorError(f"Cannot find {text}. Enter a file or a folder.") from None
+    return str(path)
+
+
+def parse_name(text: str) -> str:
+    """Return a valid name for a design and its cluster. Raises ``AdvisorError``."""
+    validate_design_name(text)
+    return apply_changes(Design(name=DEFAULT_NAME), {"name": text}).name
+
+
+def parse_cidrs(text: str) -> tuple[str, ...]:
+    """Return the CIDRs in a list that commas or spaces separate. Raises ``AdvisorError``."""
+    try:
+        cidrs = [str(ip_network(word, strict=False)) for word in re.split(r"[,\s]+", text) if word]
+    except ValueError as problem:
+        raise AdvisorError(f"{problem}.") from None
+    if cidrs:
+        apply_changes(Design(name=DEFAULT_NAME), {"control_plane.endpoint.public_cidrs": cidrs})
+    return tuple(cidrs)
+
+
+def parse_vpc_id(text: str) -> str:
+    """Return a valid VPC ID, or an empty string. Raises ``AdvisorError``."""
+    if text:
+        apply_changes(Design(name=DEFAULT_NAME), {"network.vpc_id": text})
+    return text
 
 
 def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Suggestions:

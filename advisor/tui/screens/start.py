@@ -23,6 +23,7 @@ from advisor import __version__, presets
 from advisor.errors import AdvisorError
 from advisor.report.summary.screen import format_dollars
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
+from advisor.tui.screens.start_preview import StartPreview
 from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.start_items import (
     HEADINGS,
@@ -32,7 +33,6 @@ from advisor.tui.start_items import (
     summarize_unsaved_work,
 )
 from advisor.tui.widgets.footer import Footer
-from advisor.tui.widgets.start_preview import StartPreview
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext

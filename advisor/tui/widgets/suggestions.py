@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -13,7 +13,6 @@ from textual.message import Message
 from textual.widgets import OptionList, Static
 
 from advisor.actions.new_design import Suggestion, Suggestions
-from advisor.evaluate import Evaluation
 from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
 from advisor.report.proposals import describe_proposal_nodes
 from advisor.report.summary.screen import format_dollars
@@ -23,6 +22,9 @@ from advisor.tui.summary import render_summary_line
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.columns import Cells, align_columns
 from advisor.tui.widgets.detail_list import ReadingList
+
+if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
 
 _TRADE_OFFS: Final = "▲ worse, ✓ better"
 

@@ -1,0 +1,174 @@
+"""The questions and settings of a new design, as form rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Final
+
+from textual.suggester import Suggester
+
+from advisor import decisions
+from advisor.actions.new_design import (
+    DEFAULT_NAME,
+    parse_cidrs,
+    parse_manifest_path,
+    parse_name,
+    parse_vpc_id,
+)
+from advisor.explore.requirements import NetworkAccess
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
+from advisor.plan.resources import HOURS_PER_WEEK
+from advisor.scenarios import load_scenarios
+from advisor.tui.screens.file_picker import complete_common_prefix, list_path_completions
+from advisor.tui.widgets.form import ChoiceField, FormRow, ListField, NumberField, TextField
+
+_TOOLS: Final = (
+    Tool.EKSCTL,
+    Tool.CLOUDFORMATION,
+    Tool.TERRAFORM,
+    Tool.KOPS,
+    Tool.CAPA,
+    Tool.KUBEADM,
+)
+
+
+def build_question_rows(regions: Mapping[str, str], region: str) -> Iterator[FormRow]:
+    """Yield the five questions. Each field is named after its ``NewDesignAnswers`` attribute."""
+    yield FormRow(
+        "Environment",
+        "Production and staging must survive the loss of an Availability Zone (AZ). "
+        "Production also keeps backups in another Region.",
+        ChoiceField("environment", {value.capitalize(): value for value in Environment}),
+    )
+    manifests = TextField("manifests", parse_manifest_path, placeholder="path to manifests")
+    manifests.suggester = _PathSuggester(use_cache=False, case_sensitive=True)
+    yield FormRow(
+        "Size",
+        "How many pods run at once? To use real requests instead, press Tab and enter a file or "
+        "folder of manifests.",
+        NumberField("pods", 1, 150_000, value="100", whole=True),
+        "pods, or",
+        manifests,
+    )
+    yield FormRow(
+        "Budget",
+        "The most that the cluster may cost, in US dollars at list price. Leave it empty for no "
+        "limit.",
+        NumberField("budget_usd", 1, 10**9, placeholder="no limit", whole=True),
+        "USD per month",
+    )
+    yield FormRow(
+        "Region",
+        "Prices and instance types depend on the Region. Type its name or city to change it.",
+        ListField("region", regions, region),
+    )
+    yield FormRow(
+        "Network",
+        "Public: the API and ingress face the internet. Private: both are internal. Isolated: "
+        "also no internet egress.",
+        ChoiceField("network", {value.capitalize(): value for value in NetworkAccess}),
+    )
+
+
+def build_setting_rows() -> Iterator[FormRow]:
+    """Yield the settings whose defaults suit most users."""
+    tools = {decisions.label("provisioner.tool", tool): tool for tool in _TOOLS}
+    commitments = {decisions.label("control_plane.purchase", value): value for value in Purchase}
+    scenarios = {
+        scenario.title: scenario.id
+        for scenario in load_scenarios().values()
+        if scenario.id is not ScenarioId.ZONE
+    }
+    yield FormRow(
+        "Name",
+        "The name of the design and of its cluster.",
+        TextField("name", parse_name, DEFAULT_NAME),
+    )
+    yield FormRow(
+        "Tool",
+        "Show only designs that this tool can create.",
+        ListField("tool", {"Any": None, **tools}, None),
+    )
+    yield FormRow(
+        "Requests",
+        "The total CPU and memory requests of all pods. Manifests replace these totals.",
+        NumberField("vcpus", 0.01, 10**6, placeholder="estimate"),
+        "vCPUs",
+        NumberField("memory_gib", 0.01, 10**7, placeholder="estimate"),
+        "GiB",
+    )
+    yield FormRow(
+        "Largest pod",
+        "The requests of the largest pod, which must fit on one node.",
+        NumberField("largest_pod_vcpus", 0.01, 100_000, placeholder="average"),
+        "vCPUs",
+        NumberField("largest_pod_gib", 0.01, 100_000, placeholder="average"),
+        "GiB",
+    )
+    yield FormRow(
+        "Peak",
+        "The nodes are sized for the peak demand.",
+        NumberField("peak_factor", 1, 100, value="1.5"),
+        "times the requests",
+    )
+    yield FormRow(
+        "Running time",
+        "Worker nodes scale to zero for the rest of the week.",
+        NumberField("hours_per_week", 1, HOURS_PER_WEEK, value=str(HOURS_PER_WEEK), whole=True),
+        "hours per week",
+    )
+    yield FormRow(
+        "AZ failure",
+        "By default, a cluster must survive it unless it is for development or runs part-time.",
+        ChoiceField("survive_zone", {"Default": None, "Survive": True, "Accept outage": False}),
+    )
+    yield FormRow(
+        "Also survive",
+        "Another failure that must leave the workloads and the API unaffected.",
+        ListField("required_scenario", {"Nothing else": None, **scenarios}, None),
+    )
+    yield FormRow(
+        "Availability",
+        "The target is 99.9% by default, or 99% in development. It rules out designs that cannot "
+        "reach it.",
+        NumberField("availability_percent", 90, 99.9999, placeholder="default"),
+        "%",
+    )
+    yield FormRow(
+        "Spot",
+        "Spot Instances cost less, but AWS can reclaim them with two minutes' notice.",
+        ChoiceField("spot", {"Allowed": True, "Never": False}),
+    )
+    yield FormRow(
+        "CPU",
+        "Graviton instances cost less, but need container images built for arm64.",
+        ChoiceField("graviton", {"amd64": False, "arm64 (Graviton)": True}),
+    )
+    yield FormRow(
+        "Commitment",
+        "How you pay for the instances that are not Spot.",
+        ListField("commitment", commitments, Purchase.ON_DEMAND),
+    )
+    yield FormRow(
+        "Agent fee",
+        "License fees of monitoring or security agents, which favor fewer, larger nodes.",
+        NumberField("node_fee_usd", 0, 100_000, placeholder="none"),
+        "USD per node and month",
+    )
+    yield FormRow(
+        "API allowlist",
+        "The CIDRs that may reach a public API endpoint, separated by commas.",
+        TextField("api_allowlist", parse_cidrs, placeholder="office and CI CIDRs"),
+    )
+    yield FormRow(
+        "Existing VPC",
+        "The ID of a VPC to use. The Network step asks for its CIDR and subnets.",
+        TextField("vpc_id", parse_vpc_id, placeholder="create a new VPC"),
+    )
+
+
+class _PathSuggester(Suggester):
+    """Completes a path as far as it is unambiguous."""
+
+    async def get_suggestion(self, value: str) -> str | None:
+        return complete_common_prefix(value, list_path_completions(value))
