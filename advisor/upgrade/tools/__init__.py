@@ -10,7 +10,6 @@ from advisor.upgrade.tools.cloudformation import CloudFormationUpgrade
 from advisor.upgrade.tools.eksctl import EksctlUpgrade
 from advisor.upgrade.tools.kops import KopsUpgrade
 from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
-from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
 
 
 def select_tool_upgrade(deployment: Deployment) -> ToolUpgrade:
@@ -22,6 +21,8 @@ def select_tool_upgrade(deployment: Deployment) -> ToolUpgrade:
     if tool == Tool.CAPA:
         return ClusterApiUpgrade(deployment)
     if tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+        from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
+
         return SelfManagedStackUpgrade(deployment)
     if not design.control_plane.managed:
         return KopsUpgrade(deployment) if tool == Tool.KOPS else KubeadmUpgrade(deployment)
