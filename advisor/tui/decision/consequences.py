@@ -80,8 +80,9 @@ def _render_finding(finding: Finding) -> Content:
 
 def _render_scenario_change(change: ScenarioChange) -> Content:
     symbol, style = OUTCOME_SYMBOLS[change.after.outcome]
-    text = f"{symbol} {name_failure(change.scenario)}: {describe_outcome(change.after)}"
-    return Content.styled(text, style)
+    is_degraded = change.after.outcome is Outcome.DEGRADED  # too vague without its cause
+    result = change.after.cause if is_degraded else describe_outcome(change.after)
+    return Content.styled(f"{symbol} {name_failure(change.scenario)}: {result}", style)
 
 
 def sort_scenario_changes(

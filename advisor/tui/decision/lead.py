@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from textual.content import Content
@@ -38,7 +39,11 @@ def render_lead(
     )
     if question.choices:
         height = min(height, 2 if compact else 3)
-    why = Content.styled(question.why, MUTED)
+    # The first sentence says what is asked. Only a text needs the rest, which gives its format.
+    summary = (
+        re.split(r"(?<=[.?]) (?=[A-Z])", question.why)[0] if question.choices else question.why
+    )
+    why = Content.styled(summary, MUTED)
     lines = [*note, *wrap_text(why, width, min(4, height) - len(note))]
     if question.kind is QuestionKind.SUBNETS:
         subnets = [Content(subnet) for subnet in question.text.split(", ") if subnet]

@@ -20,9 +20,9 @@ _LABELS: Final = {
     model.INTERFACE_ENDPOINTS: "VPC endpoints",
 }
 _PLACES: Final = (
+    Area.MANAGED,
     SubnetRole.PUBLIC,
     Area.VPC_EGRESS,
-    Area.MANAGED,
     *(role for role in SubnetRole if role is not SubnetRole.PUBLIC),
     Area.OTHER_CLUSTER,
     Area.OTHER_BACKUPS,
