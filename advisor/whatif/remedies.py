@@ -70,7 +70,7 @@ def _iter_layout_remedies(design: Design, catalog: Catalog) -> Iterator[Remedy]:
         zones = zones[: max(_ZONES, len(set(design.placement.zones)))]
     spread = {"placement.zones": list(zones)} if set(zones) != set(design.placement.zones) else {}
     if len(worker_zones(design)) < min(_ZONES, len(zones)):
-        pinned = {
+        pinned: dict[str, Any] = {
             f"nodes.pools[{pool.name}].zones": [] for pool in design.nodes.pools if pool.zones
         }
         yield Remedy("three AZs" if len(zones) >= _ZONES else "two AZs", spread | pinned)

@@ -7,6 +7,7 @@ import re
 import subprocess
 from pathlib import Path
 from typing import Any
+from xml.etree.ElementTree import fromstring
 
 import pytest
 from botocore.session import get_session
@@ -151,7 +152,7 @@ def test_all_commands_give_the_same_result(run, instance_type, least, desired, s
     assert zone["survived"] == (not failed["down"])
     assert zone["survived"] == ("AZ-006" not in run("check", "d.yaml").out)
     assert run("diagram", "d.yaml", "-o", "d.svg").code == 0
-    diagram = Path("d.svg").read_text(encoding="utf-8")
+    diagram = " ".join(" ".join(fromstring(Path("d.svg").read_bytes()).itertext()).split())
     assert zone["survived"] == ("Single point of failure: " not in diagram)
     assert f"AZ outage: {zone['outcome'].capitalize()}" in diagram
 

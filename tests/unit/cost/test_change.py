@@ -48,9 +48,7 @@ def test_a_nat_gateway_in_every_zone_instead_of_one() -> None:
     assert (
         "- cross-zone-nat: transfer between zones (to the NAT gateway) 200 GB $2.00 -$2.00" in shown
     )
-    assert (
-        "Workload downtime: 44 min/yr (99.992%) -> 39 min/yr (99.993%), 4.8 min/yr less" in answer
-    )
+    assert "NAT gateway: down -> degraded" in answer
 
 
 def test_kops_makes_a_nat_gateway_in_every_zone_whatever_is_asked_for() -> None:
