@@ -35,7 +35,7 @@ type account struct {
 }
 
 var (
-	firstZone   = regexp.MustCompile(`(?m)^\s+(?:- )?zone: "?([a-z]+(?:-[a-z]+)+-\d+)[a-z]`)
+	firstZone   = regexp.MustCompile(`\bzone: "?([a-z]+(?:-[a-z]+)+-\d+)[a-z]`)
 	customImage = regexp.MustCompile(`(?m)^  image: "?(?:([\w.]+)/)?([\w./*-]+)"?$`)
 	// The names under which Amazon and Debian publish their AMIs.
 	publicParameter = regexp.MustCompile(`^/aws/service/(?:` +
