@@ -66,7 +66,8 @@ def describe_exported_addon(addon: ExportedAddon, start: str, end: str) -> Compo
     template = load_entries().templates.get(addon.name, {})
     kind = ComponentKind.CHART if "chart" in template else ComponentKind.ADDON
     releases = list(_walk_releases(template))
-    changes, installed, minor = [], addon.version, start
+    changes: list[str] = []
+    installed, minor = addon.version, start
     while parse_major_minor(minor) < parse_major_minor(end):
         minor = next_minor_version(minor)
         supporting = [version for version, span in releases if _is_within(minor, span)]

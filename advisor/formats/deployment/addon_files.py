@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from advisor.addons.addon import Addon, Chart, Installation
+from advisor.addons.addon import Addon, Chart
+from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.deployment_model.placeholders import mark_missing_answers
 from advisor.formats.export_folder import (
     COMMITTED_FOLDER,
@@ -62,24 +63,26 @@ def list_chart_arguments(chart: Chart) -> tuple[str, ...]:
     return chart.name, "--repo", chart.repository, "--version", chart.version
 
 
-def render_addon_files(installation: Installation) -> Iterator[ExportFile]:
+def render_addon_files(deployment: Deployment) -> Iterator[ExportFile]:
     """Yield the files of all add-ons. An add-on that GitOps manages has its values inline."""
-    for addon in installation.addons:
+    for addon in deployment.installation.addons:
         for name, about, documents in _list_documents(addon):
             text = render_yaml_stream(documents, [f"{about}."])
             if not any(documents):
                 text = f"{text.rstrip()}\n{{}}\n"
             yield ExportFile(name, mark_missing_answers(text), about)
         if addon.chart and not addon.chart.server_side:
-            yield _render_overrides_file(addon)
+            yield _render_overrides_file(addon, deployment)
 
 
-def _render_overrides_file(addon: Addon) -> ExportFile:
+def _render_overrides_file(addon: Addon, deployment: Deployment) -> ExportFile:
     """The text names no version, because the file outlives the export that wrote it."""
     about = f"Your Helm values for {addon.title}"
+    is_elsewhere = addon.name in deployment.installed_elsewhere
+    command = "its command in the README" if is_elsewhere else f"./{INSTALL} {addon.name}"
     text = (
         f"# {about}. They take precedence over the exported values.\n"
-        f"# k8s-advisor never replaces this file. To apply a change: ./{INSTALL} {addon.name}\n"
+        f"# k8s-advisor never replaces this file. To apply a change, run {command}\n"
     )
     return ExportFile(get_overrides_file(addon), text, about, is_user_owned=True)
 

@@ -67,7 +67,7 @@ def _render_files(deployment: Deployment, regions: Mapping[str, Export]) -> Iter
     yield render_smoke_script(deployment)
     yield render_teardown_script(deployment)
     yield render_common_file(deployment)
-    yield from render_addon_files(deployment.installation)
+    yield from render_addon_files(deployment)
     yield from _render_stacks(deployment)
     for region, export in regions.items():
         for file in list_files_with_readme(export):

@@ -285,3 +285,12 @@ def test_without_a_route_to_sns_the_alert_receiver_is_a_manual_step() -> None:
 def test_velero_writes_to_no_other_region_if_the_estimate_has_one_region() -> None:
     velero = get_addon("velero", "ha-kops", {"regions.mode": "single"})
     assert [bucket.region for bucket in velero.buckets] == ["eu-central-1"]
+
+
+@pytest.mark.parametrize(
+    ("native", "version"), [((), "v1"), (("aws-load-balancer-controller",), "v1beta1")]
+)
+def test_the_alb_gateway_uses_the_api_version_of_its_controller(native, version: str) -> None:
+    addon = get_addon("ingress-gateway-alb", "eks-standard", native=frozenset(native))
+    for kind in ("LoadBalancerConfiguration", "TargetGroupConfiguration"):
+        assert get_manifest(addon, kind)["apiVersion"] == f"gateway.k8s.aws/{version}"
