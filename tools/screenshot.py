@@ -67,7 +67,7 @@ class ScreenshotSpec:
     question: str = ""
     """The ID of a decision."""
     keys: tuple[str, ...] = ()
-    size: tuple[int, int] = (120, 36)
+    size: tuple[int, int] = (120, 38)
 
 
 SCREENSHOTS = {

@@ -36,8 +36,9 @@ def list_consequences(
     advice = [finding for finding in row.new_problems if finding.severity is Severity.ADVICE]
     phrases = [
         *(Content.styled(f"▲ Removes {capability}", WARNING) for capability in row.removes),
-        *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),
         *map(_render_scenario_change, compress(worse, is_grave)),
+        *(_render_finding(each) for each in row.new_problems if each.severity is Severity.ERROR),
+        *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),
         *(_render_finding(finding) for finding in row.new_problems if finding not in advice),
         *(Content.styled(f"▲ Not priced: {charge}", WARNING) for charge in row.unpriced),
         *map(_render_scenario_change, worse),

@@ -44,6 +44,7 @@ class _Detail(Enum):
     NETWORK = auto()
     SERVICES = auto()
     SPACING = auto()
+    MARGINS = auto()
 
 
 def render_picture(picture: Picture, width: int, height: int | None = None) -> list[Content]:
@@ -101,7 +102,8 @@ def _count_lines(picture: Picture, details: set[_Detail]) -> int:
         _Detail.SOFTWARE: bool(picture.software),
         _Detail.SUBNETS: sum(subnet.role in places for subnet in picture.architecture.subnets),
         _Detail.NETWORK: 1,
-        _Detail.SPACING: sum(row.is_zonal for row in rows) + 2,
+        _Detail.SPACING: max(0, sum(row.is_zonal for row in rows) - 1),
+        _Detail.MARGINS: 2,
     }
     optional = sum(heights.get(detail, 0) for detail in details)
     return len(picture.architecture.outcomes) + 1 + len(rows) + optional
@@ -126,7 +128,7 @@ class _Layout:
         lines = [_draw_outcome(outcome) for outcome in architecture.outcomes]
         if _Detail.NETWORK in details:
             lines.append(Content.styled(f"{architecture.region} · {architecture.vpc}", MUTED))
-        if _Detail.SPACING in details:
+        if _Detail.MARGINS in details:
             lines.append(Content())
         heading = Content.styled("$/month".rjust(_COST_WIDTH + self._change_width), MUTED)
         lines.append(self._align(Content(), self._zones.draw_top()) + heading)
@@ -138,7 +140,7 @@ class _Layout:
         for row in (row for row in rows if not row.is_zonal):
             text = Content.styled(f" {row.part.region or row.part.detail}", FAINT)
             lines.append(self._draw_line(row, text))
-        if _Detail.SPACING in details:
+        if _Detail.MARGINS in details:
             lines.append(Content())
         if _Detail.TOTAL in details:
             lines += self._draw_totals([row for row in self._picture.rows if row not in rows])
@@ -154,7 +156,7 @@ class _Layout:
                     title = Content.styled(subnets[place].title, f"italic {FAINT}")
                     yield self._align(title, self._zones.draw_texts(subnets[place].addresses))
             yield self._draw_line(row, self._zones.draw_row(row))
-            if _Detail.SPACING in details:
+            if _Detail.SPACING in details and row is not rows[-1]:
                 yield self._align(Content(), self._zones.draw_texts({}))
 
     def _draw_line(self, row: Row, middle: Content) -> Content:
