@@ -124,7 +124,7 @@ _GOALS: Final = (
         essential=True,
         title="Monthly budget",
         why=(
-            "The cost estimate at list price is checked against this amount after every change. "
+            "The monthly cost estimate is checked against this amount after every change. "
             "Leave it empty for no limit."
         ),
         input=Input.NUMBER,
