@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 _SUBNETS: Final = "network.subnets"
-"""The one placeholder that does not fit on a line. It has a form of its own."""
+"""The one placeholder that does not fit on a line. It has a dedicated form."""
 
 
 async def fill_placeholders(

@@ -92,7 +92,7 @@ def _render_key_figures(evaluation: Evaluation) -> Content:
     )
     without = format_without_commitment(bill, format_dollars)
     required = ", ".join(map(describe_requirement, evaluation.scenarios.required))
-    figures = {
+    figures: dict[str, Content | str] = {
         "Monthly cost": Content.assemble(
             (format_total(bill, format_dollars), "bold"), (f"* {without}" if without else "", MUTED)
         ),

@@ -60,7 +60,7 @@ class DifferenceTable(Detailed):
     def _fill(self) -> None:
         entries = list(self._iter_entries())
         table = [entry for entry in entries if isinstance(entry, TableRow)]
-        header = ("", *(Content.styled(title, "bold") for title in self._titles))
+        header: Cells = ("", *(Content.styled(title, "bold") for title in self._titles))
 
         @cache
         def align(width: int) -> list[Content]:

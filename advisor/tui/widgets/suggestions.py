@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import ClassVar, Final
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -18,13 +18,11 @@ from advisor.report.proposals import describe_proposal_nodes
 from advisor.report.summary.screen import format_dollars
 from advisor.report.totals import format_total
 from advisor.report.trade_offs import list_trade_offs
+from advisor.tui.displayed import Evaluation
 from advisor.tui.summary import render_summary_line
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.columns import Cells, align_columns
 from advisor.tui.widgets.detail_list import ReadingList
-
-if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
 
 _TRADE_OFFS: Final = "▲ worse, ✓ better"
 
@@ -155,7 +153,7 @@ def _render_table(suggestions: Suggestions, width: int) -> list[Content]:
     trade_offs = (_render_trade_offs(first, design.evaluation) for design in suggestions.designs)
     return [
         Content.assemble(line, "  ", cell).truncate(width, ellipsis=True)
-        for line, cell in zip(lines, (_TRADE_OFFS, *trade_offs), strict=True)
+        for line, cell in zip(lines, [Content(_TRADE_OFFS), *trade_offs], strict=True)
     ]
 
 
