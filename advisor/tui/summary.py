@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import Final
 
@@ -108,10 +108,8 @@ def render_summary_line(evaluation: Evaluation, width: int) -> Content:
         name = _name_requirement(requirement, evaluation)
         part = Content.assemble((f"{symbol} ", style), f"{name}: ", (verdict, style))
         rest = requirements[position:]
-        if part.cell_length + 3 + (len("   ✓ 9 more met") if rest[1:] else 0) > room:
-            missed = sum(each.met is not True for each in rest)
-            text = f"✖ {missed} more missed" if missed else f"✓ {len(rest)} more met"
-            parts.append(Content.styled(text, ERROR if missed else SUCCESS))
+        if part.cell_length + 3 + (len("   ✖ 9 more not met") if rest[1:] else 0) > room:
+            parts.append(_count_requirements(rest))
             break
         parts.append(part)
         room -= part.cell_length + 3
@@ -123,7 +121,10 @@ def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Cont
     total, basis = render_total(evaluation), render_price_basis(evaluation)
     fits = total.cell_length + basis.cell_length + 2 <= width
     lines = [align_right(total, basis, width)] if fits else [total, basis]
-    lines += render_requirements(evaluation, width)
+    requirements = render_requirements(evaluation, width)
+    if len(lines) + len(requirements) > height:
+        return [lines[0], *_abbreviate_requirements(evaluation, requirements, height - 1)]
+    lines += requirements
     room = height - len(lines)
     fired = evaluation.findings.fired
     findings = list(_render_findings(evaluation, width))
@@ -133,6 +134,28 @@ def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Cont
     if height - len(lines) > 1:
         lines += [Content(), *findings]
     return lines[:height]
+
+
+def _abbreviate_requirements(
+    evaluation: Evaluation, lines: list[Content], height: int
+) -> list[Content]:
+    """Fit the ``lines`` of the requirements into ``height``, missed first, and count the rest."""
+    pairs = sorted(
+        zip(list_requirements(evaluation), lines, strict=False),
+        key=lambda pair: pair[0].met is True,
+    )
+    if len(pairs) <= height:
+        return [line for _, line in pairs]
+    shown = max(0, height - 1)
+    rest = [requirement for requirement, _ in pairs[shown:]]
+    return [*(line for _, line in pairs[:shown]), _count_requirements(rest)]
+
+
+def _count_requirements(requirements: Sequence[Requirement]) -> Content:
+    """Stand in for the requirements that have no room."""
+    if missed := sum(each.met is not True for each in requirements):
+        return Content.styled(f"✖ {missed} more not met", ERROR)
+    return Content.styled(f"✓ {len(requirements)} more met", SUCCESS)
 
 
 def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator[Content]:

@@ -26,7 +26,7 @@ from advisor.tui.node_groups import (
 from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.start_items import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
-from advisor.tui.summary import render_price_basis
+from advisor.tui.summary import render_price_basis, render_summary, render_summary_line
 from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
 from advisor.tui.widgets.finding_rows import build_finding_rows
@@ -201,3 +201,14 @@ def test_an_imported_eksctl_file_gets_no_kops_step(assumed, has_step: bool) -> N
     design = paths.replace(design, {"origin": {"tool": "eksctl", "assumed": assumed}})
     notes = [field.note for field in eksctl.coverage(design, CATALOG)]
     assert any("kops command" in note for note in notes) == has_step
+
+
+def test_a_missed_requirement_stays_visible_in_the_smallest_summary(judge) -> None:
+    required = ["node", "control-plane-node", "spot", "dns"]
+    evaluation = judge(paths.replace(DESIGNS["ha-kops"], {"goals.required_scenarios": required}))
+    _, missed, rest = (line.plain for line in render_summary(evaluation, 38, 3))
+    assert missed.split() == ["✖", "Survive:", "DNS", "fails", "missed"]
+    assert rest == "✓ 4 more met"
+    assert (
+        "✖ Survive: DNS fails: missed   ✓ 4 more met" in render_summary_line(evaluation, 78).plain
+    )
