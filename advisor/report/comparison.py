@@ -18,11 +18,15 @@ from advisor.model.text import printable
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.recommend import choose_design
 from advisor.report import downtime
-from advisor.report.comparison_table import build_scenario_rows, describe_steps, describe_verdict
 from advisor.report.cost_outlook import describe_undersizing
 from advisor.report.findings import SEVERITY_HEADINGS
 from advisor.report.repairs import describe_rollout
 from advisor.report.scenarios import scenario_data
+from advisor.report.summary.comparison_table import (
+    build_scenario_rows,
+    describe_steps,
+    describe_verdict,
+)
 from advisor.report.text import (
     DEFAULT_WIDTH,
     format_count,

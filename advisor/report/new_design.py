@@ -6,8 +6,8 @@ from advisor.actions.new_design import Suggestion, Suggestions
 from advisor.report.proposal_notes import list_assumptions
 from advisor.report.proposals import label_goal, label_requirements
 from advisor.report.summary.screen import format_dollars
+from advisor.report.summary.trade_offs import describe_cost_change, list_trade_offs
 from advisor.report.text import capitalize_first, format_count
-from advisor.report.trade_offs import describe_cost_change, list_trade_offs
 
 
 def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:

@@ -10,8 +10,8 @@ import pytest
 from advisor import presets
 from advisor.model.document import write_design
 from advisor.tui.app import AdvisorApp
+from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.screens.file_picker import complete_common_prefix, list_path_completions
 from tests.support.screen import settled
 from tests.tui.typing_text import type_text
 

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator
 from advisor.compare import compare
 from advisor.evaluate import Evaluation
 from advisor.recommend import choose_design
-from advisor.report.comparison_table import (
+from advisor.report.record.document import Block, Paragraph, TableBlock
+from advisor.report.summary.comparison_table import (
     TableRow,
     build_cost_row,
     build_decision_rows,
@@ -16,7 +17,6 @@ from advisor.report.comparison_table import (
     describe_steps,
     describe_verdict,
 )
-from advisor.report.record.document import Block, Paragraph, TableBlock
 from advisor.rules import RuleBook
 
 

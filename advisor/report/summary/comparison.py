@@ -8,7 +8,8 @@ from typing import Final
 from advisor.actions.compare import ComparisonResult
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.report.comparison_table import (
+from advisor.report.cost_outlook import describe_undersizing
+from advisor.report.summary.comparison_table import (
     TableRow,
     build_cost_row,
     build_decision_rows,
@@ -17,12 +18,11 @@ from advisor.report.comparison_table import (
     describe_steps,
     describe_verdict,
 )
-from advisor.report.cost_outlook import describe_undersizing
 from advisor.report.summary.markdown import escape_text, format_markdown_table
 from advisor.report.summary.screen import Cell, Row, Screen, Style, clip_text, join_blocks
+from advisor.report.summary.trade_offs import list_own_problems
 from advisor.report.text import format_count
 from advisor.report.totals import describe_totals
-from advisor.report.trade_offs import list_own_problems
 
 _MAX_DECISIONS: Final = 8
 _MAX_PROBLEMS: Final = 3

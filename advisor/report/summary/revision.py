@@ -9,17 +9,17 @@ from advisor.actions.revision_diff import ClusterChange, FieldChange
 from advisor.model.text import printable
 from advisor.report import downtime
 from advisor.report.ci_formats import MAX_COMMENT_LENGTH
-from advisor.report.comparison_table import build_scenario_row
 from advisor.report.findings import finding_data, finding_lines
 from advisor.report.repairs import describe_rollout, value_text
 from advisor.report.scenarios import scenario_data
 from advisor.report.summary.comparison import build_outcome_rows
+from advisor.report.summary.comparison_table import build_scenario_row
 from advisor.report.summary.findings import describe_problem, format_finding, format_location
 from advisor.report.summary.markdown import escape_text, format_markdown_table
 from advisor.report.summary.screen import Row, Screen, Style, clip_text, format_dollars, join_blocks
+from advisor.report.summary.trade_offs import describe_cost_and_scenario_change
 from advisor.report.text import capitalize_first, format_count
 from advisor.report.totals import describe_totals, format_total, total_data
-from advisor.report.trade_offs import describe_cost_and_scenario_change
 from advisor.rules import Finding
 
 COMMENT_MARKER: Final = "<!-- k8s-advisor compare -->"

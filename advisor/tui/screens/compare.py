@@ -15,7 +15,7 @@ from textual.widgets import Static
 
 from advisor.compare import compare
 from advisor.recommend import choose_design
-from advisor.report.comparison_table import describe_steps, split_verdict
+from advisor.report.summary.comparison_table import describe_steps, split_verdict
 from advisor.tui.messages import DesignWanted
 from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.theme import MUTED, SUCCESS

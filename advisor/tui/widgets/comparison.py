@@ -9,7 +9,7 @@ from typing import Final
 from textual.content import Content
 
 from advisor.compare import Comparison
-from advisor.report.comparison_table import (
+from advisor.report.summary.comparison_table import (
     TableRow,
     build_cost_category_rows,
     build_cost_row,
@@ -18,8 +18,8 @@ from advisor.report.comparison_table import (
     build_scenario_rows,
 )
 from advisor.report.summary.screen import Cell, Style
+from advisor.report.summary.trade_offs import list_own_problems
 from advisor.report.text import format_count
-from advisor.report.trade_offs import list_own_problems
 from advisor.rules import Finding
 from advisor.tui.theme import ERROR, MUTED, ONE_WAY, SUCCESS, WARNING, render_severity_symbol
 from advisor.tui.widgets.columns import Cells, align_columns

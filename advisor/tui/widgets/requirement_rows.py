@@ -19,7 +19,7 @@ from advisor.explore.requirements import NetworkAccess
 from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.scenarios import load_scenarios
-from advisor.tui.screens.file_picker import complete_common_prefix, list_path_completions
+from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.widgets.form import ChoiceField, FormRow, ListField, NumberField, TextField
 
 _TOOLS: Final = (

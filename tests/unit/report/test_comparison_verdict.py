@@ -7,9 +7,9 @@ from advisor.compare import compare, pick_best_design
 from advisor.explore.platforms import apply_decision
 from advisor.model import paths
 from advisor.report.comparison import comparison_data
-from advisor.report.comparison_table import build_cost_row, build_scenario_rows
 from advisor.report.record import RecordContext, build_decision_record, markdown
-from advisor.report.trade_offs import describe_cost_change
+from advisor.report.summary.comparison_table import build_cost_row, build_scenario_rows
+from advisor.report.summary.trade_offs import describe_cost_change
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.scenarios import describe_impact, name_failure
 from advisor.report.summary.screen import Cell, Style, format_dollars
 from advisor.report.totals import format_monthly_total, format_total
-from advisor.report.trade_offs import describe_cost_and_scenario_change, describe_outcome
+from advisor.report.summary.trade_offs import describe_cost_and_scenario_change, describe_outcome
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
 
