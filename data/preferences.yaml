@@ -205,7 +205,7 @@ preferences:
   # Only whole designs differ in this. A budget that needs Spot decides before any preference.
   - id: on-demand-in-production
     questions: []
-    when: design.goals.environment == "production"
+    when: design.goals.environment == "production" && design.workload.hours_per_week == 168
     prefer: "!design.nodes.pools.exists(p, p.spot_percent > 0)"
     reason: EC2 cannot reclaim its nodes at 2 minutes' notice
     source: &eks-compute
@@ -240,6 +240,21 @@ preferences:
       ref: "EKS Best Practices Guide, Karpenter"
       url: https://docs.aws.amazon.com/eks/latest/best-practices/karpenter.html
       seen: 2026-05
+
+  - id: karpenter-for-part-time
+    questions: [autoscaler]
+    when: design.workload.hours_per_week < 168
+    prefer: design.autoscaling.engine in ["karpenter", "auto-mode"]
+    reason: "it launches nodes only for Pending pods, which run {design.workload.hours_per_week} hours a week"
+    source: *eks-karpenter
+
+  # The guide advises Karpenter for changing capacity needs. The 500 vCPUs are k8s-advisor's.
+  - id: karpenter-when-large
+    questions: [autoscaler]
+    when: design.workload.cpu_requests_vcpus >= 500.0 && design.workload.peak_factor > 1.0
+    prefer: design.autoscaling.engine in ["karpenter", "auto-mode"]
+    reason: it keeps no idle nodes, which are expensive at this size
+    source: *eks-karpenter
 
   - id: keep-karpenter
     questions: [autoscaler]

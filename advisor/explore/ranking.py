@@ -110,12 +110,7 @@ def recommend_proposal(candidates: Sequence[Proposal], safest: Proposal | None =
         named.setdefault(_name_candidate(each), each)
     if safest is not None and all(each is not safest for each in named.values()):
         named[f"the most resilient {safest.platform} design"] = safest
-    verdict = choose_design(
-        [
-            replace(each.evaluation, design=each.design.model_copy(update={"name": name}))
-            for name, each in named.items()
-        ]
-    )
+    verdict = choose_design([each.evaluation for each in named.values()], [*named])
     # Among equivalent designs, the verdict names the cheapest first.
     return Choice([*named.values()][verdict.winner or 0], verdict.reason)
 

@@ -194,3 +194,33 @@ def test_a_fleet_that_is_too_small_is_never_priced_without_a_word(run: Run) -> N
     )
     compared = answer(run, "compare", "eks-standard", "grown.yaml")
     assert compared["fitting_monthly_usd"] == [None, fitted]
+
+
+def test_an_unknown_scenario_lists_the_names(run):
+    done = run("propose", "--survive", "earthquake")
+    assert done.code == 2
+    assert "no-launches" in done.err
+
+
+def test_proposals_lead_with_a_recommendation_and_agree_with_whatif(run, tmp_path):
+    pods = {
+        "containers": [{"name": "web", "resources": {"requests": {"cpu": "1", "memory": "1Gi"}}}]
+    }
+    web = {"replicas": 6, "selector": {"matchLabels": {"app": "web"}}}
+    web["template"] = {"metadata": {"labels": {"app": "web"}}, "spec": pods}
+    objects = [
+        {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": web},
+        {"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "metadata": {"name": "arm"}},
+    ]
+    file = tmp_path / "pods.json"
+    file.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    options = ("--load", str(file), "--tool", "capa", "--survive", "no-launches", "-o", "shop")
+    out = " ".join(run("propose", *options).out.split())
+    assert out.startswith("Recommended: EKS, ")
+    assert "No launches (required) unaffected" in out
+    assert "Confirmed in 300 random arrival orders." in out
+    assert "The proposals do not use the NodePools" in out
+    assert "min/yr" not in out
+    assert "99.9" not in out
+    for scenario in ("zone", "no-launches"):
+        assert run("whatif", "shop-cheapest", "--scenario", scenario).code == 0

@@ -29,7 +29,7 @@ def rules(catalog: Catalog) -> RuleBook:
 
 @pytest.fixture
 def found(opening: Callable[..., object], judge: Callable[..., object]) -> SearchResult:
-    changes = {"network.nat.mode": "single"}
+    changes = {"network.nat.mode": "single", "nodes.pools[0].min": 3, "nodes.pools[0].desired": 3}
     design = paths.replace(presets.load("ha-kops"), changes)
     turn = SettingChange("nat", "NAT gateways", "one per zone", "one for all")
     return SearchResult(changes, (turn,), judge(design))  # type: ignore[arg-type]
@@ -48,6 +48,27 @@ def explore_by(monkeypatch: pytest.MonkeyPatch, fronts: Callable[..., list[Platf
             return fronts(*self._asked, hold)
 
     monkeypatch.setattr("advisor.tui.screens.variants.Exploration", Given)
+
+
+@pytest.mark.parametrize(
+    ("budget", "summary", "cell"),
+    [
+        (1_000, "No variant fits the budget of $1,000/month. The closest is $", " over "),
+        (2_000, "Every variant fits the budget of $2,000/month.", " fits "),
+    ],
+)
+async def test_variants_say_whether_they_fit_the_budget(
+    wizard, rules, found, monkeypatch, budget, summary, cell
+):
+    front = PlatformFront("kops", "eu-central-1", found.evaluation, (found,), (), (), 2, True)
+    explore_by(monkeypatch, lambda *_: [front])
+    app = wizard(rules=rules)
+    async with app.run_test(size=(80, 24)) as pilot:
+        app.work.session.apply({"goals.monthly_budget_usd": budget})
+        await pilot.press("v")
+        text = await until(pilot, lambda text: summary in text)
+        (row,) = (line for line in text.splitlines() if "worse: " in line)
+        assert cell in row
 
 
 async def test_a_variant_is_looked_at_and_taken(

@@ -59,14 +59,14 @@ def test_where_nothing_fits_each_wish_has_its_price() -> None:
 @pytest.mark.parametrize(
     ("budget", "percent", "contradiction", "given_up"),
     [
-        (1_500, 99.95, ("the budget", "surviving the loss of a zone"), 1),
+        (2_500, 99.95, ("the budget", "surviving the loss of a zone", "the tool"), 1),
         (500, 99.999, (), 2),
     ],
 )
 def test_wishes_that_contradict_each_other_are_named(
     budget: int, percent: float, contradiction: tuple[str, ...], given_up: int
 ) -> None:
-    asked = wishes(200, budget_usd=budget, availability_percent=percent)
+    asked = wishes(200, budget_usd=budget, availability_percent=percent, tool=Tool.CAPA)
     found = propose(asked, by())
     assert found.contradiction == contradiction
     for each in found.compromises:

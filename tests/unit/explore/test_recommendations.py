@@ -61,6 +61,11 @@ def get_assumptions(request: str) -> dict[str, str]:
 @pytest.mark.parametrize("request_name", REQUESTS)
 def test_no_commitment_no_self_managed_nodes_and_no_spot_in_the_safest(request_name: str) -> None:
     designs = answer(request_name).designs
+    proposals = answer(request_name).proposals
+    assert sum(bool(each.reason) for each in proposals.fitting) == 1
+    assert all(each.evaluation.scenarios.missed == () for each in proposals.fitting)
+    lowest = min(each.evaluation.bill.total for each in proposals.by_platform)
+    assert get_cheapest(request_name).evaluation.bill.total == lowest
     assert not any(pool.spot_percent for pool in designs["safest"].nodes.pools)
     for design in designs.values():
         assert {pool.purchase for pool in design.nodes.pools} == {Purchase.ON_DEMAND}
@@ -121,14 +126,14 @@ def test_a_high_target_gets_a_system_group_and_an_on_demand_base() -> None:
 
 @pytest.mark.parametrize("request_name", ["large", "very large"])
 def test_a_large_cluster_gets_karpenter_with_several_families(request_name: str) -> None:
-    groups = get_groups(request_name)
+    groups = get_recommended_groups(request_name)
     assert groups["system"].kind == PoolKind.MANAGED_NODE_GROUP
     assert groups["workers"].kind == PoolKind.KARPENTER
     assert len({name.partition(".")[0] for name in groups["workers"].instance_types}) > 3
 
 
 def test_a_batch_cluster_scales_to_zero_on_spot() -> None:
-    system, workers = get_groups("batch").values()
+    system, workers = get_recommended_groups("batch").values()
     assert (system.always_on, system.spot_percent) == (True, 0)
     assert (workers.min, workers.spot_percent, workers.on_demand_base) == (0, 100, 0)
     vcpus = get_context().catalog.require_instance_type(workers.instance_types[0]).vcpus
@@ -139,7 +144,7 @@ def test_a_batch_cluster_scales_to_zero_on_spot() -> None:
 
 def test_small_pods_get_prefix_delegation_on_larger_nodes() -> None:
     assert get_cheapest("small pods").design.network.prefix_delegation
-    groups = get_groups("small pods").values()
+    groups = get_recommended_groups("small pods").values()
     assert all(pool.max_pods >= 110 for pool in groups)
     assert not any(pool.instance_types[0].endswith(".large") for pool in groups)
     assert sum(pool.desired for pool in groups) < 84
