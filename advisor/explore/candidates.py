@@ -8,12 +8,14 @@ from typing import Final
 
 from advisor.availability import budget_minutes
 from advisor.cost import Line
+from advisor.decisions import find_decision_by_id
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.explore.by_platform import SearchContext
 from advisor.explore.fleets import Pools, plan_fleets, with_node_groups
 from advisor.explore.group_sizing import SCREENING_ORDERS, PackingOverheads
 from advisor.explore.platforms import apply_automatic_fixes
+from advisor.explore.quick_scenarios import evaluate_candidate_scenarios
 from advisor.explore.ranking import Proposal
 from advisor.explore.requirements import DesignRequirements
 from advisor.explore.search import DesignSearch
@@ -32,8 +34,9 @@ from advisor.explore.variable_settings import (
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.simulation import CONFIRMING_ORDERS
+from advisor.recommend import Recommender
 from advisor.rules import Severity
-from advisor.scenarios import ScenarioResult, evaluate_scenarios
+from advisor.scenarios import ScenarioResult
 
 _POOLS: Final = "nodes.pools"
 _MAX_PODS_FOR_SECOND_SEARCH: Final = 300
@@ -128,6 +131,8 @@ def search_platform(
 ) -> None:
     """Add the designs of one platform to ``candidates``, or the reason why it has none."""
     platform = name_proposal_platform(design)
+    if not design.control_plane.managed:
+        design = _apply_recommended_ingress(design, by)
     try:
         fleets = plan_fleets(design, wishes, by.catalog, candidates.overheads, orders)
     except UnschedulableWorkloadError as error:
@@ -178,8 +183,22 @@ def _prepare_start(design: Design, hold: set[str], by: SearchContext) -> Evaluat
     return start if design is start.design else by.evaluate(design)
 
 
+def _apply_recommended_ingress(design: Design, by: SearchContext) -> Design:
+    """Replace the preset's ingress with the one that the wizard would recommend next."""
+    recommender = Recommender(by.evaluate, by.catalog)
+    # The choice does not depend on the pods, and the options are much faster to compare without.
+    workload = design.workload
+    totals = workload.model_copy(update={"shapes": (), "applications": ()})
+    design = design.model_copy(update={"workload": totals})
+    for decision in filter(None, map(find_decision_by_id, ("load-balancer", "ingress"))):
+        recommendation = recommender.advise(design, decision).recommendation
+        if recommendation is not None and not recommendation.is_current:
+            design = recommender.apply(design, decision, recommendation.value)
+    return design.model_copy(update={"workload": workload})
+
+
 def _list_missed(design: Design, by: SearchContext) -> tuple[ScenarioResult, ...]:
-    return evaluate_scenarios(design, by.catalog, by.parameters).missed
+    return evaluate_candidate_scenarios(design, by).missed
 
 
 def _build_search(

@@ -22,6 +22,7 @@ from advisor.explore.candidates import (
 )
 from advisor.explore.confirmation import confirm_proposal
 from advisor.explore.group_sizing import PackingOverheads
+from advisor.explore.quick_scenarios import build_candidate_evaluator
 from advisor.explore.ranking import NOT_CHECKED, Proposal, recommend_proposal, select_proposals
 from advisor.explore.requirements import DesignRequirements, PodRequests
 from advisor.explore.starting_designs import (
@@ -123,6 +124,8 @@ def propose(
                 f"Region."
             ),
         )
+
+    by = replace(by, evaluate=build_candidate_evaluator(by))
 
     @cache
     def search(unpaid: DesignRequirements) -> Candidates:

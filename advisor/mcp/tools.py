@@ -557,7 +557,7 @@ class AdvisorTools:
             Sequence[str], Field(description="Further scenarios to survive, such as no-launches.")
         ] = (),
     ) -> responses.ProposeResponse:
-        """Propose the cheapest, most available and lowest-maintenance designs for a workload."""
+        """Propose the cheapest, most resilient and lowest-maintenance designs for a workload."""
         from advisor.report.proposals import proposals_data
 
         context = self._context_at(at)

@@ -111,6 +111,15 @@ def place_desired_nodes(pool: NodePool, design: Design) -> list[ZoneNodes]:
     return [nodes for group in groups for nodes in group.place_nodes(group.desired)]
 
 
+def count_reclaimed_nodes(pool: NodePool, size: int, design: Design) -> int:
+    """How many of ``size`` nodes go when EC2 reclaims the Spot capacity of one instance type."""
+    if not pool.spot_percent:
+        return 0
+    resized = pool.model_copy(update={"desired": size, "max": max(size, pool.max)})
+    spot = sum(nodes.spot for nodes in place_desired_nodes(resized, design))
+    return -(-spot // len(set(pool.instance_types)))
+
+
 def uses_node_pools(pool: NodePool, design: Design) -> bool:
     """Whether ``pool`` is deployed on EKS as NodePool objects of Karpenter or Auto Mode."""
     if pool.kind == PoolKind.KARPENTER:

@@ -14,9 +14,11 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
-from advisor.plan.node_groups import follows_pods
+from advisor.plan.node_groups import count_reclaimed_nodes, follows_pods
+from advisor.plan.sizing import SizingResult
 from advisor.plan.traffic import worker_zones
 
+_MAX_SPOT_ROUNDS: Final = 20
 _ZONE_SCENARIOS: Final = frozenset({ScenarioId.ZONE, ScenarioId.ZONE_DEGRADED})
 _NO_GROWTH_SCENARIOS: Final = frozenset({ScenarioId.NO_LAUNCHES, ScenarioId.IMAGE_PULLS})
 
@@ -84,7 +86,7 @@ def compute_required_sizes(
         fleets.append(room.size_for_zone_outage())
         least = dict(fleets[-1].sizes)
     if must_survive_without_launches(design):
-        fleets.append(room.grow_to_fit(least, peak=True))
+        fleets.append(_size_for_launch_outage(room, least, design))
         least = dict(fleets[-1].sizes)
     usual = {pool.name: max(pool.desired, least[pool.name]) for pool in room.pools}
     fleets.append(room.grow_to_fit(usual, peak=alone))
@@ -98,6 +100,24 @@ def compute_required_sizes(
         decides.limit,
         decides.zone,
     )
+
+
+def _size_for_launch_outage(
+    capacity: ClusterCapacity, sizes: Mapping[str, int], design: Design
+) -> SizingResult:
+    """Grow ``sizes`` until they fit the peak after one Spot type is reclaimed and not replaced."""
+    pools = {pool.name: pool for pool in design.nodes.pools}
+    fitted = capacity.grow_to_fit(sizes, peak=True)
+    grown = fitted.sizes
+    for _ in range(_MAX_SPOT_ROUNDS):
+        left = {
+            name: n - count_reclaimed_nodes(pools[name], n, design) for name, n in grown.items()
+        }
+        needed = capacity.grow_to_fit(left, peak=True).sizes
+        if needed == left:
+            return fitted._replace(sizes=grown)
+        grown = {name: size + needed[name] - left[name] for name, size in grown.items()}
+    return fitted  # more nodes do not help if all of them can be reclaimed at once
 
 
 def compute_size_increases(design: Design, catalog: Catalog) -> dict[str, Any]:

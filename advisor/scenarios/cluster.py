@@ -62,7 +62,10 @@ class ControlPlaneLayout(NamedTuple):
 class RunningCluster:
     """The components of a design, each derived on first use."""
 
-    def __init__(self, design: Design, catalog: Catalog, timings: Timings) -> None:
+    def __init__(
+        self, design: Design, catalog: Catalog, timings: Timings, *, simulate_pods: bool = True
+    ) -> None:
+        self._simulate_pods = simulate_pods
         self.design = design
         self.catalog = catalog
         self.timings = timings
@@ -85,7 +88,7 @@ class RunningCluster:
     @cached_property
     def workers(self) -> Workers:
         """The running worker nodes."""
-        return Workers(self.design, self.catalog)
+        return Workers(self.design, self.catalog, simulate_pods=self._simulate_pods)
 
     @cached_property
     def applications(self) -> tuple[ApplicationModel, ...]:

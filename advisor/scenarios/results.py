@@ -64,7 +64,16 @@ class ScenarioResult:
 class ScenarioResults:
     """The scenarios of one design. Iteration yields every result in display order."""
 
-    def __init__(self, design: Design, catalog: Catalog, parameters: Parameters) -> None:
+    def __init__(
+        self,
+        design: Design,
+        catalog: Catalog,
+        parameters: Parameters,
+        *,
+        simulate_pods: bool = True,
+    ) -> None:
+        """Without ``simulate_pods``, pod shapes only bound the capacity, which is much faster."""
+        self._simulate_pods = simulate_pods
         self._design = design
         self._catalog = catalog
         self._parameters = parameters
@@ -74,7 +83,9 @@ class ScenarioResults:
     def cluster(self) -> RunningCluster:
         """The cluster that the scenarios start from."""
         parameters = self._parameters.with_overrides(self._design.assumptions.availability)
-        return RunningCluster(self._design, self._catalog, parameters.base)
+        return RunningCluster(
+            self._design, self._catalog, parameters.base, simulate_pods=self._simulate_pods
+        )
 
     def __getitem__(self, scenario: ScenarioId) -> ScenarioResult:
         if scenario not in self._results:

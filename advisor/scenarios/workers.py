@@ -82,7 +82,8 @@ class RunningGroup(NamedTuple):
 class Workers:
     """The node groups of a design, with the fewest nodes that its autoscaler keeps."""
 
-    def __init__(self, design: Design, catalog: Catalog) -> None:
+    def __init__(self, design: Design, catalog: Catalog, *, simulate_pods: bool = True) -> None:
+        self._simulate_pods = simulate_pods
         self._design = design
         self._catalog = catalog
         self._capacity = compute_cluster_capacity(design, catalog)
@@ -94,6 +95,8 @@ class Workers:
         """The simulated cluster at normal load, why there is none, or None without pod shapes."""
         if not self._design.workload.shapes:
             return None
+        if not self._simulate_pods:
+            return "the workload is too large to simulate for every candidate"
         return settle_cluster(self._design, self._catalog, peak=False)
 
     @cached_property
