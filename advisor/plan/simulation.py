@@ -46,7 +46,7 @@ MAX_SIMULATED_NODES: Final = 20_000
 _MAX_PODS_FOR_ALL_ORDERS: Final = 2_000
 CONFIRMING_ORDERS: Final = 300
 """If that many random orders pass, fewer than 1% of all orders fail, with 95% confidence."""
-_MAX_STEPS: Final = 900_000
+_MAX_STEPS: Final = 600_000
 _STEPS_PER_BATCH: Final = 8
 _STEPS_PER_POD: Final = 5
 """A step is the time that scoring one node takes. Counting steps keeps results reproducible."""
@@ -300,8 +300,8 @@ def _simulate_random_orders(
     pod_sets = (*model.addons, *model.workloads)
     start = Placement(pod_sets, nodes, model.templates, arrived=len(model.addons))
     passed = Verdict(Method.SIMULATED, unmodeled=model.unmodeled, templates=model.templates)
-    count = _limit_random_orders(model, len(nodes), orders)
-    for seed in range(count):
+    seeds = _choose_seeds(model, len(nodes), orders)
+    for seed in seeds:
         placement = start.shuffle(seed)
         verdict = passed._replace(pending=placement.pending)
         if lose_zone and zones and not verdict.pending:
@@ -310,14 +310,18 @@ def _simulate_random_orders(
         # More nodes cannot help pods that a spread constraint blocks in this order.
         if pending := tuple(each for each in verdict.failures if each.cause.needs_nodes):
             return verdict._replace(pending=pending)
-    return passed._replace(random_orders=count)
+    return passed._replace(random_orders=len(seeds))
 
 
-def _limit_random_orders(model: SchedulingModel, nodes: int, orders: int) -> int:
-    """Return how many of ``orders`` fit into about a second for each `CONFIRMING_ORDERS`."""
+def _choose_seeds(model: SchedulingModel, nodes: int, orders: int) -> range:
+    """Return the seeds of up to ``orders`` orders. `CONFIRMING_ORDERS` get about a second."""
     batches = sum(min(pods.replicas, MAX_BATCHES) + 1 for pods in model.workloads) / 2
     steps = batches * (nodes + _STEPS_PER_BATCH) + model.count_pods() * _STEPS_PER_POD
-    return min(orders, int(orders / CONFIRMING_ORDERS * _MAX_STEPS / max(1, steps)))
+    count = min(orders, int(orders / CONFIRMING_ORDERS * _MAX_STEPS / max(1, steps)))
+    if count < 2:
+        # Interleaving the pods takes several times as long as an order with an odd seed.
+        return range(1, 2 if orders >= CONFIRMING_ORDERS else 1)
+    return range(count)
 
 
 @lru_cache(maxsize=512)
