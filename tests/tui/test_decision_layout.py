@@ -89,6 +89,13 @@ def test_a_row_has_the_cost_its_change_the_scenario_and_the_problem(ask):
     assert "✓ survives" in read_row(lay_out(asked, SMALL), asked, "3 nodes")
 
 
+def test_the_cheapest_option_says_what_it_gives_up_in_a_small_terminal(ask):
+    asked = ask("ha-kops", "etcd-topology")
+    row = read_row(lay_out(asked, SMALL), asked, "Managed by AWS")
+    assert "Switches to EKS" in row
+    assert "You cannot access etcd" in row
+
+
 def test_the_details_name_the_dependent_changes(ask):
     text = "\n".join(
         line.text.plain for line in lay_out(ask("ha-kops", "control-plane-count"), USUAL)

@@ -53,10 +53,15 @@ class DecisionLayout:
             self._table_height = self._take(_MAX_SCROLLING_HEIGHT)
             return
         self._table_height = self._take(table.count_lines(1))
-        self._table_height += self._take(table.count_extra_lines_of_cheapest())
+        extra = table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT)
+        self._table_height += self._take(extra)
         runner_up = render_runner_up(self._previews, self._width)
         if len(runner_up) <= self._spare:
             self._lead += runner_up[: self._take(len(runner_up))]
+        if self._spare > fewest + 1:
+            self._table_height += self._take(
+                table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT + 1) - extra
+            )
         if has_details and (is_entry or self._has_details()):
             self._detail_height = self._take(fewest)
         self._gap = self._take(1) if self._lead and table.heading_height == 1 else 0

@@ -198,9 +198,9 @@ class OptionTable:
             tradeoff = Content.styled("" if choice.facts else choice.tradeoff, MUTED)
             if choice.switch:
                 # Another platform changes many small things, which its trade-off sums up better.
-                summary = Content() if row and has_grave_consequence(row) else tradeoff
-                switch = Content(f"⇄ Switches to {choice.switch}")
-                notes.insert(0, switch + ". " + summary if summary else switch)
+                if tradeoff and not (row and has_grave_consequence(row)):
+                    notes.insert(0, tradeoff)
+                notes.insert(0, Content(f"⇄ Switches to {choice.switch}"))
             elif not notes and tradeoff:
                 notes = [tradeoff]
             if choice.chosen and self._question.assumed:
@@ -217,10 +217,10 @@ class OptionTable:
             self._measure_row(at, self._limit_row_height(at, row_height)) for at in positions
         )
 
-    def count_extra_lines_of_cheapest(self) -> int:
+    def count_extra_lines_of_cheapest(self, row_height: int) -> int:
         """Return the further lines that the cheapest option needs to say what it gives up."""
         cheapest = self._by_cost[0]
-        limit = min(MAX_ROW_HEIGHT, self._limit_row_height(cheapest, 1))
+        limit = min(row_height, self._limit_row_height(cheapest, 1))
         return self._measure_row(cheapest, limit) - 1 if self._rows else 0
 
     @cached_property
@@ -248,6 +248,8 @@ class OptionTable:
     def _fit_notes(self, position: int, height: int) -> list[Content]:
         """Return the note beside the cells, followed by the indented lines below them."""
         notes, width = self._list_notes(position), self._notes_width
+        if height == 1 and notes[1:] and self._question.choices[position].switch:
+            notes = [notes[0] + "  " + notes[1], *notes[2:]]  # better cut than left out
         if height == 1 and width <= _INDENT:  # there is room only for the symbol
             return [notes[0][:1] if notes and not notes[0].plain[0].isalnum() else Content()]
         if height == 1 or width >= _WRAPPING_NOTES_WIDTH or not notes:
