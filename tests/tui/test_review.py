@@ -74,4 +74,5 @@ async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(
         await user.type("dev")
         screen = await user.press("enter", then="No winner.")
         assert "different environments" in screen
+        await user.wait_for("Environment")
         assert "★" not in screen

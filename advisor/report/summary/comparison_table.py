@@ -7,21 +7,19 @@ from decimal import Decimal
 from typing import Final, NamedTuple
 
 from advisor.compare import Comparison, DecisionDifferenceRow, find_scenario_differences
+from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend import Verdict
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.scenarios import describe_impact, name_failure
 from advisor.report.summary.screen import Cell, Style, format_dollars
-from advisor.report.totals import format_monthly_total, format_total
 from advisor.report.summary.trade_offs import describe_cost_and_scenario_change, describe_outcome
+from advisor.report.totals import format_monthly_total, format_total
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
 
 _KEY_DECISIONS: Final = (
-    "goals.environment",
-    "workload.pods",
-    "goals.monthly_budget_usd",
     "placement.region",
     "placement.zones",
     "control_plane.managed",
@@ -34,7 +32,7 @@ _KEY_DECISIONS: Final = (
     "network.nat.mode",
     "load_balancing.kind",
 )
-"""The answers that shape an architecture most, in the order in which they are listed."""
+"""The decisions that shape an architecture most, in the order in which they are listed."""
 _MAX_VALUE_LENGTH: Final = 300
 _OUTCOME_STYLES: Final = {
     Outcome.UNAFFECTED: Style.GOOD,
@@ -135,7 +133,12 @@ def build_overhead_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
 
 
 def build_decision_rows(differences: Sequence[DecisionDifferenceRow]) -> list[TableRow]:
-    """Return a row per difference: key decisions, then irreversible ones, then the others."""
+    """Return a row per difference: key decisions, then irreversible ones, then the others.
+
+    One differing requirement comes before them all, because it explains why no design wins.
+    """
+    need = next((row for row in differences if row.step is Step.WHAT_FOR), None)
+    ranked = sorted(differences, key=lambda row: (row is not need, _rank_difference(row)))
     return [
         TableRow(
             difference.title,
@@ -145,7 +148,7 @@ def build_decision_rows(differences: Sequence[DecisionDifferenceRow]) -> list[Ta
             irreversible=difference.one_way,
             path=difference.path,
         )
-        for difference in sorted(differences, key=_rank_difference)
+        for difference in ranked
     ]
 
 
