@@ -5,6 +5,7 @@ from __future__ import annotations
 from advisor.actions.new_design import Suggestion, Suggestions
 from advisor.report.proposal_notes import list_assumptions
 from advisor.report.proposals import label_goal, label_requirements
+from advisor.report.scenarios import describe_unprotected
 from advisor.report.summary.screen import format_dollars
 from advisor.report.summary.trade_offs import describe_cost_change, list_trade_offs
 from advisor.report.text import capitalize_first, format_count
@@ -23,9 +24,10 @@ def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
 
 
 def describe_shortfall(suggestions: Suggestions) -> str:
-    """Say that no design meets all requirements, and what is in the way; empty if one does."""
+    """Say that no design meets all requirements, or which workloads none can protect, or nothing."""
     if suggestions.proposals.fitting:
-        return ""
+        scenarios = suggestions.designs[0].evaluation.scenarios
+        return describe_unprotected(scenarios) if suggestions.requirements.survive_zone else ""
     closest = suggestions.designs[0] if suggestions.designs else None
     if closest is None or not closest.relaxed:
         return "No design meets your requirements, even without any one or two of them."

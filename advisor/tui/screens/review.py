@@ -16,6 +16,7 @@ from advisor.compare import format_decision_value
 from advisor.errors import AdvisorError
 from advisor.formats.writing import export, targets
 from advisor.report.rules import TOOL_LABELS
+from advisor.report.scenarios import describe_unprotected
 from advisor.rules import Finding, Severity
 from advisor.tui.answers import describe_rejection
 from advisor.tui.field_lookup import find_finding_field
@@ -92,10 +93,11 @@ class ReviewView(Horizontal):
             addons=build_addon_checklist(design, self._opening.catalog),
             placeholders=self._list_placeholders(evaluation),
             problems=_list_problems(evaluation),
+            unprotected=describe_unprotected(evaluation.scenarios),
             irreversible=[
                 (decision, format_decision_value(decision, design))
                 for decision in decisions.list_applicable_decisions(design)
-                if decision.one_way
+                if decision.one_way and decisions.get_answer(decision, design, None) is not None
             ],
         )
 

@@ -134,8 +134,10 @@ class RequirementsForm(Vertical):
         self._report_change()
 
     def _report_change(self) -> None:
+        answers = self._read_answers()
+        self.set_class(bool(answers and answers.manifests), "-manifests")
         self._update_note()
-        self.post_message(self.Changed(self._read_answers()))
+        self.post_message(self.Changed(answers))
 
     def _read_answers(self) -> NewDesignAnswers | None:
         fields = [field for row in (*self._questions, *self._settings) for field in row.fields]

@@ -39,8 +39,10 @@ class ReviewContents(NamedTuple):
     placeholders: Sequence[Placeholder]
     problems: Sequence[tuple[Finding, str]]
     """Each error and warning, with the field that it concerns."""
+    unprotected: str
+    """A sentence about the workloads that no choice of nodes can protect, if there are any."""
     irreversible: Sequence[tuple[Decision, str]]
-    """Each decision that needs a new cluster to change, with its answer."""
+    """Each decision that cannot be undone on a running cluster, with its answer."""
 
 
 class ReviewList(Detailed):
@@ -136,12 +138,15 @@ def _iter_rows(contents: ReviewContents) -> Iterator[DetailRow]:
             " · ".join(item.title for item in placeholders),
         )
     yield from _iter_departure_rows(contents.departures)
-    if contents.problems:
+    if contents.problems or contents.unprotected:
         yield _build_section_heading("problems", "Open problems")
+    if contents.unprotected:
+        line = Content.assemble(("▲ ", WARNING), "Workloads that an AZ outage stops")
+        yield _build_row("unprotected", line, contents.unprotected)
     for index, (finding, path) in enumerate(contents.problems):
         yield build_finding_row(f"problem-{index}", finding, path)
     yield from _iter_addon_rows(contents.addons)
-    yield _build_section_heading("irreversible", "Needs a new cluster to change")
+    yield _build_section_heading("irreversible", "Irreversible once deployed")
     for decision, answer in contents.irreversible:
         line = Content.assemble((f"{ONE_WAY} {decision.title}: ", MUTED), answer)
         yield _build_row(f"irreversible-{decision.id}", line, decision.one_way, decision.path)
@@ -152,12 +157,14 @@ def _identify_departure(departure: Departure) -> str:
 
 
 def _iter_departure_rows(departures: Sequence[Departure] | None) -> Iterator[DetailRow]:
-    yield _build_section_heading("departures", "Not as recommended")
+    yield _build_section_heading(
+        "departures", "Not as recommended" if departures else "Recommendations"
+    )
     if not departures:
         line = (
             Content.styled("  Checking...", MUTED)
             if departures is None
-            else Content.assemble((f"{DONE} ", SUCCESS), "Nothing")
+            else Content.assemble((f"{DONE} ", SUCCESS), "All are followed")
         )
         about = "Each architecture decision is compared with its recommended answer."
         yield _build_row("no-departures", line, about)
