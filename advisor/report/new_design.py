@@ -24,7 +24,7 @@ def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
 
 
 def describe_shortfall(suggestions: Suggestions) -> str:
-    """Say that no design meets all requirements, or which workloads none can protect, or nothing."""
+    """Say that no design fits, or which workloads none can protect; empty if all is well."""
     if suggestions.proposals.fitting:
         scenarios = suggestions.designs[0].evaluation.scenarios
         return describe_unprotected(scenarios) if suggestions.requirements.survive_zone else ""

@@ -131,10 +131,12 @@ def _iter_rows(contents: ReviewContents) -> Iterator[DetailRow]:
         f"Preview and write the files for {contents.tool} or another tool. Nothing is deployed.",
     )
     if placeholders := contents.placeholders:
-        count = format_count(len(placeholders), "placeholder")
+        # The count must be that of the form, which cannot ask for values without a design field.
+        count = sum(bool(item.path) for item in placeholders)
+        title = f"Fill in {format_count(count, 'placeholder')}" if count else "Set after exporting"
         yield _build_row(
             _PLACEHOLDERS,
-            Content.assemble(("▲ ", WARNING), f"Fill in {count}"),
+            Content.assemble(("▲ ", WARNING), title),
             " · ".join(item.title for item in placeholders),
         )
     yield from _iter_departure_rows(contents.departures)
