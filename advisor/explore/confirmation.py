@@ -32,10 +32,13 @@ def confirm_proposal(proposal: Proposal, by: SearchContext) -> Proposal:
     )
     if not fixed:
         return replace(proposal, scheduling=simulate(design, size="max"))
-    if simulate(design, orders=CONFIRMING_ORDERS).fits is False:
+    # A layout with Spot has the nodes of an On-Demand one, and a large cluster is slow to shuffle.
+    with_spot = any(pool.spot_percent for pool in design.nodes.pools)
+    orders = 0 if with_spot and design.workload.pods > SAMPLE_PODS else CONFIRMING_ORDERS
+    if simulate(design, orders=orders).fits is False:
         design = _add_missing_nodes(design, by)
         proposal = replace(proposal, found=replace(proposal.found, evaluation=by.evaluate(design)))
-    return replace(proposal, scheduling=simulate(design, orders=CONFIRMING_ORDERS))
+    return replace(proposal, scheduling=simulate(design, orders=orders))
 
 
 def _add_missing_nodes(design: Design, by: SearchContext) -> Design:

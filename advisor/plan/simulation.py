@@ -318,7 +318,7 @@ def _choose_seeds(model: SchedulingModel, nodes: int, orders: int) -> range:
     batches = sum(min(pods.replicas, MAX_BATCHES) + 1 for pods in model.workloads) / 2
     steps = batches * (nodes + _STEPS_PER_BATCH) + model.count_pods() * _STEPS_PER_POD
     count = min(orders, int(orders / CONFIRMING_ORDERS * _MAX_STEPS / max(1, steps)))
-    if count < 2:
+    if count < 2 or model.count_pods() > _MAX_PODS_FOR_ALL_ORDERS:
         # Interleaving the pods takes several times as long as an order with an odd seed.
         return range(1, 2 if orders >= CONFIRMING_ORDERS else 1)
     return range(count)

@@ -67,9 +67,9 @@ def _build_proposal_row(number: int, title: str, proposal: Proposal) -> Row:
 def _format_scenarios(proposals: Sequence[Proposal], screen: Screen) -> list[str]:
     matrix = build_scenario_matrix([each.evaluation for each in proposals])
     header = ("Failure scenario", *(f"Design {n}" for n in range(1, len(proposals) + 1)))
-    rows = [
+    rows: list[Row] = [
         (
-            row.title,
+            Cell(row.title),
             *(
                 Cell(format_outcome(each), _OUTCOME_STYLES.get(each.outcome, Style.PLAIN))
                 for each in row.results

@@ -48,7 +48,7 @@ def test_random_orders_reject_a_size_that_the_fixed_orders_accept():
 def test_a_large_workload_gets_fewer_orders():
     many = [{"name": "web", "replicas": 2_000, "cpu_millicores": 100, "memory_mib": 128}]
     design = grow_until_scheduled(build_design(many), bundled())
-    assert 0 < simulate_design(design, bundled(), orders=30).random_orders < 30
+    assert simulate_design(design, bundled(), orders=CONFIRMING_ORDERS).random_orders == 1
 
 
 def test_a_seed_fixes_the_order_and_every_pod_is_placed_once():
