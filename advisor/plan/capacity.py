@@ -268,7 +268,7 @@ def capacity_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     peak = room.check_peak_fit(largest)
     left, needed = room.vcpus_without_largest_zone(), room.vcpus_needed_without_a_zone()
     if room.bounds:  # WL-020 reports the pods that do not fit for other reasons
-        share, limit = float(min(1, left / needed)) if needed else 1.0, "CPU"
+        share, limit = min(1.0, float(left / needed)) if needed else 1.0, "CPU"
     else:
         share, limit = room.measure_zone_outage(room.count_running_nodes(autoscaled=scaled))
     return {

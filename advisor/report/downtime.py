@@ -71,21 +71,9 @@ def format_headline(availability: Availability) -> str:
     return NO_WORKERS if minutes is None else format_with_percent(minutes)
 
 
-def format_short_headline(availability: Availability) -> str:
-    """Return the headline for narrow spaces: `39 min/yr`, or `n/a`."""
-    minutes = get_workload_minutes(availability)
-    return "n/a" if minutes is None else format_downtime(minutes)
-
-
 def format_labelled_headline(availability: Availability) -> str:
     """Return `Workload downtime: 39 min/yr (99.993%)`."""
     return f"{WORKLOAD_LABEL}: {format_headline(availability)}"
-
-
-def format_design_share(availability: Availability) -> str:
-    """Return `Design-dependent share: 0.3 min/yr`; empty if there are no worker nodes."""
-    serving = availability.serving
-    return f"{DESIGN_SHARE_LABEL}: {format_downtime(serving.own.base)}" if serving.applies else ""
 
 
 def format_api_downtime(availability: Availability) -> str:
@@ -103,12 +91,6 @@ def format_change(minutes: float, subject: str = "downtime") -> str:
         return f"no change in {subject}" if subject else "no change"
     direction = "more" if minutes > 0 else "less"
     return f"{format_downtime(abs(minutes))} {direction} {subject}".rstrip()
-
-
-def get_workload_change(before: Availability, after: Availability) -> float | None:
-    """Return the change in the headline number, or None if either design has no worker nodes."""
-    old, new = get_workload_minutes(before), get_workload_minutes(after)
-    return None if old is None or new is None else new - old
 
 
 def list_changes(before: Availability, after: Availability) -> list[str]:

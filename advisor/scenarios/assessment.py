@@ -170,12 +170,9 @@ def _reschedule_pods(
             nodes.update(f"node:{name}/{zone}/{n}" for n in range(loss.left[zone] + 1, count + 1))
         if loss.can_launch:
             limits[name] = loss.group.count_reachable(failure.zones) - loss.healthy
-    loss_key = NodeLoss(failure.zones, frozenset(nodes)), tuple(limits.items())
-    if loss_key not in cluster.simulations:
-        settled = workers.settled_at_peak or workers.settled
-        pods = reschedule(settled, loss_key[0], limits)
-        cluster.simulations[loss_key] = replace(pods, at_peak=bool(workers.settled_at_peak))
-    return cluster.simulations[loss_key]
+    settled = workers.settled_at_peak or workers.settled
+    pods = reschedule(settled, NodeLoss(failure.zones, frozenset(nodes)), limits)
+    return replace(pods, at_peak=workers.settled_at_peak is not None)
 
 
 def _iter_application_health(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Final, NamedTuple
 
@@ -21,7 +21,6 @@ from advisor.plan.provisioning import (
     uses_single_nat_gateway,
 )
 from advisor.plan.traffic import worker_zones
-from advisor.scenarios.rescheduling import Rescheduling
 from advisor.scenarios.workers import Workers
 
 SHARED_NAT: Final = "nat:shared"
@@ -69,8 +68,6 @@ class RunningCluster:
         self.design = design
         self.catalog = catalog
         self.timings = timings
-        self.simulations: dict[Hashable, Rescheduling] = {}
-        """The pod simulations so far. Many failures lose the same nodes, or none."""
         self._unknown: dict[tuple[str, ...], str] = {}
 
     @cached_property

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import NamedTuple
 
 from advisor.plan.autoscaling import SettledCluster, launch_nodes
@@ -91,6 +92,23 @@ def reschedule(
 
     ``launch_limits`` has the number of nodes that the autoscaler can add to each node group.
     """
+    return _reschedule(_ClusterKey(cluster.placements, cluster), loss, tuple(launch_limits.items()))
+
+
+@dataclass(frozen=True)
+class _ClusterKey:
+    """Identifies a cluster by its placements, which designs with the same pods and nodes share."""
+
+    placements: tuple[Placement, ...]
+    cluster: SettledCluster = field(compare=False)
+
+
+# Many failures lose the same nodes or none, and most design changes leave the nodes alone.
+@lru_cache(maxsize=64)
+def _reschedule(
+    key: _ClusterKey, loss: NodeLoss, limits: tuple[tuple[str, int], ...]
+) -> Rescheduling:
+    cluster, launch_limits = key.cluster, dict(limits)
     before, after = find_worst_outcome(cluster.placements, loss)
     pending = [*_iter_pending(before, after, loss.zones)]
     with_nodes = {each.name for each in pending if after.has_usable_node(each.pods)}

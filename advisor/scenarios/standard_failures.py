@@ -11,6 +11,8 @@ from advisor.scenarios import failure
 from advisor.scenarios.cluster import Component, RunningCluster
 from advisor.scenarios.outcomes import Impact, Outcome, report_unknown
 
+_MAX_PODS_FOR_EVERY_ZONE: Final = 2_000
+"""Beyond this, chance evens out and AZs with the same nodes hold alike pods."""
 _SERVICES: Final = {
     ScenarioId.NO_LAUNCHES: failure.LAUNCHES,
     ScenarioId.STS: failure.STS,
@@ -89,7 +91,8 @@ def _list_first_nodes(cluster: RunningCluster) -> list[Component]:
 
 def _list_distinct_zones(cluster: RunningCluster) -> list[str]:
     """Return one of each set of AZs that hold the same components, and so fail alike."""
-    if cluster.design.workload.shapes:  # the pods differ
+    workload = cluster.design.workload
+    if workload.shapes and workload.pods <= _MAX_PODS_FOR_EVERY_ZONE:  # the pods differ
         return list(cluster.zones)
     plane = cluster.control_plane
     distinct: dict[object, str] = {}

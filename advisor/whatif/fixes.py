@@ -16,6 +16,7 @@ from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.shapes import PodShape
 from advisor.scenarios import Outcome, ScenarioResult, ScenarioResults, evaluate_scenarios
 from advisor.scenarios.assessment import Assessment
 from advisor.whatif.remedies import Remedy, build_minimum_size_remedy, iter_remedies
@@ -26,6 +27,9 @@ Trial = Callable[[ScenarioResults], ScenarioResult | Assessment]
 
 _MAX_GROUPS: Final = 6
 _MAX_REMEDIES: Final = 20
+_MAX_PODS_FOR_BISECTION: Final = 2_000
+_MARGINS: Final = (1.03, 1.1, 1.25, 1.6)
+"""Allowances for bin packing when a node count is extrapolated."""
 _SIZE_TOLERANCE: Final = 50
 """The search for a node count stops within one part in this many."""
 
@@ -104,7 +108,9 @@ class _Search:
         self._design = evaluation.design
         self._trial = trial
         self._catalog = catalog
-        self.before = _rank(trial(evaluation.scenarios))
+        result = trial(evaluation.scenarios)
+        self.before = _rank(result)
+        self._served = result.protectable.served
 
     def run(self, *, add_nodes: bool) -> Iterator[tuple[_Plan, _Ranks]]:
         """Yield each single change that helps, and a combination if that achieves more."""
@@ -135,7 +141,7 @@ class _Search:
         """Return ``plan`` as a mitigation with its change in monthly cost."""
         remedies = self._list_remedies(plan)
         changes = _merge_changes(remedies)
-        before, after = self._evaluation.bill, evaluator(paths.replace(self._design, changes)).bill
+        before, after = self._evaluation.bill, evaluator(self._apply(changes)).bill
         kept = {
             "api": ranks.api < self.before.api,
             "serving": ranks[:2] != self.before[:2],
@@ -155,10 +161,15 @@ class _Search:
     def _try(self, plan: _Plan) -> _Ranks | None:
         """Return the result with ``plan``, or None if the changed design is not valid."""
         try:
-            design = paths.replace(self._design, _merge_changes(self._list_remedies(plan)))
+            design = self._apply(_merge_changes(self._list_remedies(plan)))
         except ValueError:
             return None
         return _rank(self._trial(evaluate_scenarios(design, self._catalog)))
+
+    def _apply(self, changes: Mapping[str, Any]) -> Design:
+        """Return the changed design. No remedy touches the pod shapes, which are slow to copy."""
+        shapes = self._design.workload.shapes
+        return _set_shapes(paths.replace(_set_shapes(self._design, ()), changes), shapes)
 
     def _achieves(self, plan: _Plan, goal: _Ranks) -> bool:
         ranks = self._try(plan)
@@ -194,8 +205,22 @@ class _Search:
             plan = fewer if self._achieves(fewer, goal) else plan
         return plan
 
+    def _extrapolate(self, plan: _Plan, goal: _Ranks, served: float) -> _Plan:
+        """Scale the running nodes by the missing share, which needs only a few simulations."""
+        groups = self._evaluation.scenarios.cluster.workers.groups
+        running = {group.pool.name: sum(group.nodes.values()) for group in groups}
+        for margin in _MARGINS:
+            sizes = ((n, min(most, ceil(running[n] / served * margin))) for n, most in plan.sizes)
+            smaller = plan._replace(sizes=tuple(sizes))
+            if self._achieves(smaller, goal):
+                return smaller
+        return plan
+
     def _shrink(self, plan: _Plan, goal: _Ranks) -> _Plan:
         """Bisect each node count down to the smallest that still achieves ``goal``."""
+        workload = self._design.workload
+        if workload.shapes and workload.pods > _MAX_PODS_FOR_BISECTION and self._served:
+            return self._extrapolate(plan, goal, self._served)
         minimums = {pool.name: pool.min for pool in self._design.nodes.pools}
         sizes = dict(plan.sizes)
         for name, enough in plan.sizes:
@@ -208,6 +233,11 @@ class _Search:
                     too_few = sizes[name]
             sizes[name] = enough
         return plan._replace(sizes=tuple(sizes.items()))
+
+
+def _set_shapes(design: Design, shapes: tuple[PodShape, ...]) -> Design:
+    workload = design.workload.model_copy(update={"shapes": shapes})
+    return design.model_copy(update={"workload": workload})
 
 
 def _rank(result: ScenarioResult | Assessment) -> _Ranks:
