@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import contextlib
+from asyncio import Handle
 from collections.abc import Callable, Iterator
 from time import perf_counter
 from typing import TYPE_CHECKING, Final
 
-from textual.timer import Timer
 from textual.widget import Widget
 
 from advisor.decisions.registry import are_values_equal
@@ -15,6 +15,7 @@ from advisor.errors import AdvisorError
 from advisor.tui.answers import get_value_after_choice, parse_typed_answer
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.timers import call_after
 
 if TYPE_CHECKING:
     from advisor.recommend import Advice, OptionRow
@@ -42,8 +43,8 @@ class OptionPreviewer:
     def __init__(self, owner: Widget, session: Session, show: ShowPreviews) -> None:
         """Create the previewer. ``show`` receives the results as they arrive."""
         self._owner, self._session, self._show = owner, session, show
-        self._timer: Timer | None = None
-        self._typing_timer: Timer | None = None
+        self._timer: Handle | None = None
+        self._typing_timer: Handle | None = None
 
     def start(
         self,
@@ -63,7 +64,7 @@ class OptionPreviewer:
             if previews.is_complete or question.kind is QuestionKind.LIST:
                 self._show(question, previews)
             if previews.is_complete:
-                self._timer = self._owner.set_timer(IDLE_SECONDS, prepare_next)
+                self._timer = call_after(self._owner, IDLE_SECONDS, prepare_next)
 
         self._run(iter_previews(self._session, question, cursor), show)
 
@@ -81,14 +82,14 @@ class OptionPreviewer:
             show(row)
 
         if self._typing_timer is not None:
-            self._typing_timer.stop()
-        self._typing_timer = self._owner.set_timer(_TYPING_SECONDS, evaluate)
+            self._typing_timer.cancel()
+        self._typing_timer = call_after(self._owner, _TYPING_SECONDS, evaluate)
 
     def stop(self) -> None:
         """Cancel pending work."""
         for timer in (self._timer, self._typing_timer):
             if timer is not None:
-                timer.stop()
+                timer.cancel()
         self._timer = self._typing_timer = None
 
     def _run(self, steps: Iterator[Previews], show: Callable[[Previews], None]) -> None:
@@ -101,7 +102,7 @@ class OptionPreviewer:
             while not previews.is_complete and perf_counter() < end:
                 previews = next(steps)
             if not previews.is_complete:
-                self._timer = self._owner.set_timer(_PAUSE_SECONDS, run_slice)
+                self._timer = call_after(self._owner, _PAUSE_SECONDS, run_slice)
             show(previews)
 
         run_slice()

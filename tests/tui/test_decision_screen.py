@@ -1,8 +1,11 @@
 """The decision screen as a user meets it: previews, the recommendation and typed answers."""
 
+import itertools
 import re
 import subprocess
 import sys
+import time
+from types import SimpleNamespace
 
 import pytest
 from textual import events
@@ -137,3 +140,16 @@ def test_the_first_paint_does_not_wait_for_networkx():
         [sys.executable, "-c", code], capture_output=True, text=True, check=True
     )
     assert result.stdout == "set()\n"
+
+
+async def test_the_options_are_compared_even_if_the_process_stalls(wizard, monkeypatch):
+    app = wizard()
+    async with app.run_test(size=SMALL) as pilot:
+        await settled(pilot)
+        with monkeypatch.context() as patch:
+            # To Textual's timers, 10 ms pass between any two readings of the clock.
+            readings = itertools.count(time.monotonic(), 0.01)
+            patch.setattr("textual.timer._time", SimpleNamespace(get_time=lambda: next(readings)))
+            patch.setattr("advisor.tui.previews._SLICE_SECONDS", 0)
+            app.screen.open_question("nat")
+            assert "Recommended" in await until(pilot, lambda text: "Recommended" in text)

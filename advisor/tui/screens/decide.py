@@ -77,6 +77,7 @@ class DecideView(Vertical):
         self._summary = SummaryPane(work.evaluation)
         self._question_list = QuestionList()
         self._previewer = OptionPreviewer(self, work.session, self._show_previews)
+        self._previews = Previews()
         self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
         """The question and the design that the previews belong to."""
 
@@ -139,11 +140,14 @@ class DecideView(Vertical):
         if known is None or known[0] != question or known[1] is not evaluation:
             self._previewed = question, evaluation
             self._previewer.stop()
-            pane.update_state(previews=Previews())
+            self._previews = Previews()
+            pane.update_state(previews=self._previews)
             if self.size.width:
                 self._start_previews()
             else:  # the first paint does not wait for the options
                 self.call_after_refresh(self._start_previews)
+        elif pane.state.previews is not self._previews:  # the pane left the question and came back
+            pane.update_state(previews=self._previews)
         pane.border_subtitle = render_key_hints(question)
         self._draw_preview()
         self.screen.refresh_bindings()
@@ -164,6 +168,7 @@ class DecideView(Vertical):
     def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
         if question != self.pane.current:
             return
+        self._previews = previews
         self.pane.update_state(previews=previews)
         self._draw_preview()
         if previews.is_complete:

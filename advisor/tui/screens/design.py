@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from asyncio import Handle
 from dataclasses import replace
 from time import monotonic
 from typing import TYPE_CHECKING, ClassVar, Final
@@ -11,7 +12,6 @@ from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.screen import Screen
-from textual.timer import Timer
 
 from advisor import decisions
 from advisor.decisions import Step
@@ -28,6 +28,7 @@ from advisor.tui.step_questions import (
     list_route_steps,
 )
 from advisor.tui.theme import render_finding_counts
+from advisor.tui.timers import call_after
 from advisor.tui.widgets.footer import Footer
 from advisor.tui.widgets.frame import (
     VIEW_KEYS,
@@ -115,7 +116,7 @@ class DesignScreen(Screen[None]):
         """The evaluation on screen, which can briefly lag behind the design during input."""
         self._opening = opening
         self._first_question = question
-        self._timer: Timer | None = None
+        self._timer: Handle | None = None
         self._drawn_at = 0.0
         self._can_resize = False
         self._decide = DecideView(work, opening, self.look)
@@ -181,7 +182,7 @@ class DesignScreen(Screen[None]):
         if self._timer is None:
             in_burst = monotonic() - self._drawn_at < _BURST_SECONDS
             pause = _DEBOUNCE_SECONDS if in_burst else _AT_ONCE_SECONDS
-            self._timer = self.set_timer(pause, self._show_change)
+            self._timer = call_after(self, pause, self._show_change)
 
     def on_key(self) -> None:
         """Refresh stale questions so that a typed-ahead key acts on the current answers."""
