@@ -27,6 +27,7 @@ from advisor.session import compute_effect
 from advisor.tui.background import BackgroundSearch
 from advisor.tui.placeholders import list_placeholders
 from advisor.tui.screens.export_writing import write_export, write_report
+from advisor.tui.timers import call_after
 from advisor.tui.widgets.export import (
     ExportListItem,
     ExportNote,
@@ -87,7 +88,9 @@ class ExportController:
             else self._build_target_preview()
         )
         view.show(replace(in_sight, products=tuple(self._list_products()), done=self._done))
-        self._screen.set_timer(_REST_SECONDS, partial(self._check_next_target, view, self._design))
+        call_after(
+            self._screen, _REST_SECONDS, partial(self._check_next_target, view, self._design)
+        )
 
     def _list_products(self) -> Iterator[ExportListItem]:
         for target in targets():
@@ -111,7 +114,7 @@ class ExportController:
         except AdvisorError:
             self._about[target] = False, "✖ unsupported"
         view.list_products(tuple(self._list_products()))
-        self._screen.set_timer(_REST_SECONDS, partial(self._check_next_target, view, design))
+        call_after(self._screen, _REST_SECONDS, partial(self._check_next_target, view, design))
 
     # --- files for a tool -----------------------------------------------------------------------
 

@@ -32,6 +32,7 @@ from advisor.tui.start_items import (
     list_start_items,
     summarize_unsaved_work,
 )
+from advisor.tui.timers import call_after
 from advisor.tui.widgets.footer import Footer
 
 if TYPE_CHECKING:
@@ -132,7 +133,7 @@ class StartScreen(Screen[None]):
         usual = next((each for each in found if each.recovery or each.entry), found[0])
         position = before or listed.get_option_index(usual.id)
         listed.highlighted = min(position, listed.option_count - 1)
-        self.set_timer(_PRICE_SECONDS, self._price_next)
+        call_after(self, _PRICE_SECONDS, self._price_next)
 
     def _price_next(self) -> None:
         item = next((each for each in self._items.values() if each.id not in self._prices), None)
@@ -156,7 +157,7 @@ class StartScreen(Screen[None]):
         listed = self.query_one(OptionList)
         with contextlib.suppress(OptionDoesNotExist):
             listed.replace_option_prompt(item.id, _render_item_line(item, self._prices[item.id]))
-        self.set_timer(_PRICE_SECONDS, self._price_next)
+        call_after(self, _PRICE_SECONDS, self._price_next)
 
     @property
     def current(self) -> StartItem | None:
