@@ -133,6 +133,8 @@ def _resolve_question(answer: _FixedAnswer, design: Design) -> tuple[Decision, s
             else f"Name the node group, as in {decision.id}:GROUP.",
             hint=f"Node groups in this design: {', '.join(names) or 'none'}.",
         )
+    if group is not None and group.isdecimal():  # a field path reads a number as a position
+        group = str(names.index(group))
     has_one_option = not decision.pool and decision.applies(design)
     if not (has_one_option or decisions.is_offered(decision, design, group)):
         offered = ", ".join(question.id for question in decisions.list_offered_decisions(design))

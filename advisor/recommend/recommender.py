@@ -272,7 +272,8 @@ def _list_architecture_questions(design: Design) -> list[tuple[Decision, str | N
         if not decision.pool:
             questions.append((decision, None))
             continue
-        names = (pool.name for pool in design.nodes.pools)
+        # A field path reads a numeric name as a position.
+        names = (str(i) if p.name.isdecimal() else p.name for i, p in enumerate(design.nodes.pools))
         questions += [(decision, n) for n in names if decisions.applies_to(decision, design, n)]
     return questions
 

@@ -109,6 +109,11 @@ def test_less_memory_per_vcpu_needs_a_workload_that_clearly_allows_it(memory_gib
     assert advise(session, "pool-types").recommendation.value[0][0] == series
 
 
+def test_a_node_group_with_a_numeric_name_gets_its_recommendations():
+    session = open_session("eks-standard", {"nodes.pools[0].name": "2024"})
+    assert "pool-types" in [departure.decision.id for departure in session.list_departures()]
+
+
 def evaluate(preset, changes=None):
     return get_context().evaluate(paths.replace(presets.load(preset), changes or {}))
 
