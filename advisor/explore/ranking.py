@@ -27,6 +27,8 @@ NOT_CHECKED: Final = Verdict(Method.NOT_EVALUATED)
 _KARPENTER_FROM_VCPUS: Final = 500
 _FEW_NODES_UP_TO_VCPUS: Final = 8
 """The workload size from which the safest design should have several nodes in each AZ."""
+_MAX_PODS_FOR_BALANCED: Final = 5_000
+"""Beyond this, simulating one more proposal takes too long."""
 _MIN_BALANCE_GAIN: Final = 0.1
 """How far below the cheapest-to-safest line a design must be to count as balanced."""
 
@@ -83,8 +85,9 @@ def select_proposals(
         CHEAPEST: cheapest,
         SAFEST: safest,
         "least work": min(candidates, key=lambda p: (p.found.figures[2], p.found.figures)),
-        "balanced": safest and _find_balanced(_prefer_managed(candidates), cheapest, safest),
     }
+    if safest and not (requirements.shapes and requirements.pods > _MAX_PODS_FOR_BALANCED):
+        winners["balanced"] = _find_balanced(_prefer_managed(candidates), cheapest, safest)
     chosen = {title: each for title, each in winners.items() if each is not None}
     recommended, reason = recommend_proposal(candidates, safest)
     if all(each is not recommended for each in chosen.values()):

@@ -16,6 +16,7 @@ from advisor.model.text import printable
 from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
 from advisor.plan.node_groups import follows_pods, place_desired_nodes
 from advisor.plan.simulation import Verdict
+from advisor.recommend.cost_change import format_dollars
 from advisor.report import downtime
 from advisor.report.proposal_notes import list_assumptions, list_scheduling_notes
 from advisor.report.scenario_matrix import build_scenario_matrix
@@ -27,7 +28,6 @@ from advisor.report.search_results import (
     format_figures,
     format_results_table,
 )
-from advisor.report.summary.screen import format_dollars
 from advisor.report.text import capitalize_first, format_count, format_table, wrap_text
 from advisor.report.totals import describe_totals, format_monthly_total, format_total, total_data
 from advisor.rules import Severity
