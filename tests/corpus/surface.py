@@ -57,7 +57,7 @@ JSON = {
     "rules list": [],
     "rules search": ["etcd"],
     "upgrade": ["cluster.yaml", "--manifests", "."],
-    "whatif": ["ha-kops", "--fail", "zone:eu-central-1a"],
+    "whatif": ["dev", "--fail", "zone:eu-central-1a"],
 }
 NOT_PROMISED = {"rules stats"}
 """For those who write rules."""
