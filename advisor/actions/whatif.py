@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from advisor import whatif
 from advisor.actions.load import Cluster
+from advisor.model import paths
 from advisor.scenarios import ScenarioResult, get_scenario
 from advisor.whatif import FailureSimulation, OutageMitigation, find_cheapest_fix, find_mitigations
 from advisor.whatif.drains import DrainSimulation, simulate_drains
@@ -28,8 +29,9 @@ class FailureResult:
         found = find_mitigations(
             self.impact, self.cluster.design_evaluation, context.catalog, context.evaluate
         )
+        lose_zone = bool(self.impact.assessment.failure.zones)
         return tuple(
-            _price_missing_node_groups(self.cluster, each.workloads) or each
+            _price_missing_node_groups(self.cluster, each.workloads, lose_zone=lose_zone) or each
             if each.title == ADD_NODE_GROUP
             else each
             for each in found
@@ -78,15 +80,16 @@ def list_scenario_fixes(cluster: Cluster) -> list[ScenarioFix]:
 
 @lru_cache(maxsize=8)  # every standard scenario asks for the same pods
 def _price_missing_node_groups(
-    cluster: Cluster, workloads: tuple[str, ...]
+    cluster: Cluster, workloads: tuple[str, ...], *, lose_zone: bool
 ) -> OutageMitigation | None:
     """Return the node groups that ``propose`` would add, or None if none can run the pods."""
     from advisor.explore.missing_groups import add_missing_node_groups  # slow to import
     from advisor.explore.unschedulable import UnschedulableWorkloadError
 
     context, before = cluster.context.without_rules(), cluster.design_evaluation
+    goal = {"goals.survive_zone_loss": True} if lose_zone else {}
     try:
-        design = add_missing_node_groups(cluster.design, context.catalog)
+        design = add_missing_node_groups(paths.replace(cluster.design, goal), context.catalog)
     except UnschedulableWorkloadError:
         return None
     existing = {pool.name: pool for pool in cluster.design.nodes.pools}
