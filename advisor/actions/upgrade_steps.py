@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Final
@@ -74,7 +74,11 @@ def apply_step(
 
 
 def write_step_files(
-    result: UpgradeResult, folder: Path, *, overwrite: bool = False
+    result: UpgradeResult,
+    folder: Path,
+    render_readme: Callable[[UpgradeResult], str],
+    *,
+    overwrite: bool = False,
 ) -> WrittenFolder:
     """Write the files of each step to ``folder``, with a README whose commands use them.
 
@@ -82,8 +86,6 @@ def write_step_files(
         EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
         StorageError: A file or the folder cannot be written.
     """
-    from advisor.report.upgrade import upgrade_markdown
-
     if not result.files:
         raise AdvisorError(
             result.edit_error or "The upgrade plan has no step files to write.",
@@ -100,7 +102,7 @@ def write_step_files(
             # These commands name the source files too, so all paths start at the working directory.
             names = {source: str(folder / name) for source, name in names.items()}
         copies.append(names)
-    readme = upgrade_markdown(replace(result, copies=tuple(copies), new_cluster=False))
+    readme = render_readme(replace(result, copies=tuple(copies), new_cluster=False))
     outputs.append(OutputFile("README.md", readme.encode()))
     with open_output_folder(folder):
         return write_output_folder(folder, outputs, _UPGRADE, overwrite=overwrite)

@@ -186,9 +186,10 @@ def _print_step(
 def _write_steps(result: api.UpgradeResult, folder: Path, *, overwrite: bool) -> int:
     from advisor.actions.upgrade_steps import write_step_files
     from advisor.report.export import describe_existing_files
+    from advisor.report.upgrade import upgrade_markdown
     from advisor.store.files import format_path
 
-    written = write_step_files(result, folder, overwrite=overwrite)
+    written = write_step_files(result, folder, upgrade_markdown, overwrite=overwrite)
     print_status(
         f"Wrote {format_count(len(written.files) - 1, 'file')} and a README to "
         f"{format_path(folder)}. Start with README.md."
