@@ -344,7 +344,6 @@ OWN_NODES = """\
 """
 
 
-@pytest.mark.slow
 def test_advice_that_the_file_cannot_take_is_given_all_the_same(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(TEMPLATE + OWN_NODES)
     done = run("advise", "shop.yaml")
@@ -473,7 +472,6 @@ def test_a_template_gives_a_changed_group_another_name(run: Run, tmp_path: Path)
     assert "+      NodegroupName: web-al2023" in changed(done.out)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("first", range(20))
 def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
     run: Run, tmp_path: Path, first: int

@@ -43,7 +43,6 @@ def test_to_the_end_with_every_answer_kept(run: Run, home: Path) -> None:
     assert f"Question {count} of {count}" in done.out, "the last question is the last one"
 
 
-@pytest.mark.slow
 def test_all_asks_more(run: Run) -> None:
     few = run("ask", "ha-kops", stdin="\n" * 500).out.count("\nQuestion ")
     many = run("ask", "ha-kops", "--all", stdin="\n" * 500).out.count("\nQuestion ")
@@ -177,7 +176,6 @@ def test_answers_and_design_cannot_come_from_one_pipe(run: Run) -> None:
     assert "Cannot read the design from stdin" in done.err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("design", ["2016-true-ha", "eks-auto", "spot-saver"])
 def test_lines_are_short_enough_for_any_terminal(run: Run, design: str) -> None:
     done = run("ask", design, "--all", stdin="?\n\n" * 500)

@@ -53,7 +53,6 @@ def list_pages() -> list[str]:
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", list_pages())
 def test_console_examples_run(name: str, run: Run) -> None:
     page = (ROOT / name).read_text("utf-8")

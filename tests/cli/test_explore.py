@@ -42,7 +42,6 @@ def answer(run: Run, *words: str, code: int = 0) -> dict[str, Any]:
     return document
 
 
-@pytest.mark.slow
 def test_a_design_that_gives_money_away_is_changed_by_number(run: Run) -> None:
     assert run("new", "shop", "--preset", "eks-standard").code == 0
     found = answer(run, "explore", "shop", "--take", "1")
@@ -103,7 +102,6 @@ def test_an_unschedulable_workload_exits_with_1(run: Run) -> None:
     assert "Cannot schedule the pods of average size" in done.err
 
 
-@pytest.mark.slow
 def test_three_answers_that_can_be_saved_and_compared(run: Run) -> None:
     found = answer(run, "propose", "--pods", "200", "--budget", "4500", "--save", "shop")
     assert found["wishes"]["pods_guessed"] == {"vcpus": 200, "memory": 200}
@@ -153,7 +151,6 @@ spec:
         assert "- name: web\n      replicas: 60\n      autoscaled: true\n" in each["design"]
 
 
-@pytest.mark.slow
 def test_explore_keeps_a_node_for_the_largest_pod(run: Run) -> None:
     manifests = Path(__file__).parents[1] / "conformance" / "workloads" / "half-node-pods.yaml"
     found = answer(run, "explore", "eks-standard", "--load", str(manifests))
@@ -164,7 +161,6 @@ def test_explore_keeps_a_node_for_the_largest_pod(run: Run) -> None:
     assert not any(name.endswith(".large") for name in types)
 
 
-@pytest.mark.slow
 def test_a_budget_that_nothing_meets(run: Run) -> None:
     wishes = ("--pods", "50", "--budget", "20", "--tool", "kops", "--no-survive-zone")
     done = run("propose", "-v", *wishes, "--availability", "90")

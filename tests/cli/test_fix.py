@@ -115,7 +115,6 @@ def test_advice_that_is_left_alone_is_counted(run: Run) -> None:
     )
 
 
-@pytest.mark.slow
 def test_a_preset_becomes_a_design_of_its_own(run: Run) -> None:
     refused = run("fix", "2018-kops")
     assert refused.code == 2
@@ -146,7 +145,6 @@ def test_the_same_for_programs(run: Run, bad: Path) -> None:
     assert all(each["rule"] in each["clears"] for each in document["fixed"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("preset", presets.names())
 def test_no_preset_gets_worse(run: Run, preset: str) -> None:
     def errors(name: str) -> int:

@@ -208,7 +208,6 @@ def test_help_names_the_way(run: Run) -> None:
     assert all(word in text for word in ("--live eks:NAME", "--region", "--profile", "--policy"))
 
 
-@pytest.mark.slow
 def test_files_are_imported_without_boto3(tmp_path: Path) -> None:
     golden = Path(__file__).parents[1] / "golden" / "kops" / "ha-kops.yaml"
     program = (

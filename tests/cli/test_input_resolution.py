@@ -116,7 +116,6 @@ def test_invalid_json_variables_are_an_error_with_the_line(run):
     assert "infra/terraform.tfvars.json, line 2" in done.err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

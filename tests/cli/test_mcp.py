@@ -137,7 +137,6 @@ SEARCHED = {
 }
 
 
-@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize(
     "questions", [ANSWERED, SELECTED, SEARCHED], ids=["answered", "selected", "searched"]
 )

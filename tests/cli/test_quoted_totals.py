@@ -24,7 +24,7 @@ COMMANDS = [
     ("cost", "diff", "dev"),
     ("compare", "dev"),
     ("report",),
-    pytest.param(("explore",), marks=pytest.mark.slow),
+    ("explore",),
 ]
 
 
@@ -91,7 +91,6 @@ def propose_cheapest(run, *options):
     return json.loads(done.out)["proposals"][0]
 
 
-@pytest.mark.slow
 def test_propose_assumes_a_commitment_only_on_request(run):
     assert propose_cheapest(run)["commitments"] == []
     committed = propose_cheapest(run, "--commitment", "compute-savings-plan-3y")
@@ -99,7 +98,6 @@ def test_propose_assumes_a_commitment_only_on_request(run):
     assert Decimal(committed["monthly_usd"]) < Decimal(committed["monthly_usd_without_commitment"])
 
 
-@pytest.mark.slow
 def test_a_per_node_fee_leads_to_fewer_nodes(run):
     def count_nodes(name, *options):
         propose_cheapest(run, "--pods", "100", "--vcpus", "130", "--save", name, *options)

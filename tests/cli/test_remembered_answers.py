@@ -120,7 +120,6 @@ def rules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     advisor.resources.find_bundled_directory.cache_clear()
 
 
-@pytest.mark.slow
 def test_changed_rules_are_asked_anew(run: Run, file: Path, rules: Path, judged: list[str]) -> None:
     assert "CP-009" in run("check", "a.yaml").out
     (rule,) = rules.rglob("CP-009-*.yaml")

@@ -96,7 +96,6 @@ def test_a_rule_by_name_is_tried(run: Run) -> None:
     assert "2 rules with" in done.err
 
 
-@pytest.mark.slow
 def test_stats(run: Run) -> None:
     stats = json.loads(run("rules", "stats", "--format", "json").out)
     assert stats["rules"] >= 160

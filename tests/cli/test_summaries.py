@@ -50,7 +50,7 @@ SUMMARIES = (
     "whatif eks-standard",
     "whatif dev --fail zone:a",
     "explore eks-auto --hold machines",
-    pytest.param("propose --pods 20 --tool eksctl", marks=pytest.mark.slow),
+    "propose --pods 20 --tool eksctl",
 )
 
 

@@ -50,7 +50,6 @@ def test_the_plan_of_an_eks_cluster_that_aws_moves(run: Run, files: Path) -> Non
     assert "--name system-al2023 --kubernetes-version 1.35" in flat
 
 
-@pytest.mark.slow
 def test_a_cluster_of_2018_gets_the_move_and_on_demand_the_steps(run: Run) -> None:
     done = run("upgrade", "2018-kops", "--to", "1.36", *AT)
     assert done.code == 1

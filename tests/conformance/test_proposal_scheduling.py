@@ -90,7 +90,6 @@ def check_proposals(
     for titles, nodes in fleets.values():
         trials = (find_pending_pods(scheduler, nodes, workloads, seed) for seed in range(orders))
         failures = list(filter(None, trials))
-        print(f"{file.stem}, {len(nodes)} nodes: {len(failures)} of {orders} orders failed")
         assert len(failures) <= MAX_FAILED_ORDERS, (titles, failures)
 
 

@@ -131,7 +131,6 @@ def test_settings_that_a_tool_does_not_apply_literally(preset, tool, changes):
     assert find_differences(replace(presets.load(preset), provisioner | changes)) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("pods", WORKLOAD_PODS)
 def test_proposals(pods):
     vcpus, memory = get_default_pod_requests(bundled())
@@ -147,7 +146,6 @@ def test_proposals(pods):
         assert runs_spot == any(pool.spot_percent for pool in design.nodes.pools)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("hours", [168, 40])
 def test_proposals_with_several_node_groups(hours):
     folder = Path(__file__).parents[1] / "conformance" / "workloads"

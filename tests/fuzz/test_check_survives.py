@@ -100,7 +100,6 @@ def _places(tree: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
             yield from _places(value, (*path, key))
 
 
-@pytest.mark.slow
 @BOUNDED
 @given(data=st.data())
 def test_a_design_with_other_values(place: Path, data: st.DataObject) -> None:

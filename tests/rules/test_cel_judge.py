@@ -141,14 +141,12 @@ def expressions(rule):
     return [rule.when, *message.parse_template(rule.message)[1]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("preset", presets.names())
 def test_every_condition_and_placeholder(preset):
     sources = sorted({each for rule in whole_book().rules for each in expressions(rule)})
     assert differences(sources, cases_of(preset)) == []
 
 
-@pytest.mark.slow
 def test_every_rule_on_its_examples():
     for rule in whole_book().rules:
         cases = [variables_of(design_of(each)) for each in whole_book().examples(rule.id)]
@@ -176,7 +174,6 @@ def changed(source, others, luck):
     return " ".join(words)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(30))
 def test_changed_conditions(seed):
     book, luck = whole_book(), random.Random(seed)
@@ -194,7 +191,6 @@ VALUES = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [

@@ -72,7 +72,6 @@ async def test_undo_and_redo(wizard: Wizard) -> None:
         assert shown(app).work.design.goals.environment == "staging"
 
 
-@pytest.mark.slow
 async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
@@ -113,7 +112,6 @@ async def test_a_digit_shows_the_option_in_that_place_and_answers_nothing(wizard
         assert shown(app).work.design.goals.environment == "development"
 
 
-@pytest.mark.slow
 async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -139,7 +137,6 @@ async def test_a_finding_leads_to_the_question_that_settles_it(wizard: Wizard) -
         assert current(app) == "control-plane-count"
 
 
-@pytest.mark.slow
 async def test_a_number_is_typed_and_taken_by_enter(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -174,7 +171,6 @@ async def test_a_wrong_number_keeps_the_design_and_says_why(wizard: Wizard) -> N
         assert "Invalid value" not in screen_text(app)
 
 
-@pytest.mark.slow
 async def test_a_wrong_number_left_behind_is_reported(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
@@ -209,7 +205,6 @@ async def test_several_zones_are_switched_one_by_one(wizard: Wizard) -> None:
         assert "[ ] eu-central-1a" in screen_text(app)
 
 
-@pytest.mark.slow
 async def test_a_long_list_is_filtered_and_chosen_from(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -245,7 +240,6 @@ async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizar
         assert shown(app).look.step is Step.WHAT_FOR
 
 
-@pytest.mark.slow
 async def test_the_rail_walks_through_the_steps(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -256,7 +250,6 @@ async def test_the_rail_walks_through_the_steps(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
-@pytest.mark.slow
 async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -278,7 +271,6 @@ async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> 
         assert [pool.name for pool in shown(app).work.design.nodes.pools] == ["workers-2"]
 
 
-@pytest.mark.slow
 async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -299,7 +291,6 @@ async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) ->
         assert "VPC 10.0.0.0/16" in await settled(pilot)
 
 
-@pytest.mark.slow
 async def test_plus_and_minus_move_a_number_and_show_what_that_costs(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -331,7 +322,6 @@ async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizar
         assert design.workload.cpu_requests_vcpus == 30
 
 
-@pytest.mark.slow
 async def test_enter_leads_from_the_first_question_to_the_export(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
@@ -367,7 +357,6 @@ async def test_the_way_to_a_newer_kubernetes_is_a_key_away(wizard: Wizard) -> No
         assert isinstance(app.screen, DesignScreen)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("field", "step"), [("max", 1), ("spot_percent", 10)])
 async def test_each_plus_that_is_typed_ahead_counts(wizard: Wizard, field: str, step: int) -> None:
     app = wizard()

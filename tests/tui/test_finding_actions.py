@@ -114,7 +114,6 @@ async def test_a_finding_shows_what_its_fix_changes_and_does(wizard: Wizard) -> 
         assert "/month · 1 fewer finding · 1 fewer error" in text
 
 
-@pytest.mark.slow
 async def test_a_finding_says_why_it_has_no_fix(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -133,7 +132,6 @@ async def test_a_finding_says_why_it_has_no_fix(wizard: Wizard) -> None:
         assert design_of(app) == before
 
 
-@pytest.mark.slow
 async def test_one_key_makes_the_fix_and_another_takes_it_back(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -164,7 +162,6 @@ async def test_a_fix_of_another_design_is_not_shown(wizard: Wizard) -> None:
         assert "NET-902 has no automatic fix" in await settled(pilot)
 
 
-@pytest.mark.slow
 async def test_a_finding_is_waived_and_the_waiver_lifted(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -206,7 +203,6 @@ async def test_a_waived_finding_still_stands_in_the_way_of_an_export(wizard: Wiz
         assert "✖ No backup of etcd" in await settled(pilot)
 
 
-@pytest.mark.slow
 async def test_a_waiver_that_is_none_says_so_in_place(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -232,7 +228,6 @@ async def test_a_waiver_that_is_none_says_so_in_place(wizard: Wizard) -> None:
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
 async def test_a_waiver_that_has_ended_is_told_and_renewed(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False, waivers=[waived(until="2026-11-21")])
     async with app.run_test(size=USUAL) as pilot:
@@ -245,7 +240,6 @@ async def test_a_waiver_that_has_ended_is_told_and_renewed(wizard: Wizard) -> No
         assert design_of(app).waivers[0].who == "Grace"
 
 
-@pytest.mark.slow
 async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
     app = wizard(workload__dns_qps_per_node=10, waivers=[waived("CP-001")])
     async with app.run_test(size=USUAL) as pilot:
@@ -258,7 +252,6 @@ async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
 async def test_what_was_not_evaluated_can_be_neither_fixed_nor_waived(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -297,7 +290,6 @@ async def test_the_keys_are_in_the_help_of_the_view(wizard: Wizard) -> None:
         assert "Waive" in text
 
 
-@pytest.mark.slow
 async def test_a_terminal_of_40_columns_keeps_dialog_and_waiver(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=SMALL) as pilot:
@@ -315,7 +307,6 @@ async def test_a_terminal_of_40_columns_keeps_dialog_and_waiver(wizard: Wizard) 
         assert "ETCD-901 waived" in await settled(pilot)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_what_a_person_sees(
     wizard: Wizard, screens: SnapshotAssertion, size: tuple[int, int]

@@ -11,7 +11,6 @@ import pytest
 from tests.support import terminal
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.needs("tmux"),
 ]
 

@@ -13,7 +13,6 @@ from tests.support.screen import settled, until
 SIZE = (120, 40)
 
 
-@pytest.mark.slow
 async def test_a_key_of_ones_own_takes_the_place_of_the_usual_one(
     wizard: Callable[..., AdvisorApp],
 ) -> None:

@@ -50,7 +50,6 @@ def layers(app: AdvisorApp) -> set[PriceLayer]:
     return {line.provenance.layer for line in bill.lines if line.provenance}
 
 
-@pytest.mark.slow
 async def test_new_prices_are_in_the_bill_at_once(server: PriceListServer, app: AdvisorApp) -> None:
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.press("b")

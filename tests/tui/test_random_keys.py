@@ -74,7 +74,6 @@ def keys_of(seed: int, number: int) -> Iterator[str]:
         yield dice.choice(dice.choices((acting, moving, typing, ["escape"]), (5, 4, 1, 2))[0])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "preset", "size", "number"), RUNS)
 async def test_random_keys_break_nothing_and_call_nobody(
     wizard: Callable[..., AdvisorApp],

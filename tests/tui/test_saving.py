@@ -30,7 +30,6 @@ async def change(pilot: Pilot[WizardResult]) -> None:
     await pilot.press("down", "enter")
 
 
-@pytest.mark.slow
 async def test_a_preset_is_saved_under_a_name_of_its_own(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -48,7 +47,6 @@ async def test_a_preset_is_saved_under_a_name_of_its_own(
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
 async def test_a_saved_design_is_saved_again_without_a_question(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -70,7 +68,6 @@ async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) ->
         assert "Try my-prod." in screen_text(app)
 
 
-@pytest.mark.slow
 async def test_another_design_is_not_overwritten_unasked(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -91,7 +88,6 @@ async def test_another_design_is_not_overwritten_unasked(
     assert store.load("taken").design.name == "taken"
 
 
-@pytest.mark.slow
 async def test_somebody_elses_change_is_not_lost(wizard: Wizard, store: DesignStore) -> None:
     store.save("shared", presets.load("dev"))
     app = wizard(source=open_design("shared", store))
@@ -111,7 +107,6 @@ async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     assert app.return_value == WizardResult()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "left", "kept"), [("d", True, False), ("c", False, True), ("escape", False, True)]
 )
@@ -132,7 +127,6 @@ async def test_leaving_unsaved_work_asks(
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
 async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -154,7 +148,6 @@ async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: Des
     assert recovery.design().goals.environment == "staging"
 
 
-@pytest.mark.slow
 async def test_unsaved_work_is_offered_first_and_recovered(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -200,7 +193,6 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStor
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
 async def test_a_broken_design_is_listed_with_its_problem(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -217,7 +209,6 @@ async def test_a_broken_design_is_listed_with_its_problem(
         assert isinstance(app.screen, StartScreen)
 
 
-@pytest.mark.slow
 async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> None:
     path = tmp_path / "x.yaml"
     path.write_text(presets.text("dev"))
@@ -233,7 +224,6 @@ async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> N
         assert isinstance(app.screen, StartScreen)
 
 
-@pytest.mark.slow
 async def test_the_file_of_another_tool_is_opened_by_its_path(
     wizard: Wizard, tmp_path: Path
 ) -> None:

@@ -27,7 +27,6 @@ def _still(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Input, "cursor_blink", False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard("ha-kops", short_path=True)
@@ -47,7 +46,6 @@ async def test_every_view(wizard: Wizard, screens: SnapshotAssertion, size: Size
             assert await settled(pilot) == screens(name=view), view
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_start_screen(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard(None)
@@ -63,7 +61,6 @@ def _previewed(text: str) -> bool:
     return "Monthly cost" in text and f"{last:24}$" in text
 
 
-@pytest.mark.slow
 async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -83,7 +80,6 @@ async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
         assert "● Development" in await settled(pilot)
 
 
-@pytest.mark.slow
 async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -99,7 +95,6 @@ async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> No
         assert await settled(pilot) == shown
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [(59, 40), (120, 15)], ids="{0[0]}x{0[1]}".format)
 async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size) -> None:
     app = wizard()
@@ -112,7 +107,6 @@ async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size)
         assert app.return_value is not None
 
 
-@pytest.mark.slow
 async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
     wizard: Wizard,
 ) -> None:
@@ -127,7 +121,6 @@ async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
         assert app.return_value is not None
 
 
-@pytest.mark.slow
 async def test_every_screen_takes_keys_again_after_it_was_too_small(wizard: Wizard) -> None:
     for preset, keys in ((None, ()), ("ha-kops", ()), ("ha-kops", ("c", "tab", "enter"))):
         app = wizard(preset)

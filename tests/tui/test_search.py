@@ -105,7 +105,6 @@ async def test_a_variant_is_looked_at_and_taken(
         assert app.work.design.network.nat.mode == "per-zone"
 
 
-@pytest.mark.slow
 async def test_a_line_of_the_bill_sets_the_answer_behind_it_free(
     wizard: Wizard, rules: RuleBook, found: SearchResult, monkeypatch: pytest.MonkeyPatch
 ) -> None:

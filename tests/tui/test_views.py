@@ -52,7 +52,6 @@ async def test_a_finding_leads_to_its_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
-@pytest.mark.slow
 async def test_the_mouse_reads_a_finding_before_it_leaves_it(wizard: Wizard) -> None:
     app = wizard("2016-single-master")
     async with app.run_test(size=WIDE) as pilot:
@@ -68,7 +67,6 @@ async def test_the_mouse_reads_a_finding_before_it_leaves_it(wizard: Wizard) -> 
         assert app.screen.look.view == "decide"
 
 
-@pytest.mark.slow
 async def test_a_finding_on_pools_opens_the_question_of_a_pool(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -101,7 +99,6 @@ async def test_a_line_of_the_bill_leads_to_the_question_behind_it(wizard: Wizard
         assert question.key == "pool-types@workers", "the dearest section comes first"
 
 
-@pytest.mark.slow
 async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -121,7 +118,6 @@ async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
         assert question.key == "nat"
 
 
-@pytest.mark.slow
 async def test_a_zone_is_lost_on_purpose_and_comes_back(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -135,7 +131,6 @@ async def test_a_zone_is_lost_on_purpose_and_comes_back(wizard: Wizard) -> None:
         assert re.search(r"z AZ down +✓ survives", text)
 
 
-@pytest.mark.slow
 async def test_the_availability_view_leads_with_scenarios(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -182,7 +177,6 @@ async def test_the_export_is_previewed_with_its_gaps_and_written(
         assert (tmp_path / "2016-true-ha-kops.yaml").read_text() == renamed
 
 
-@pytest.mark.slow
 async def test_an_export_of_several_files_is_written_to_a_folder(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -257,7 +251,6 @@ async def test_the_export_of_an_edited_file_warns_that_a_node_group_is_replaced(
     assert 'Node group "web" cannot be' in screen
 
 
-@pytest.mark.slow
 async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_that_file(
     opening: Callable[..., WizardContext], catalog: Catalog, store: DesignStore
 ) -> None:
@@ -289,7 +282,6 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
         assert load_original_file(left.design(), None, store.folder).text is not None
 
 
-@pytest.mark.slow
 async def test_a_file_is_replaced_only_when_told_so(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -308,7 +300,6 @@ async def test_a_file_is_replaced_only_when_told_so(
         assert mine.read_text().startswith("#")
 
 
-@pytest.mark.slow
 async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -318,7 +309,6 @@ async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None
         assert "Folder /no does not exist." in screen_text(app)
 
 
-@pytest.mark.slow
 async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -334,7 +324,6 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         assert isinstance(app.screen, DesignScreen)
 
 
-@pytest.mark.slow
 async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -344,7 +333,6 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
         assert "eks-auto" in text
 
 
-@pytest.mark.slow
 async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizard) -> None:
     async with wizard().run_test(size=WIDE) as pilot:
         await pilot.press("c")
@@ -366,7 +354,6 @@ async def test_the_api_is_lost_on_purpose(wizard: Wizard) -> None:
         assert "✓ Healthy: Ingress" in text
 
 
-@pytest.mark.slow
 async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
     opening: Callable[..., WizardContext], catalog: Catalog
 ) -> None:
@@ -393,7 +380,6 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         assert isinstance(app.screen, DesignScreen)
 
 
-@pytest.mark.slow
 async def test_the_design_in_work_is_not_offered_as_its_own_match(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -406,7 +392,6 @@ async def test_the_design_in_work_is_not_offered_as_its_own_match(
         assert "[ ] ha-kops " in await settled(pilot), "what has been changed since the preset?"
 
 
-@pytest.mark.slow
 async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
     opening: Callable[..., WizardContext], store: DesignStore
 ) -> None:
@@ -431,7 +416,6 @@ async def test_what_was_read_from_another_tool_is_called_so(
         assert "preset" not in title
 
 
-@pytest.mark.slow
 async def test_a_tool_that_cannot_make_the_design_says_why_and_what_would_change(
     opening: Callable[..., WizardContext], catalog: Catalog
 ) -> None:
@@ -458,7 +442,6 @@ async def test_a_tool_that_cannot_make_the_design_says_why_and_what_would_change
         )
 
 
-@pytest.mark.slow
 async def test_the_text_of_an_export_is_copied(
     wizard: Wizard, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -472,7 +455,6 @@ async def test_the_text_of_an_export_is_copied(
         assert copied[0].startswith("# Cluster ha-kops for kops")
 
 
-@pytest.mark.slow
 async def test_a_report_is_shown_and_written(
     opening: Callable[..., WizardContext],
     catalog: Catalog,
@@ -494,7 +476,6 @@ async def test_a_report_is_shown_and_written(
         assert (tmp_path / "ha-kops.html").read_text().lower().startswith("<!doctype html>")
 
 
-@pytest.mark.slow
 async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -508,7 +489,6 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
-@pytest.mark.slow
 async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -522,7 +502,6 @@ async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> 
         assert isinstance(app.screen, DesignScreen)
 
 
-@pytest.mark.slow
 async def test_machines_bought_in_several_ways_read_as_one_answer(
     opening: Callable[..., WizardContext],
 ) -> None:
@@ -540,7 +519,6 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
         assert app.work
 
 
-@pytest.mark.slow
 async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -556,7 +534,6 @@ async def test_an_export_can_be_read_to_its_last_line(wizard: Wizard) -> None:
         )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("tab", ["Export", "Findings", "Cost", "Availability", "Topology"])
 async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wizard, tab) -> None:
     app = wizard()
@@ -568,7 +545,6 @@ async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wiz
         assert app.screen.query_one(f"#{view}") in app.focused.ancestors_with_self
 
 
-@pytest.mark.slow
 async def test_the_next_commands_are_listed_and_copied(
     wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -586,7 +562,6 @@ async def test_the_next_commands_are_listed_and_copied(
     assert "placeholders, then write again" in shown
 
 
-@pytest.mark.slow
 async def test_a_target_that_makes_eks_is_not_said_to_make_none(wizard: Wizard) -> None:
     async with wizard("eks-auto").run_test(size=WIDE) as pilot:
         await pilot.press("e")

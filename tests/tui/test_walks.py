@@ -103,7 +103,6 @@ def start(wizard, catalog, rules):
     return run
 
 
-@pytest.mark.slow
 async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
     async with start("ha-kops") as user:
         screen = await user.press("e", then="apiVersion: kops.k8s.io")
@@ -122,7 +121,6 @@ async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
     assert presets.load("ha-kops").title not in written
 
 
-@pytest.mark.slow
 async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_path):
     async with start("ha-kops") as user:
         await user.press("s", then="Save the design")
@@ -148,7 +146,6 @@ async def test_five_external_etcd_members_compared_with_kops(start, store, tmp_p
     assert (second.title, second.story, second.sources) == ("", "", ())
 
 
-@pytest.mark.slow
 async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_path):
     async with start("eks-standard") as user:
         await user.open("tool", then="Provisioning tool")

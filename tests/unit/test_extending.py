@@ -98,7 +98,6 @@ def _insert(file: Path, text: str, instead: str) -> None:
     file.write_text(old.replace(instead, text), encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_a_decision_and_its_rule_take_three_files(tree: Path) -> None:
     field = "    backup_tool: bool = False\n"
     _insert(tree / "advisor/model/design.py", f"{field}    pager: bool = False\n", field)

@@ -82,7 +82,6 @@ def test_command_leaves_unused_packages_alone(arguments: list[str], unused: set[
     assert loaded & unused == set()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("used_before")
 @pytest.mark.parametrize("command", ["check", "cost", "availability"])
 def test_a_remembered_answer_needs_little_more_than_click(command: str, tmp_path: Path) -> None:

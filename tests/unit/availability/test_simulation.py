@@ -55,7 +55,6 @@ LAYOUTS: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [*presets.names(), *LAYOUTS])
 def test_formula_and_simulation_agree(name: str) -> None:
     design = (

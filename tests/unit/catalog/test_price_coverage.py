@@ -31,7 +31,6 @@ def reach(region: str) -> RegionPresetCoverage:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("region", REGIONS)
 def test_every_preset_is_priced_or_says_what_is_not(region: str) -> None:
     for name in presets.names():

@@ -365,7 +365,6 @@ def test_presets_do_not_contradict_themselves(name: str) -> None:
     assert contradictions(presets.load(name)) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", presets.names())
 def test_every_offered_answer_gives_a_valid_and_consistent_design(
     name: str, catalog: Catalog
@@ -438,7 +437,6 @@ EXPECTED: Final = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["ha-kops", "eks-standard"])
 def test_no_choice_brings_on_an_error_that_it_could_have_avoided(
     name: str, catalog: Catalog

@@ -73,7 +73,6 @@ def every_design(
             yield compute_objectives(found)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(15))
 def test_no_design_beats_the_front(seed: int) -> None:
     chance = random.Random(seed)
@@ -107,7 +106,6 @@ def best_of_all(its: DesignSearch, judgement: SearchContext | None = None) -> li
     return [point.figures for point in keep_non_dominated(ObjectivePoint(*each) for each in every)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, seed: int) -> None:
     design = presets.load(("eks-standard", "ha-kops")[seed % 2])
@@ -155,7 +153,6 @@ def test_no_change_of_one_knob_saves_more(preset: str) -> None:
                 assert each[0] >= one.figures[0] or each[1] > tenths or each[2] > parts
 
 
-@pytest.mark.slow
 def test_every_platform_has_its_front_and_keeps_what_a_person_decided() -> None:
     now = by().evaluate(presets.load("eks-standard"))
     found = {front.platform: front for front in find_platform_fronts(now, by())}

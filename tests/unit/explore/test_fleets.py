@@ -137,7 +137,6 @@ def test_a_candidate_is_rejected_only_if_it_schedules_worse() -> None:
     assert SchedulingCheck(small, bundled()).accepts(design)
 
 
-@pytest.mark.slow
 def test_every_alternative_runs_the_pods_that_the_design_runs() -> None:
     shapes = (WEB, shape("orders", 6, 2000, 8), shape("reports", 1, 4000, 24))
     now = by().evaluate(size_for_workload(load_preset("eks-standard", *shapes), bundled()))

@@ -46,7 +46,6 @@ def test_more_unpriced_nodes_are_not_shown_as_nearly_free():
     assert describe_effect(change).startswith("cost change unknown")
 
 
-@pytest.mark.slow
 def test_unknown_nodes_leave_no_ranking_but_exact_savings():
     now = evaluate(UNKNOWN_TYPE | {"network.endpoints": []})
     search = by().search(now)
@@ -54,7 +53,6 @@ def test_unknown_nodes_leave_no_ranking_but_exact_savings():
     assert {each.evaluation.bill.unpriced for each in search.savings()} == {now.bill.unpriced}
 
 
-@pytest.mark.slow
 def test_unpriced_nodes_lose_to_priced_ones():
     zones = [f"eu-south-2{letter}" for letter in "abc"]
     now = evaluate({"placement.region": "eu-south-2", "placement.zones": zones})
@@ -62,7 +60,6 @@ def test_unpriced_nodes_lose_to_priced_ones():
     assert {each.evaluation.bill.is_lower_bound for each in by().search(now).front()} == {False}
 
 
-@pytest.mark.slow
 def test_propose_names_the_missing_price_instead_of_ranking(monkeypatch, request):
     service = RegionPriceBook.service
     monkeypatch.setattr(

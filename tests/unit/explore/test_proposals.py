@@ -22,7 +22,6 @@ def wishes(pods: int, **more: Any) -> DesignRequirements:
     return DesignRequirements(pods, pods * vcpus, pods * memory, "eu-central-1", **more)
 
 
-@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize("pods", LOADS)
 def test_every_proposal_carries_its_load_and_cannot_be_made_cheaper(pods: int) -> None:
     whole = propose(wishes(pods), by())
@@ -45,7 +44,6 @@ def test_every_proposal_carries_its_load_and_cannot_be_made_cheaper(pods: int) -
             assert by().search(evaluation, hold=["machines", "pool-spot"]).savings() == ()
 
 
-@pytest.mark.slow
 def test_where_nothing_fits_each_wish_has_its_price() -> None:
     found = propose(
         wishes(20, budget_usd=10, tool=Tool.KOPS, survive_zone=False, availability_percent=90), by()
@@ -55,7 +53,6 @@ def test_where_nothing_fits_each_wish_has_its_price() -> None:
     assert found.compromises[0].proposal.found.figures[0] > 1000
 
 
-@pytest.mark.slow(every_parameter=True)
 @pytest.mark.parametrize(
     ("budget", "percent", "contradiction", "given_up"),
     [

@@ -28,8 +28,6 @@ REQUESTS: dict[str, dict[str, Any]] = {
     "very large": {"pods": 50_000},
 }
 
-pytestmark = pytest.mark.slow(every_parameter=True)
-
 
 @cache
 def get_context() -> api.Context:

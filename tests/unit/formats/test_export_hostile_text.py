@@ -128,7 +128,6 @@ def free_fields(preset: str) -> tuple[tuple[str, type], ...]:
     return tuple(found)
 
 
-@pytest.mark.slow
 @given(st.sampled_from(TARGETS), st.permutations(HOSTILE))
 def test_any_text_in_any_field_stays_text(chosen: tuple[str, str], texts: list[str]) -> None:
     preset, target = chosen
@@ -154,7 +153,6 @@ def _unchecked(section: BaseModel, text: str) -> Iterator[BaseModel]:
             yield section.model_copy(update={name: text})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("preset", "target"), TARGETS)
 def test_names_are_quoted_although_the_model_checks_them(preset: str, target: str) -> None:
     written = 0

@@ -25,7 +25,7 @@ from tests.support.diagrams import (
     load_rules,
 )
 
-pytestmark = [pytest.mark.slow, pytest.mark.needs("chromium")]
+pytestmark = [pytest.mark.needs("chromium")]
 
 FIND_LAYOUT_FAULTS = """(() => {
   const meet = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width

@@ -228,7 +228,6 @@ def test_deadlines_come_by_day_with_what_they_cost() -> None:
 OLD = list(old_manifests())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("first", range(20))
 def test_all_steps_of_an_old_manifest_leave_a_file_that_the_tool_takes(upgrade, first: int) -> None:
     for old in OLD[first::20]:

@@ -113,7 +113,6 @@ def test_distance(region: str, nearest: str) -> None:
 # --- faults ----------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -134,7 +133,6 @@ def test_a_passing_fault_is_retried(
     assert {call.endpoint for call in server.calls} == {"eu-central-1"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -218,7 +216,6 @@ def test_no_network(
     assert caught.value.exit_code == ExitCode.AWS
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [aws.no_json, aws.truncated, aws.slow], ids=["html", "cut", "slow"]
 )

@@ -354,7 +354,6 @@ def test_a_slow_aws_does_not_hold_back_who_cancels(
     assert ended.wait(5)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("survives", range(12))
 def test_a_crash_while_writing_never_leaves_half_a_file(
     server: PriceListServer, api: PriceListApi, tmp_path: Path, survives: int

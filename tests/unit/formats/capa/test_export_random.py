@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-import pytest
 import yaml
 from hypothesis import assume, given
 from hypothesis import strategies as st
@@ -80,7 +79,6 @@ def test_files_read_back_as_they_were_meant(design: Design) -> None:
         assert list(yaml.safe_load_all(file.text)) == strip_comments(list(meant))
 
 
-@pytest.mark.slow
 @given(TEXTS, st.dictionaries(TEXTS, TEXTS, max_size=3), TEXTS)
 def test_hostile_strings_come_back_as_they_went_in(
     text: str, notes: dict[str, str], label: str

@@ -115,7 +115,6 @@ def test_same_design_gives_the_same_bytes() -> None:
     assert exported("spot-saver") == exported("spot-saver")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", PRESETS)
 def test_readers_of_both_yaml_versions_agree(name: str) -> None:
     text = exported(name).text
@@ -186,7 +185,6 @@ VARIANTS: dict[str, dict[str, Any]] = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", VARIANTS)
 def test_nothing_that_aws_would_refuse(name: str) -> None:
     assert refusals(of(VARIANTS[name]).tree) == []

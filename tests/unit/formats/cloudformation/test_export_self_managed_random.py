@@ -273,7 +273,6 @@ def references(tree: Any) -> Iterator[str]:
             yield from references(each)
 
 
-@pytest.mark.slow
 @given(st.dictionaries(TEXTS, TEXTS, max_size=4), TEXTS, TEXTS, TEXTS)
 def test_hostile_texts_stay_texts(
     labels: dict[str, str], title: str, note: str, image: str
@@ -312,7 +311,6 @@ def node_labels(join: str) -> list[str]:
     return [pair for pair in flags.get("node-labels", "").split(",") if pair]
 
 
-@pytest.mark.slow
 @given(TEXTS)
 def test_a_dynamic_reference_never_reaches_aws(text: str) -> None:
     value = "{{resolve:ssm:/secret}}" + text

@@ -92,7 +92,6 @@ def with_names() -> dict[str, Design]:
     return found | {name: paths.replace(standard, edits) for name, edits in VARIANTS.items()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", with_names())
 def test_an_export_gives_the_design_back(name: str) -> None:
     """What a template says of a design is in the design that is read from it."""
@@ -106,7 +105,6 @@ def random_designs() -> Iterator[Design]:
     return islice(designs("cloudformation", 4 * RANDOM, 5, Advice(judged, rules())), RANDOM)
 
 
-@pytest.mark.slow
 def test_random_designs_come_back() -> None:
     wrong = []
     for design in random_designs():
@@ -230,7 +228,6 @@ def test_an_unchanged_design_gives_the_template_byte_for_byte(name: str) -> None
     assert back(SAMPLE, {}) == SAMPLE
 
 
-@pytest.mark.slow
 def test_a_size_of_ours_changes_in_one_line() -> None:
     text = exported(presets.load("eks-standard"))
     assert difference(text, back(text, {"nodes.pools[workers].max": 18})) == [
@@ -239,7 +236,6 @@ def test_a_size_of_ours_changes_in_one_line() -> None:
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "lines"),
     [
@@ -388,7 +384,6 @@ CHANGES: tuple[dict[str, Any], ...] = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("changes", CHANGES, ids=lambda each: next(iter(each)))
 def test_the_edited_template_says_what_was_asked_for(changes: dict[str, Any]) -> None:
     """And nothing else than before, with every reference in place."""

@@ -62,7 +62,6 @@ def _judged(design: Design) -> Evaluation:
     return evaluate(design, CATALOG, RuleBook.bundled(CATALOG), date(2026, 11, 23))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "edit"), TAKEN)
 def test_an_accepted_file_is_not_called_refused_on_its_way_back(name: str, edit: Edits) -> None:
     design = _read(edited(name, edit)).design
@@ -319,7 +318,6 @@ def test_an_export_comes_back(preset: str) -> None:
     assert [each.place for each in imported.of(ValueOrigin.NOT_UNDERSTOOD)] == []
 
 
-@pytest.mark.slow
 @settings(suppress_health_check=list(HealthCheck))
 @given(designs())
 def test_any_export_comes_back(design: Design) -> None:
@@ -355,7 +353,6 @@ CHANGES: dict[str, Any] = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SHAPES)
 def test_changes_come_through_and_nothing_else(name: str) -> None:
     content = shape(name)
@@ -449,7 +446,6 @@ def test_all_logs_stay_one_word() -> None:
 # --- any input -----------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 @settings(suppress_health_check=list(HealthCheck))
 @given(st.integers(0, 10_000))
 def test_any_config_is_a_design_or_a_clear_error(seed: int) -> None:

@@ -32,7 +32,6 @@ def imported(text: str) -> Design:
     return import_file(text.encode(), "cluster.yaml", catalog=CATALOG).design
 
 
-@pytest.mark.slow
 @given(designs())
 def test_what_is_read_is_written_and_read_again(design: Design) -> None:
     once = imported(export("kops", design, CATALOG).text)
@@ -53,7 +52,6 @@ def test_what_kops_expresses_comes_back(design: Design) -> None:
     assert lossy or before == after
 
 
-@pytest.mark.slow
 @given(designs())
 def test_an_export_of_an_import_is_the_file(design: Design) -> None:
     text = export("kops", design, CATALOG).text
@@ -81,7 +79,6 @@ _CHANGES = st.fixed_dictionaries(
 )
 
 
-@pytest.mark.slow
 @given(designs(), _CHANGES)
 def test_a_change_of_the_design_is_the_change_of_the_file(
     design: Design, changes: dict[str, object]

@@ -136,7 +136,6 @@ def test_an_old_cluster_states_less(imported: ReadWorld) -> None:
     assert found.design.observability.log_retention_days is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stated", "tool", "reason"),
     [
@@ -575,7 +574,6 @@ def test_a_metrics_server_of_a_chart_is_not_missed(imported: ReadWorld) -> None:
     assert said(imported(World()), "addons.metrics_server")[:2] == (ValueOrigin.INFERRED, True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("values", ["{", "- 1", "x", "env: 3", "autoScaling: 3", "\x00"])
 def test_values_that_make_no_sense_are_no_stumbling_block(imported: ReadWorld, values: str) -> None:
     world = World()

@@ -251,7 +251,6 @@ def test_a_cluster_that_is_only_connected(server: AwsServices) -> None:
 # Parts that cannot be read
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", [key for key in RESOURCE_TYPES if key != "cluster"])
 def test_every_part_may_be_denied(server: AwsServices, key: str) -> None:
     part = RESOURCE_TYPES[key]

@@ -176,7 +176,6 @@ def shop(
     return read_live(LiveCluster("shop", REGION), catalog=bundled())
 
 
-@pytest.mark.slow
 def test_what_moto_keeps_is_read(shop: ImportResult) -> None:
     design = shop.design
     assert (design.name, design.kubernetes.version) == ("shop", "1.35")
@@ -191,7 +190,6 @@ def test_what_moto_keeps_is_read(shop: ImportResult) -> None:
     assert pools["jobs"].kind == "fargate"
 
 
-@pytest.mark.slow
 def test_the_network_of_moto_is_read(shop: ImportResult) -> None:
     network, placement = shop.design.network, shop.design.placement
     assert network.vpc_cidr == "10.7.0.0/16"
