@@ -27,13 +27,15 @@ def build_flow_log_blocks(draft: ExportDraft, net: TerraformNetwork) -> Iterator
     if not design.network.flow_logs:
         return
     group = HclExpression("aws_cloudwatch_log_group.flows.arn")
+    # The provider removes the ":*" that makes the ARN match the group's log streams.
+    streams = HclExpression(f'"${{{group}}}:*"')
     kept = {
         "name": get_flow_log_group_name(design),
         "retention_in_days": round_up_log_retention(design),
     }
     yield resource_block("aws_cloudwatch_log_group", "flows", kept)
     yield build_role(design, "flow_logs", build_service_trust_policy(FLOW_LOG_SERVICE))
-    yield build_inline_policy(design, "flow_logs", "write", build_flow_log_statements(group))
+    yield build_inline_policy(design, "flow_logs", "write", build_flow_log_statements(streams))
     body = {
         "vpc_id": net.vpc,
         "traffic_type": "ALL",

@@ -159,7 +159,7 @@ resource "aws_iam_role_policy" "flow_logs" {
           "logs:DescribeLogStreams",
           "logs:PutLogEvents",
         ]
-        Resource = aws_cloudwatch_log_group.flows.arn
+        Resource = "${aws_cloudwatch_log_group.flows.arn}:*"
       },
       {
         Effect   = "Allow"

@@ -31,3 +31,9 @@ def test_export_matches_the_golden_files(preset):
         for path in folder.rglob("*")
         if path.is_file()
     }
+
+
+def test_the_flow_log_role_can_write_to_the_log_streams():
+    """Unlike in CloudFormation, the ARN of a log group has no ":*" and matches no stream."""
+    text = export("terraform", presets.load("eks-standard"), bundled()).text
+    assert 'Resource = "${aws_cloudwatch_log_group.flows.arn}:*"' in text
