@@ -16,6 +16,7 @@ from advisor.formats.writing import export
 from advisor.upgrade.eks_commands import EksCommands
 from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import PRESET_TARGETS, ExportedFolder, answer_preset, list_text
+from tests.support.fake_tools.call import Call, ToolError
 from tests.support.oracles import cfn_lint
 from tests.support.programs import require_program
 
@@ -287,6 +288,22 @@ def test_prepare_creates_everything_once(folder: ExportedFolder) -> None:
     assert first.code == second.code == 0
     assert all(map(first.find, creations))
     assert not any(map(second.find, creations))
+
+
+@pytest.mark.parametrize(("timeouts", "code"), [(7, 0), (8, 1)])
+def test_prepare_outlasts_the_certificate_waiter(tmp_path: Path, timeouts: int, code: int) -> None:
+    folder = ExportedFolder(tmp_path, "terraform", answer_preset("eks-standard"))
+    aws, remaining = folder.toolbox.tools["aws"], iter(range(timeouts))
+
+    def validate_slowly(call: Call) -> str:
+        if "certificate-validated" in call.arguments and next(remaining, None) is not None:
+            raise ToolError("Waiter CertificateValidated failed: Max attempts exceeded", 255)
+        return aws(call)
+
+    folder.toolbox.tools["aws"] = validate_slowly
+    run = folder.run("prepare.sh")
+    assert run.code == code, run.output
+    assert ("Check that this record resolves" in run.output) == bool(code)
 
 
 def test_prepare_never_publishes_a_bucket_that_holds_data(folder: ExportedFolder) -> None:

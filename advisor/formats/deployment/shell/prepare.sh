@@ -98,7 +98,9 @@ request_certificate() {
       warn "No public hosted zone contains $1. Create this record at your DNS provider: $name CNAME $value"
     fi
     echo "Waiting for ACM to validate $1."
-    aws acm wait certificate-validated --certificate-arn "$arn"
+    # Each wait gives up after about 4 minutes, but validation can take 30.
+    retry 80 aws acm wait certificate-validated --certificate-arn "$arn" ||
+      fail "ACM has not issued $arn. Check that this record resolves: $name CNAME $value"
   fi
   pass "Certificate $arn is issued."
 }
