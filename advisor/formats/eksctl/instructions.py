@@ -39,6 +39,7 @@ from advisor.formats.eks.installation import (
     EKS_LOOKUPS,
     build_eks_guard,
     build_eks_target,
+    format_kubeconfig_command,
     list_unprotect_commands,
 )
 from advisor.formats.eks.vpc import format_endpoint_deletion
@@ -178,10 +179,14 @@ def build_endpoints_template(draft: EksctlExportContext) -> Documents:
         }
         for number, service in enumerate(wanted)
     }
-    # The private DNS names also send a bastion host's AWS calls to the endpoints.
+    # The private DNS names also send a bastion host's AWS calls to the endpoints. That host
+    # still needs eksctl's endpoints for "eksctl delete cluster", after this stack is deleted, so
+    # the rules stay until their security group is deleted.
     access = {
         f"VpcAccess{number}": {
             "Type": "AWS::EC2::SecurityGroupIngress",
+            "DeletionPolicy": "RetainExceptOnCreate",
+            "UpdateReplacePolicy": "Delete",
             "Properties": {
                 "GroupId": of_cluster("SharedNodeSecurityGroup"),
                 "IpProtocol": "tcp",
@@ -240,6 +245,8 @@ def list_create_steps(draft: EksctlExportContext) -> list[str]:
     # Last, so that eksctl can still delete a cluster whose creation failed.
     if design.control_plane.deletion_protection:
         rest.append(_format_cluster_update(draft, "--deletion-protection"))
+    if not has_public_endpoint(design):  # eksctl wrote the kubeconfig on the first host
+        rest.insert(0, format_kubeconfig_command(design))
     return [*map(Command, first), *describe_private_endpoint(design), *map(Command, rest)]
 
 

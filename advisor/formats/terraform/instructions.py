@@ -56,8 +56,8 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> list[str]:
         Command("tofu show -json plan | k8s-advisor check -"),
         "Then apply it:",
         Command("tofu apply plan"),
-        Command(format_kubeconfig_command(design)),
         *describe_private_endpoint(design),
+        Command(format_kubeconfig_command(design)),
     ]
     own = TargetInstructions(
         title=export_header.build_title_lines(design, title),

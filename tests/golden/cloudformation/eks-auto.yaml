@@ -554,7 +554,14 @@ Resources:
           - Arn
   Cluster:
     Type: AWS::EKS::Cluster
-    DependsOn: ClusterLogs
+    DependsOn:
+      - ClusterLogs
+      - PrivateDefaultRouteA
+      - PrivateDefaultRouteB
+      - PrivateDefaultRouteC
+      - PrivateSubnetARoutes
+      - PrivateSubnetBRoutes
+      - PrivateSubnetCRoutes
     Properties:
       Name: eks-auto
       Version:

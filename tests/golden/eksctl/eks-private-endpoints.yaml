@@ -76,6 +76,8 @@ Resources:
         - Fn::ImportValue: eksctl-eks-private-cluster::SharedNodeSecurityGroup
   VpcAccess1:
     Type: AWS::EC2::SecurityGroupIngress
+    DeletionPolicy: RetainExceptOnCreate
+    UpdateReplacePolicy: Delete
     Properties:
       GroupId:
         Fn::ImportValue: eksctl-eks-private-cluster::SharedNodeSecurityGroup

@@ -35,6 +35,7 @@
 # The API endpoint is private. Connect your VPN to the new VPC. Continue on a host in
 #   10.0.0.0/16 that can also reach the AWS APIs and the Helm repositories, through a proxy if
 #   necessary.
+#   $ aws eks update-kubeconfig --region eu-central-1 --name eks-private
 #   $ eksctl create nodegroup -f eks-private.yaml
 #   $ eksctl utils enable-secrets-encryption --cluster eks-private --region eu-central-1 --key-arn $(aws kms describe-key --region eu-central-1 --key-id alias/eks-private-secrets --query KeyMetadata.Arn --output text)
 #   $ aws eks update-cluster-config --name eks-private --deletion-protection --region eu-central-1 && aws eks wait cluster-active --name eks-private --region eu-central-1

@@ -44,7 +44,7 @@ def describe_deployment(draft: ExportDraft) -> Deployment:
 def list_deploy_commands(
     draft: ExportDraft, template: CloudFormationTemplate, *, inline: bool
 ) -> list[str]:
-    """Return the commands that deploy the stack and connect to the cluster."""
+    """Return the commands that deploy the stack."""
     design = draft.design
     region, name = design.placement.region, design.name
     stack = to_stack_name(name)
@@ -62,7 +62,7 @@ def list_deploy_commands(
     ]
     if design.control_plane.deletion_protection:
         found.append(_format_termination_protection(design, "enable"))
-    return [*found, format_kubeconfig_command(design)]
+    return found
 
 
 def _format_termination_protection(design: Design, switch: str) -> str:
@@ -125,8 +125,9 @@ def build_header(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[
             *map(Command, list_deploy_commands(draft, template, inline=inline)),
-            *_describe_failed_deployment(draft.design),
             *describe_private_endpoint(draft.design),
+            Command(format_kubeconfig_command(draft.design)),
+            *_describe_failed_deployment(draft.design),
         ],
         notes=[*_list_operating_notes(draft, reasons=reasons), *_describe_validation_scope()],
         placeholders=list_deploy_placeholders(list_required_parameters(template), inline=inline),

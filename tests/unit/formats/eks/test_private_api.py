@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from advisor.catalog import bundled
+from advisor.formats.export_folder import README, list_files_with_readme
 from advisor.formats.importer import import_file
 from advisor.formats.writing import export
 from tests.support.cloudformation_templates import Template, document
@@ -59,6 +60,13 @@ def test_a_cidr_gets_one_rule_if_it_is_also_listed_as_a_connected_network(target
     with_both, with_vpc = (export_private(target, "bastion", peers).text for peers in ([VPC], []))
     rule = r"extraCIDRs:\n(?: +- .*\n)+|AWS::EC2::SecurityGroupIngress|cluster_security_group_id\n"
     assert re.findall(rule, with_both) == re.findall(rule, with_vpc) != []
+
+
+def test_the_kubeconfig_is_written_on_the_host_that_reaches_the_api(target):
+    files = list_files_with_readme(export_private(target, "bastion"))
+    readme = next(file.text for file in files if file.name == README)
+    on_that_host = readme.partition("Continue on a host")[2].partition("./addons/install.sh")[0]
+    assert "aws eks update-kubeconfig" in on_that_host
 
 
 def test_a_public_endpoint_needs_no_rule(target):

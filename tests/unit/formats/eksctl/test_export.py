@@ -273,6 +273,12 @@ def test_endpoints_eksctl_does_not_make_are_a_stack_of_their_own() -> None:
     assert any("cloudformation deploy" in line for line in commands("eks-private"))
 
 
+def test_a_host_in_the_vpc_still_reaches_sts_after_the_endpoints_stack_is_deleted() -> None:
+    """eksctl's own endpoints admit only nodes, and its delete command comes after that stack's."""
+    (template,) = further("endpoints", "eks-private")
+    assert template["Resources"]["VpcAccess1"]["DeletionPolicy"] == "RetainExceptOnCreate"
+
+
 def test_gateway_endpoint_of_a_cluster_that_is_not_private_is_a_command() -> None:
     assert any(
         "create-vpc-endpoint" in line and ".s3 " in line for line in commands("eks-standard")
@@ -610,7 +616,7 @@ def test_machines_without_a_way_out_wait_for_the_endpoint_of_their_credentials()
     steps = commands("eks-private")
     assert steps[1] == "eksctl create cluster -f eks-private.yaml --without-nodegroup"
     endpoints = next(i for i, step in enumerate(steps) if "eks-private-endpoints.yaml" in step)
-    assert steps[endpoints + 1] == "eksctl create nodegroup -f eks-private.yaml"
+    assert steps.index("eksctl create nodegroup -f eks-private.yaml") > endpoints
     by_machine = commands("eks-private", {"identity.pod_identity": False})
     assert by_machine[1] == "eksctl create cluster -f eks-private.yaml"
 
