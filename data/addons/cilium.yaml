@@ -69,12 +69,17 @@ values:
 $if design.network.encryption == "ipsec" && !addon.native:
   secrets:
     - {name: cilium-ipsec-keys, key: keys, template: "3+ rfc4106(gcm(aes)) ${RANDOM} 128", random_bytes: 20}
-# A Cilium that is already running has not seen the Gateway API CRDs.
+# An operator that is already running has not seen the Gateway API CRDs. Its pods are deleted,
+# because a rollout never finishes with one control plane node.
 $if addon.native && cluster.ingress == "gateway-api-cilium":
   prepare:
-    - [rollout, restart, deployment/cilium-operator, daemonset/cilium]
+    - [delete, pods, --selector=io.cilium/app=operator]
 ready:
-  - [rollout, status, daemonset/cilium]
+  # kops's DaemonSet has the update strategy OnDelete, which "kubectl rollout status" rejects.
+  - $if addon.native:
+      - [wait, --for=condition=Ready, pods, --selector=k8s-app=cilium]
+  - $if !addon.native:
+      - [rollout, status, daemonset/cilium]
 # Pods that started before Cilium still have addresses from the VPC CNI.
 $if cluster.eks:
   finish:

@@ -57,6 +57,14 @@ def test_the_gateway_crds_are_applied_as_soon_as_the_api_answers(tmp_path: Path)
     assert run.find("v1.3.0/experimental-install.yaml")[0] < run.find("kops validate")[0]
 
 
+def test_the_cilium_operator_is_replaced_without_a_rollout(tmp_path: Path) -> None:
+    """With one control plane node, a rollout has no second node for the new pod."""
+    run = export_kops(tmp_path, CILIUM_GATEWAY).run("addons/install.sh", "cilium")
+    assert run.code == 0, run.output
+    assert run.find("delete pods --selector=io.cilium/app=operator")
+    assert not run.find("rollout")
+
+
 def test_karpenter_gets_the_spot_role_once(tmp_path: Path) -> None:
     folder = export_kops(tmp_path, KARPENTER)
     runs = folder.run("prepare.sh"), folder.run("prepare.sh")

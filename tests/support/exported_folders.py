@@ -39,6 +39,12 @@ ANSWERS = {
     "platform.git_url": "https://git.acme.test/apps",
     "provisioner.state_store": "s3://acme-state",
 }
+_KOPS_UPDATED_ON_DELETE = {
+    "daemonset/cilium",
+    "daemonset/kops-controller",
+    "daemonset/node-local-dns",
+}
+"""From the add-on manifests of kops 1.36.2 and 1.37.0 (upup/models/cloudup/resources/addons)."""
 
 
 def answer_preset(name: str, changes: dict[str, Any] | None = None) -> Design:
@@ -88,6 +94,8 @@ class ExportedFolder:
         exported = export(target, design, bundled())
         write_export_directory(exported, self.path)
         self.toolbox.aws.stacks |= _list_cluster_stacks(target, design.name, exported.text)
+        if target == "kops":
+            self.toolbox.kubectl.updated_on_delete |= _KOPS_UPDATED_ON_DELETE
         host = f"api.{design.name}.internal" if target == "kubeadm" else "api.test"
         pools = design.nodes.pools
         self._settings = {

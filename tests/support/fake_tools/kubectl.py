@@ -51,6 +51,8 @@ class FakeKubectl:
 
     def __init__(self) -> None:
         self.objects: list[dict[str, Any]] = []
+        self.updated_on_delete: set[str] = set()
+        """The workloads, such as ``daemonset/a``, whose update strategy is OnDelete."""
         self._secrets: set[str] = set()
 
     def __call__(self, call: Call) -> str:
@@ -61,6 +63,10 @@ class FakeKubectl:
         words, flags = parse_flags(call.arguments, f"{GLOBAL_FLAGS} {COMMAND_FLAGS[command]}")
         names = words[len(command.split()) :]
         _check_arguments(command, names, flags)
+        if command == "rollout status" and self.updated_on_delete.intersection(names):
+            raise ToolError(
+                "error: rollout status is only available for RollingUpdate strategy type"
+            )
         if "--local" in flags:
             return _run_offline(call)
         for file in flags.get("--filename", ()):
