@@ -26,6 +26,10 @@ values:
       repository: "{{ cluster.mirror }}registry.k8s.io/provider-aws/cloud-controller-manager"
   # It initializes the nodes, so it starts before there is a pod network or a Service proxy.
   hostNetworking: true
+  tolerations:
+    - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+    - {key: node.cloudprovider.kubernetes.io/uninitialized, operator: Exists}
+    - {key: node.kubernetes.io/not-ready, operator: Exists}
   env:
     - {name: KUBERNETES_SERVICE_HOST, value: "${API_HOST}"}
     - {name: KUBERNETES_SERVICE_PORT, value: "{{ string(target.api_port) }}"}
@@ -33,3 +37,33 @@ ready:
   - [rollout, status, daemonset/aws-cloud-controller-manager]
 pods:
   - {name: aws-cloud-controller-manager, daemonset: true, cpu_millicores: 200, host_network: true, on_control_plane: true}
+$if design.load_balancing.controller == "in-tree" && cluster.creates_load_balancers:
+  endpoints: {elasticloadbalancing: load_balancing.kind}
+# From docs/prerequisites.md in kubernetes/cloud-provider-aws, without volumes and routes.
+iam:
+  statements:
+    - Action:
+        - ec2:DescribeAvailabilityZones
+        - ec2:DescribeInstances
+        - ec2:DescribeInstanceTopology
+        - ec2:DescribeRegions
+        - ec2:DescribeRouteTables
+        - ec2:DescribeSecurityGroups
+        - ec2:DescribeSubnets
+        - ec2:DescribeVpcs
+      Resource: "*"
+    - $if design.load_balancing.controller == "in-tree" && cluster.creates_load_balancers:
+        - Action:
+            - ec2:AuthorizeSecurityGroupIngress
+            - ec2:CreateSecurityGroup
+            - ec2:CreateTags
+            - ec2:DeleteSecurityGroup
+            - ec2:RevokeSecurityGroupIngress
+            - elasticloadbalancing:*
+          Resource: "*"
+        - Action:
+            - iam:CreateServiceLinkedRole
+          Resource: "*"
+          Condition:
+            StringEquals:
+              iam:AWSServiceName: elasticloadbalancing.amazonaws.com

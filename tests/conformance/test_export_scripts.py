@@ -15,7 +15,13 @@ from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.upgrade.eks_commands import EksCommands
 from tests.conformance.sample_sizes import FULL
-from tests.support.exported_folders import PRESET_TARGETS, ExportedFolder, answer_preset, list_text
+from tests.support.exported_folders import (
+    PRESET_TARGETS,
+    ExportedFolder,
+    answer_preset,
+    list_text,
+    read_values,
+)
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.oracles import cfn_lint
 from tests.support.programs import require_program
@@ -304,6 +310,40 @@ def test_prepare_outlasts_the_certificate_waiter(tmp_path: Path, timeouts: int, 
     run = folder.run("prepare.sh")
     assert run.code == code, run.output
     assert ("Check that this record resolves" in run.output) == bool(code)
+
+
+def test_the_self_managed_stack_needs_the_session_manager_plugin(tmp_path: Path) -> None:
+    folder = ExportedFolder(tmp_path, "cloudformation", answer_preset("dev"))
+    assert "the Session Manager plugin 1.2+" in (folder.path / "README.md").read_text()
+    assert "session-manager-plugin is version 1.2." in folder.run("preflight.sh").output
+    folder.toolbox.tools["session-manager-plugin"] = lambda call: "1.1.23.0\n"
+    assert folder.run("preflight.sh").code == 1
+
+
+@pytest.mark.parametrize(("controller", "balances"), [("none", False), ("in-tree", True)])
+def test_kubeadm_grants_the_cloud_controller_its_permissions(controller: str, balances) -> None:
+    changes = {
+        "load_balancing.controller": controller,
+        "load_balancing.ingress": "none",
+        "load_balancing.kind": "nlb" if balances else "none",
+        "load_balancing.gateways": [],
+    }
+    files = list_text(export("kubeadm", answer_preset("ha-kops", changes), bundled()))
+    policy = yaml.safe_load(files["aws/addons.yaml"])["Resources"]["ControlPlanePolicy1"]
+    statements = policy["Properties"]["PolicyDocument"]["Statement"]
+    actions = {action for statement in statements for action in statement["Action"]}
+    assert {"ec2:DescribeInstances", "ec2:DescribeAvailabilityZones"} <= actions
+    assert ("elasticloadbalancing:*" in actions) == balances
+
+
+def test_the_cloud_controller_tolerates_a_node_without_a_cni() -> None:
+    exported = export("kubeadm", answer_preset("ha-kops"), bundled())
+    tolerations = read_values(exported, "aws-cloud-controller-manager")["tolerations"]
+    assert {toleration["key"] for toleration in tolerations} == {
+        "node-role.kubernetes.io/control-plane",
+        "node.cloudprovider.kubernetes.io/uninitialized",
+        "node.kubernetes.io/not-ready",
+    }
 
 
 def test_prepare_never_publishes_a_bucket_that_holds_data(folder: ExportedFolder) -> None:

@@ -20,7 +20,11 @@ from advisor.formats.export_result import Command, Detail, Heading, Placeholder
 from advisor.formats.shell import format_command
 from advisor.model.vocabulary import IngressController
 
-_TOOL_TITLES = {"aws": "the AWS CLI", "helm": "Helm"}
+_TOOL_TITLES = {
+    "aws": "the AWS CLI",
+    "helm": "Helm",
+    "session-manager-plugin": "the Session Manager plugin",
+}
 _MIRROR_INSTRUCTIONS = {
     Distribution.EKS: export_header.eks_image_mirror_instructions,
     Distribution.KOPS: export_header.kops_asset_mirror_instructions,

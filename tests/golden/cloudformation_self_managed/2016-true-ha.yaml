@@ -13,8 +13,8 @@
 #   BUCKET: Name an S3 bucket for the template, which exceeds 51,200 bytes.
 #
 # Step 1: Check and prepare the account:
-# You need kubectl 1.28+, Helm 3.8+, the AWS CLI 2.13+ and curl. Run all commands in one shell,
-#   in the exported folder (k8s-advisor export -o DIR).
+# You need the Session Manager plugin 1.2+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.13+ and
+#   curl. Run all commands in one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing.
 #   $ ./preflight.sh
 #

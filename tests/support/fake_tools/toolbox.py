@@ -63,6 +63,9 @@ class Toolbox:
             "curl": lambda call: call.settings.get("FAKE_HTTP_STATUS", "200"),
             "helm": self.helm,
             "kubectl": self.kubectl,
+            "session-manager-plugin": lambda call: (
+                "1.2.707.0\n" * (call.arguments == ["--version"])
+            ),
             "sleep": lambda call: "",
         }
         self.directory = directory

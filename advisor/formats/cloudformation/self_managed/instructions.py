@@ -56,6 +56,7 @@ def describe_deployment(draft: KubeadmDraft) -> Deployment:
     }
     return replace(
         describe_kubeadm_deployment(draft, lookups["API_HOST"]),
+        tools={"session-manager-plugin": "1.2"},  # for "aws ssm start-session"
         lookups=lookups,
         granted=GRANTED_ADDONS,
         creates_flow_logs=True,
