@@ -7,6 +7,9 @@ from typing import Final, NamedTuple
 
 from advisor.cost.excluded_charges import list_unpriced_choices
 from advisor.evaluate import Evaluation
+from advisor.model.design import Design
+from advisor.plan.node_groups import follows_pods
+from advisor.plan.required_sizes import is_workload_assumed
 
 _MATERIAL_USD: Final = Decimal(10)
 _MATERIAL_SHARE: Final = Decimal("0.02")
@@ -63,6 +66,13 @@ def format_dollars(amount: Decimal | int) -> str:
     return f"${amount:,.0f}"
 
 
+def is_sized_by_placeholder(design: Design) -> bool:
+    """Return whether a NodePool's nodes follow a workload that an import only assumed."""
+    return is_workload_assumed(design) and any(follows_pods(p, design) for p in design.nodes.pools)
+
+
 def _list_unpriced(evaluation: Evaluation) -> dict[str, None]:
-    lines = (line.description for line in evaluation.bill.unpriced)
+    lines = [line.description for line in evaluation.bill.unpriced]
+    if is_sized_by_placeholder(evaluation.design):
+        lines.append("the nodes of a workload whose size is not set")
     return dict.fromkeys((*list_unpriced_choices(evaluation.design), *lines))

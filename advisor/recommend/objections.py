@@ -13,6 +13,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.recommend.capabilities import is_imported
+from advisor.recommend.cost_change import is_sized_by_placeholder
 from advisor.recommend.option_rows import OptionRow
 from advisor.scenarios import ScenarioId
 from advisor.update_behavior import UpdateBehavior, get_update_behavior
@@ -40,6 +41,8 @@ def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -
         return "It keeps your control plane; {name} would replace it and {cost}."
     if decision.id == "pool-types" and _leaves_little_memory(row):
         return "{name} would {cost}, but leaves little memory beyond the requests."
+    if is_sized_by_placeholder(after) and not is_sized_by_placeholder(before):
+        return "It keeps your nodes; what {name} would launch is unknown until the workload is set."
     if _may_break_unknown_requirement(row):
         return "{name} would {cost}, but it is not set whether an AZ outage must be survived."
     return ""

@@ -114,6 +114,14 @@ def test_a_node_group_with_a_numeric_name_gets_its_recommendations():
     assert "pool-types" in [departure.decision.id for departure in session.list_departures()]
 
 
+def test_an_assumed_workload_is_no_reason_to_replace_the_nodes():
+    assumed = ("goals", "workload.cpu_requests_vcpus", "workload.peak_factor")
+    advice = advise(open_session("eks-standard", {"origin.assumed": assumed}), "autoscaler")
+    assert advice.recommendation.value == "cluster-autoscaler"
+    launching = [row for row in advice.rows if row.option.value in ("karpenter", "auto-mode")]
+    assert [row.change_usd for row in launching] == [None, None]
+
+
 def evaluate(preset, changes=None):
     return get_context().evaluate(paths.replace(presets.load(preset), changes or {}))
 
