@@ -20,7 +20,7 @@ from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.model.validation_errors import InvalidDesign
-from advisor.recommend import OptionRow, Recommendation
+from advisor.recommend import OptionRow, Recommendation, list_requirements
 from advisor.report.effects import describe_effect
 from advisor.report.findings import summarize_finding_counts
 from advisor.report.recommendations import describe_departure, describe_dependent_changes
@@ -41,6 +41,7 @@ _BUCKETS: Final = frozenset({"state-store", "discovery-store"})
 """Always asked, because only the wizard has an Export tab that prompts for them later."""
 _WIZARD_ONLY: Final = frozenset({"peer-ranges"})
 """Asked only with --all, because one more question would shift the answers of a script."""
+_BUDGET_STATES: Final = {True: "met", False: "missed", None: "unknown"}
 _FORMATS: Final = {
     Input.LABELS: "Type key=value labels, separated by commas.",
     Input.TAINTS: "Type key=value:Effect taints, separated by commas.",
@@ -272,6 +273,11 @@ def summarize_design_status(session: Session) -> str:
     """Summarize the current design's cost, requirements and findings in one line."""
     evaluation = session.evaluation
     parts = [format_monthly_total(evaluation.bill)]
+    parts += (
+        f"{budget.title}: {_BUDGET_STATES[budget.met]} ({budget.detail})"
+        for budget in list_requirements(evaluation)
+        if budget.id == "budget"
+    )
     parts += map(describe_requirement, evaluation.scenarios.required)
     return f"{'; '.join(parts)}; {summarize_finding_counts(evaluation.findings)}."
 

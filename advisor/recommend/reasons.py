@@ -6,6 +6,7 @@ from typing import Final
 
 from advisor.recommend.cost_change import compute_cost_change, format_dollars
 from advisor.recommend.criteria import PLACEHOLDER_RULES, Candidate, Criterion, Test
+from advisor.recommend.requirements import list_requirements
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
 
@@ -97,8 +98,8 @@ def _describe_loss(result: ScenarioResult) -> str:
 
 
 def _describe_tie(winner: Candidate) -> str:
-    scenarios = winner.evaluation.scenarios
-    return "is no worse on your requirements" if scenarios.missed else "meets your requirements"
+    is_met = all(requirement.met for requirement in list_requirements(winner.evaluation))
+    return "meets your requirements" if is_met else "is no worse on your requirements"
 
 
 def _capitalize(text: str) -> str:

@@ -30,6 +30,13 @@ def test_recommended_asks_nothing_and_keeps_the_fixed_answers(run, home):
     assert (design.control_plane.count, design.provisioner.tool) == (3, "kops")
 
 
+def test_a_missed_budget_is_named_and_never_called_met(run, home):
+    done, _ = ask(run, home, "eks-standard", "budget=900")
+    text = " ".join((done.out + done.err).split())
+    assert "Budget: missed ($" in text
+    assert "meets your requirements" not in text
+
+
 def test_a_value_is_not_an_option_number(run, home):
     _, design = ask(run, home, "dev", "control-plane-count=3", flags=())
     assert design.control_plane.count == 3
