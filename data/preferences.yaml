@@ -207,7 +207,7 @@ preferences:
     questions: []
     when: design.goals.environment == "production" && design.workload.hours_per_week == 168
     prefer: "!design.nodes.pools.exists(p, p.spot_percent > 0)"
-    reason: EC2 cannot reclaim its nodes at 2 minutes' notice
+    reason: it runs On-Demand nodes, and EC2 can reclaim Spot nodes at 2 minutes' notice
     source: &eks-compute
       ref: "EKS Best Practices Guide, Compute and Autoscaling"
       url: https://docs.aws.amazon.com/eks/latest/best-practices/cost-opt-compute.html
@@ -269,7 +269,7 @@ preferences:
     when: >-
       design.workload.peak_factor < 2.0 && design.goals.survive_zone_loss
     prefer: design.autoscaling.engine in ["cluster-autoscaler", "none"]
-    reason: it keeps spare nodes running, so an AZ outage needs no launches
+    reason: it keeps spare nodes for an AZ outage, when new ones may not launch
     source: *eks-karpenter
 
   - id: node-groups-for-steady-demand
@@ -293,6 +293,7 @@ choose_if:
   tool:
     kops: you want to run the control plane yourself
     eksctl: you want the shortest config file
+    eksctl over kops: you would rather not operate etcd and the API servers
     cloudformation: your team deploys CloudFormation stacks
     terraform: your team already uses Terraform
     capa: you run many clusters from a management cluster

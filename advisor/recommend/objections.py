@@ -28,8 +28,11 @@ def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -
     ``keep_tool`` is as for ``Recommender``.
     """
     before, after = row.baseline.design, row.design or row.baseline.design
+    if row.removes == ("privacy",):
+        return "It keeps the cluster private; {name} would connect it to the internet and {cost}."
     if row.removes:
-        return f"{{name}} would {{cost}}, at the price of losing {' and '.join(row.removes)}."
+        removed = " and ".join(row.removes)
+        return f"It keeps this design's {removed}; {{name}} would give that up and {{cost}}."
     if row.needs:
         return f"{{name}} would {{cost}}, and needs {row.needs}."
     old, new = before.provisioner.tool, after.provisioner.tool

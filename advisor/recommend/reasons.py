@@ -10,6 +10,7 @@ from advisor.recommend.requirements import list_requirements
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
 
+_SAME_COST: Final = "cost the same"
 _UNKNOWN: Final = "its outcome is unknown"
 _API_LOSSES: Final = {
     Outcome.DOWN: "the API goes down",
@@ -34,10 +35,13 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
         lead = _capitalize(reason) if subject == "It" else f"{subject} is better because {reason}"
+        has_error = rival.count_problems(Severity.ERROR) > winner.count_problems(Severity.ERROR)
+        if has_error and cost == _SAME_COST:  # often because the tool ignores the option
+            return f"{lead}; {rival.name} would {describe_problem(winner, rival)}."
         return f"{lead}; {rival.name} would {cost}."
     if test.criterion is Criterion.COST:
         saving = format_dollars(rival.evaluation.bill.total - winner.evaluation.bill.total)
-        return f"{subject} costs {saving}/month less than {rival.name} and {_describe_tie(winner)}."
+        return f"{subject} {_describe_tie(winner)} and costs {saving}/month less than {rival.name}."
     if test.criterion is Criterion.OPERATIONS:
         own = {component.name for component in winner.evaluation.own_work}
         extra = next(part.label for part in rival.evaluation.own_work if part.name not in own)
@@ -58,7 +62,7 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
     dollars = round(change.usd)
     if dollars < 0:
         return f"save {format_dollars(-dollars)}/month"
-    return f"cost {format_dollars(dollars)}/month more" if dollars else "cost the same"
+    return f"cost {format_dollars(dollars)}/month more" if dollars else _SAME_COST
 
 
 def describe_problem(winner: Candidate, rival: Candidate) -> str:

@@ -180,6 +180,9 @@ class Recommender:
     ) -> Candidate:
         name, evaluation = row.option.label.partition(_SWITCH_NOTE)[0], row.evaluation
         assert evaluation is not None
+        is_managed = evaluation.design.control_plane.managed
+        if decision.id == "tool" and is_managed and not design.control_plane.managed:
+            name = f"EKS with {name}"  # the difference in cost is due to EKS, not to the tool
         if row.is_current and decision.id == "pool-types":
             # The other types come with the right node count, which must not pass for their merit.
             resized = resize_node_groups(design, self._catalog, keep=self._context.kept_groups)
@@ -206,6 +209,8 @@ class Recommender:
         elif pool is not None and decision.id == "pool-types" and not reason:
             group = find_node_group(design, pool)
             reason = node_options.explain_fixed_instance_types(group, self._catalog)
+        elif decision.id == "nat" and is_tie and len(design.placement.zones) == 1:
+            reason = "In 1 AZ, there is only one gateway either way, at the same cost."
         reason = reason or "No other option suits this design."
         if row is not None and row.design is not None and needs_new_cluster(design, row.design):
             reason = f"{reason.removesuffix('.')} (the change needs a new cluster)."

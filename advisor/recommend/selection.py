@@ -72,7 +72,9 @@ def select_option(
         source=test.preference.source if test and test.preference else "",
         is_current=rows[winner].is_current,
     )
-    return Selection(recommendation, _describe_remaining_problem(winner) if always else "")
+    return Selection(
+        recommendation, _describe_remaining_problem(decision, winner) if always else ""
+    )
 
 
 def _find_deciding_test(
@@ -86,8 +88,10 @@ def _find_deciding_test(
     if test is None or test.criterion is not Criterion.KEEP:
         return test
     if not is_materially_cheaper(rival.evaluation, winner.evaluation):
-        preferences = (test for test in tests if test.preference)
-        return choose([winner, rival], preferences).failed.get(rival, test)
+        merits = [test for test in tests if test.preference]
+        if len({c.evaluation.design.provisioner.tool for c in (winner, rival)}) > 1:
+            merits.append(COST_TEST)
+        return choose([winner, rival], merits).failed.get(rival, test)
     return test
 
 
@@ -183,10 +187,12 @@ def _describe_preference(suitable: int, total: int) -> str:
     return f"A matter of preference: {count} suit your requirements."
 
 
-def _describe_remaining_problem(winner: Candidate) -> str:
+def _describe_remaining_problem(decision: Decision, winner: Candidate) -> str:
     missed = next(iter(winner.evaluation.scenarios.missed), None)
     if missed is None or missed.outcome is Outcome.UNKNOWN:
-        fault = next(filter(winner.is_on_topic, winner.faults), None)
+        # The topic of a node group question covers all settings of the groups, such as the AMI.
+        field = decision.path.partition("[]")[2]
+        fault = next((f for f in winner.faults if winner.is_on_topic(f) and field in f.path), None)
         return f"No option alone resolves this {fault.severity}: {fault.title}." if fault else ""
     event = lower_first_word(missed.scenario.title)
     return f"This answer alone does not keep the design working when {event}: {missed.cause}."

@@ -2,11 +2,12 @@
 
 import re
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 import yaml
 
-from advisor import decisions, presets
+from advisor import api, decisions, presets
 from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.recommend import Criterion, choose_design, list_requirements, preferences
@@ -63,6 +64,28 @@ def test_the_budget_does_not_override_a_required_scenario():
     ]
 
 
+@pytest.mark.parametrize(
+    ("preset", "question", "reason"),
+    [
+        ("ha-kops", "nat", r"kops cannot create a single shared NAT gateway\.$"),
+        ("ha-kops", "tool", r"; EKS with eksctl would save \$\d+/month\.$"),
+        ("dev", "nat", r"^In 1 AZ, "),
+        ("dev", "autoscaler", r"costs \$\d+/month less than EKS Auto Mode\.$"),
+        ("dev", "load-balancer", r"^It keeps this design's ingress; "),
+        ("eks-private", "nat", r"^It keeps the cluster private; "),
+    ],
+)
+def test_the_reason_names_what_really_differs(preset, question, reason):
+    assert re.search(reason, advise(open_session(preset), question).recommendation.reason)
+
+
+def test_a_node_count_is_not_blamed_for_another_setting_of_the_group():
+    session = open_session("eks-standard")
+    answer(session, "pool-image", "al2")
+    assert any(f.path.startswith("nodes.pools") for f in session.evaluation.findings.refused)
+    assert advise(session, "pool-min").note == ""
+
+
 def test_a_requirement_that_no_option_meets_is_named():
     session = open_session("ha-kops")
     answer(session, "control-plane-count", 1)
@@ -115,8 +138,8 @@ def test_a_node_group_with_a_numeric_name_gets_its_recommendations():
 
 
 def test_an_assumed_workload_is_no_reason_to_replace_the_nodes():
-    assumed = ("goals", "workload.cpu_requests_vcpus", "workload.peak_factor")
-    advice = advise(open_session("eks-standard", {"origin.assumed": assumed}), "autoscaler")
+    cluster = api.load(Path(__file__).parents[2] / "corpus/manifests/eksctl-by-hand.yaml")
+    advice = api.recommend(cluster).advise_on("autoscaler")
     assert advice.recommendation.value == "cluster-autoscaler"
     launching = [row for row in advice.rows if row.option.value in ("karpenter", "auto-mode")]
     assert [row.change_usd for row in launching] == [None, None]
@@ -148,6 +171,14 @@ def test_the_verdict_on_a_variant(question, value, winner, reason):
     verdict = choose_design([row.baseline, row.evaluation], ["a", "b"])
     assert verdict.winner == winner
     assert reason in verdict.reason
+
+
+def test_a_verdict_against_spot_says_that_it_is_about_spot():
+    types = ("m6i.2xlarge", "m6a.2xlarge", "m7i.2xlarge", "m7a.2xlarge", "m5.2xlarge")
+    on_demand = {"nodes.pools[0].instance_types": types}
+    spot = {**on_demand, "nodes.pools[0].spot_percent": 50}
+    verdict = choose_design([evaluate("eks-standard", c) for c in (on_demand, spot)], ["a", "b"])
+    assert "it runs On-Demand nodes, and EC2 can reclaim Spot nodes" in verdict.reason
 
 
 def test_a_total_with_unpriced_lines_does_not_win():
