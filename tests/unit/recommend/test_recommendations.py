@@ -174,10 +174,9 @@ def test_the_verdict_on_a_variant(question, value, winner, reason):
 
 
 def test_a_verdict_against_spot_says_that_it_is_about_spot():
-    types = ("m6i.2xlarge", "m6a.2xlarge", "m7i.2xlarge", "m7a.2xlarge", "m5.2xlarge")
-    on_demand = {"nodes.pools[0].instance_types": types}
-    spot = {**on_demand, "nodes.pools[0].spot_percent": 50}
-    verdict = choose_design([evaluate("eks-standard", c) for c in (on_demand, spot)], ["a", "b"])
+    spot = open_session("spot-saver")
+    on_demand = preview(spot, "pool-spot", 0).evaluation
+    verdict = choose_design([on_demand, spot.evaluation], ["a", "b"])
     assert "it runs On-Demand nodes, and EC2 can reclaim Spot nodes" in verdict.reason
 
 
