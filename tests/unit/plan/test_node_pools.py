@@ -81,6 +81,20 @@ def test_the_minimum_cost_has_no_node_pool_nodes():
     assert costs.at_minimum < CONTEXT.evaluate(design).bill.total < costs.at_maximum
 
 
+@pytest.mark.parametrize(
+    ("origin", "nodes"),
+    [
+        ({"origin.tool": "eksctl"}, 6),
+        ({"origin.running": {"cluster": "shop"}}, 6),
+        ({"origin.assumed": {"workload.pods": 100}}, 6),
+        ({"origin.assumed": {"nodes.pools[general-purpose].max": None}}, 3),
+    ],
+    ids=["saved import", "live cluster", "file read directly", "design with loaded NodePools"],
+)
+def test_only_an_import_keeps_its_counts(origin, nodes):
+    assert count_nodes("eks-auto", SIX_NODES | origin) == nodes
+
+
 @given(designs())
 def test_launched_counts_are_stable(design):
     once = apply_launched_counts(design, bundled())
