@@ -16,14 +16,14 @@ from advisor.actions.load import add_manifests, load_for_comparison
 from advisor.actions.manifests import Manifests, read_manifests
 from advisor.actions.repair import Repair, propose_fix
 from advisor.actions.rules import find_rule
-from advisor.actions.whatif import simulate_failure, simulate_node_drains
+from advisor.actions.whatif import simulate_failure, simulate_node_drains, simulate_scenario
 from advisor.availability import DowntimeBreakdown
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.inputs import InputOptions
 from advisor.mcp import responses
 from advisor.mcp.recommendations import name_question, summarize_advice
 from advisor.model.text import printable
-from advisor.model.vocabulary import Environment, Purchase, Tool
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId, Tool
 from advisor.recommend import choose_design
 from advisor.report.availability import get_downtime_estimates
 from advisor.report.downtime import NO_WORKERS, format_headline
@@ -45,6 +45,9 @@ ClusterName = Annotated[
 ]
 Workspace = Annotated[str | None, Field(description="Terraform workspace.")]
 ManifestFiles = Annotated[Sequence[str], Field(description="Workload files or folders.")]
+ScenarioName = Annotated[
+    str | None, Field(description=f"Instead of lost, the worst case of: {', '.join(ScenarioId)}.")
+]
 VarFiles = Annotated[
     Sequence[str], Field(description="Terraform variable files; later ones override earlier ones.")
 ]
@@ -345,7 +348,7 @@ class AdvisorTools:
     def whatif(
         self,
         design: str,
-        lost: list[str],
+        lost: Sequence[str] = (),
         incident: str | None = None,
         at: str | None = None,
         cluster: ClusterName = None,
@@ -353,15 +356,21 @@ class AdvisorTools:
         workspace: Workspace = None,
         manifests: ManifestFiles = (),
         drain: bool = False,
+        scenario: ScenarioName = None,
     ) -> responses.WhatIfResponse:
         """Simulate a failure. ``lost`` lists components: zone:a, nat:b, region or a node.
 
         With ``manifests``, names the Pending workloads. ``drain`` finds PDBs that block drains.
         """
+        if scenario is not None and (lost or incident):
+            raise AdvisorError(
+                "Cannot combine scenario with lost or incident.",
+                hint="Pass either a scenario or the components to fail.",
+            )
         loaded = self._load(design, at, cluster, var_files, workspace)
         loaded = add_manifests(loaded, self._read_manifests(manifests))
         drains = drains_data(simulate_node_drains(loaded)) if drain else None
-        if drain and not lost and not incident:
+        if drain and not lost and not incident and scenario is None:
             return responses.WhatIfResponse(
                 **self._describe_input(loaded),
                 design=loaded.name,
@@ -372,7 +381,10 @@ class AdvisorTools:
                 would_have_helped=[],
                 drain=drains,
             )
-        result = simulate_failure(loaded, lost, incident)
+        if scenario is None:
+            result = simulate_failure(loaded, lost, incident)
+        else:
+            result = simulate_scenario(loaded, scenario)
         evaluation, found = loaded.design_evaluation, result.impact
         return responses.WhatIfResponse(
             **self._describe_input(loaded),

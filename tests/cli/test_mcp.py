@@ -15,6 +15,7 @@ from advisor.api import Context
 from advisor.errors import AdvisorError
 from advisor.mcp.responses import RESPONSES, build_response_schemas
 from advisor.mcp.tools import AdvisorTools
+from advisor.scenarios import ScenarioId
 from tests.cli.conftest import DESIGN, Run
 from tests.contract.test_front_ends import terraform_with_two_clusters
 
@@ -93,6 +94,23 @@ def test_compare_names_no_winner_between_different_requirements(tools: AdvisorTo
     assert [outcomes.get("zone") for outcomes in result.scenarios] == [None, "down"]
 
 
+def test_whatif_simulates_a_scenario_as_the_command_does(tools: AdvisorTools, run: Run) -> None:
+    printed = json.loads(run("whatif", "dev", "--scenario", "zone", "--format", "json").out)
+    result = tools.whatif("dev", scenario="zone")
+    assert [(state.what, state.works) for state in result.states] == [
+        (state["name"], state["works"]) for state in printed["states"]
+    ]
+    assert not all(state.works for state in result.states)
+
+
+def test_whatif_rejects_an_unknown_or_combined_scenario(tools: AdvisorTools) -> None:
+    with pytest.raises(AdvisorError, match='Unknown scenario "az"') as raised:
+        tools.whatif("dev", scenario="az")
+    assert all(name in raised.value.hint for name in ScenarioId)
+    with pytest.raises(AdvisorError, match="Cannot combine scenario with lost"):
+        tools.whatif("dev", ["zone:a"], scenario="zone")
+
+
 def test_search_rules_returns_the_best_matches_first(tools: AdvisorTools) -> None:
     found = tools.search_rules("IMDSv2")
     assert "NODE-013" in [each.id for each in found.rules[:3]]
@@ -129,6 +147,7 @@ SELECTED = {
     "check": {"design": "infra", "var_files": ["prod.tfvars"]},
     "compare": {"designs": ["infra"], "var_files": ["prod.tfvars"]},
     "cost": GREEN,
+    "whatif": GREEN | {"scenario": "no-launches"},
     "upgrade": GREEN,
 }
 SEARCHED = {
