@@ -18,6 +18,8 @@ class Requirement(NamedTuple):
     met: bool | None
     """None if a missing price or value leaves it open."""
     detail: str
+    exceptions: tuple[str, ...] = ()
+    """If met: the workloads that fail anyway, because no choice of nodes can protect them."""
 
 
 def list_requirements(evaluation: Evaluation) -> tuple[Requirement, ...]:
@@ -28,6 +30,7 @@ def list_requirements(evaluation: Evaluation) -> tuple[Requirement, ...]:
             result.scenario.short_title,
             None if result.outcome is Outcome.UNKNOWN and not result.met else result.met,
             result.cause,
+            result.unprotected if result.met else (),
         )
         for result in evaluation.scenarios.required
     )

@@ -9,6 +9,7 @@ from typing import Final
 from textual.content import Content
 
 from advisor.evaluate import Evaluation
+from advisor.model.text import printable
 from advisor.recommend import Requirement, list_requirements
 from advisor.report.scenarios import name_failure
 from advisor.report.totals import format_without_commitment
@@ -33,6 +34,9 @@ _VERDICTS: Final = {
     None: ("?", "unknown", WARNING),
 }
 _BUDGET: Final = "budget"
+_MAX_NAMED: Final = 3
+_EXCEPTIONS_WIDTH: Final = len(", except for database and 9 more")
+"""The columns that the names of unprotected workloads need to stay readable."""
 
 
 def format_whole_dollars(usd: Decimal) -> str:
@@ -59,20 +63,54 @@ def render_price_basis(evaluation: Evaluation) -> Content:
 
 
 def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
-    """Render a line for the budget and for each required scenario, as met or missed."""
+    """Render the budget and each required scenario as met or missed, with any exceptions."""
     requirements = list_requirements(evaluation)
     lines = []
     for requirement in requirements:
-        symbol, verdict, style = _VERDICTS[requirement.met]
-        title = Content.assemble((f"{symbol} ", style), _name_requirement(requirement, evaluation))
-        if requirement.id == _BUDGET:
-            title += _render_gauge(evaluation, width - title.cell_length - len(" unknown"), style)
-        lines.append(align_right(title, Content.styled(verdict, style), width))
+        lines += _render_requirement(requirement, evaluation, width)
     if all(requirement.id != _BUDGET for requirement in requirements):
         lines.append(Content.styled("· No budget set", FAINT))
     if all(requirement.id == _BUDGET for requirement in requirements):
         lines.append(Content.styled("· No failure must be survived", FAINT))
     return lines
+
+
+def _render_requirement(
+    requirement: Requirement, evaluation: Evaluation, width: int
+) -> list[Content]:
+    symbol, verdict, style = _VERDICTS[requirement.met]
+    title = Content.assemble((f"{symbol} ", style), _name_requirement(requirement, evaluation))
+    if requirement.id == _BUDGET:
+        title += _render_gauge(evaluation, width - title.cell_length - len(" unknown"), style)
+    lines = [align_right(title, Content.styled(verdict, style), width)]
+    if requirement.exceptions:
+        lines.append(Content("  ") + _render_exceptions(requirement.exceptions, width - 2))
+    return lines
+
+
+def _render_exceptions(workloads: Sequence[str], width: int) -> Content:
+    """Name as many of the unprotected workloads as fit, and count the others."""
+    for count in range(min(len(workloads), _MAX_NAMED), 0, -1):
+        names = Content(f"except for {printable(', '.join(workloads[:count]))}")
+        others = f" and {len(workloads) - count} more" if workloads[count:] else ""
+        if names.cell_length + len(others) <= width:
+            break
+    return (names.truncate(max(1, width - len(others)), ellipsis=True) + others).stylize(WARNING)
+
+
+def _append_exceptions(line: Content, workloads: Sequence[str], width: int) -> Content:
+    """Continue a line that ends in "met" with the workloads for which that does not hold."""
+    if not workloads:
+        return line
+    return line + ", " + _render_exceptions(workloads, width - line.cell_length - 2)
+
+
+def _sort_by_urgency(evaluation: Evaluation) -> list[Requirement]:
+    """Return the requirements that are not met, then those with exceptions, then the rest."""
+    return sorted(
+        list_requirements(evaluation),
+        key=lambda requirement: (requirement.met is True, not requirement.exceptions),
+    )
 
 
 def _name_requirement(requirement: Requirement, evaluation: Evaluation) -> str:
@@ -99,7 +137,7 @@ def _render_gauge(evaluation: Evaluation, room: int, style: str) -> Content:
 
 def render_summary_line(evaluation: Evaluation, width: int) -> Content:
     """Render the cost, the requirements and the number of findings on one line, missed first."""
-    requirements = sorted(list_requirements(evaluation), key=lambda each: each.met is True)
+    requirements = _sort_by_urgency(evaluation)
     counts = render_finding_counts(evaluation.findings.fired)
     parts = [render_total(evaluation)]
     room = width - parts[0].cell_length - counts.cell_length - 3
@@ -108,9 +146,11 @@ def render_summary_line(evaluation: Evaluation, width: int) -> Content:
         name = _name_requirement(requirement, evaluation)
         part = Content.assemble((f"{symbol} ", style), f"{name}: ", (verdict, style))
         rest = requirements[position:]
-        if part.cell_length + 3 + (len("   ✖ 9 more not met") if rest[1:] else 0) > room:
-            parts.append(_count_requirements(rest))
+        available = room - 3 - (len("   ✖ 9 more not met") if rest[1:] else 0)
+        if part.cell_length + (_EXCEPTIONS_WIDTH if requirement.exceptions else 0) > available:
+            parts.append(_count_requirements(rest, room - 3, more=position > 0))
             break
+        part = _append_exceptions(part, requirement.exceptions, available)
         parts.append(part)
         room -= part.cell_length + 3
     return Content("   ").join(part for part in (*parts, counts) if part)
@@ -123,7 +163,7 @@ def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Cont
     lines = [align_right(total, basis, width)] if fits else [total, basis]
     requirements = render_requirements(evaluation, width)
     if len(lines) + len(requirements) > height:
-        return [lines[0], *_abbreviate_requirements(evaluation, requirements, height - 1)]
+        return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1)]
     lines += requirements
     room = height - len(lines)
     fired = evaluation.findings.fired
@@ -136,26 +176,26 @@ def render_summary(evaluation: Evaluation, width: int, height: int) -> list[Cont
     return lines[:height]
 
 
-def _abbreviate_requirements(
-    evaluation: Evaluation, lines: list[Content], height: int
-) -> list[Content]:
-    """Fit the ``lines`` of the requirements into ``height``, missed first, and count the rest."""
-    pairs = sorted(
-        zip(list_requirements(evaluation), lines, strict=False),
-        key=lambda pair: pair[0].met is True,
-    )
-    if len(pairs) <= height:
-        return [line for _, line in pairs]
-    shown = max(0, height - 1)
-    rest = [requirement for requirement, _ in pairs[shown:]]
-    return [*(line for _, line in pairs[:shown]), _count_requirements(rest)]
+def _abbreviate_requirements(evaluation: Evaluation, width: int, height: int) -> list[Content]:
+    """Fit the requirements into ``height`` lines, missed first, and count the rest."""
+    requirements = _sort_by_urgency(evaluation)
+    lines: list[Content] = []
+    for position, requirement in enumerate(requirements):
+        rest = requirements[position:]
+        if len(lines) + 1 + bool(requirement.exceptions) + bool(rest[1:]) > height:
+            return [*lines, _count_requirements(rest, width, more=position > 0)]
+        lines += _render_requirement(requirement, evaluation, width)
+    return lines
 
 
-def _count_requirements(requirements: Sequence[Requirement]) -> Content:
-    """Stand in for the requirements that have no room."""
+def _count_requirements(requirements: Sequence[Requirement], width: int, *, more: bool) -> Content:
+    """Stand in for the requirements that have no room. ``more`` says that others were shown."""
+    further = " more" if more else ""
     if missed := sum(each.met is not True for each in requirements):
-        return Content.styled(f"✖ {missed} more not met", ERROR)
-    return Content.styled(f"✓ {len(requirements)} more met", SUCCESS)
+        return Content.styled(f"✖ {missed}{further} not met", ERROR)
+    line = Content.styled(f"✓ {len(requirements)}{further} met", SUCCESS)
+    workloads = dict.fromkeys(name for each in requirements for name in each.exceptions)
+    return _append_exceptions(line, list(workloads), width)
 
 
 def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator[Content]:

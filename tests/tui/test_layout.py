@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 
@@ -31,6 +32,7 @@ from advisor.tui.widgets.cost_rows import make_cost_header_renderer
 from advisor.tui.widgets.detail_list import pad_or_truncate, truncate_text
 from advisor.tui.widgets.finding_rows import build_finding_rows
 from tests.tui.conftest import finding
+from tests.unit.scenarios.test_results import DATABASE, WEB, with_applications
 
 CATALOG = bundled()
 DESIGNS = {name: presets.load(name) for name in presets.names()}
@@ -211,3 +213,28 @@ def test_a_missed_requirement_stays_visible_in_the_smallest_summary(judge) -> No
     assert (
         "✖ Survive: DNS fails: missed   ✓ 4 more met" in render_summary_line(evaluation, 78).plain
     )
+
+
+def require_zone_with_lone_databases(judge, *names: str):
+    databases = [DATABASE | {"name": name, "replicas": 1} for name in names]
+    changes = with_applications(WEB, *databases) | {"goals.monthly_budget_usd": 9_000}
+    return judge(paths.replace(DESIGNS["eks-standard"], changes))
+
+
+def test_the_summary_names_unprotected_workloads_beside_met(judge) -> None:
+    evaluation = require_zone_with_lone_databases(judge, "db")
+    lines = [" ".join(line.plain.split()) for line in render_summary(evaluation, 38, 20)]
+    assert lines[lines.index("✓ Survive an AZ outage met") + 1] == "except for db"
+    line = render_summary_line(evaluation, 118).plain
+    assert "✓ Survive an AZ outage: met, except for db" in line
+
+
+@pytest.mark.parametrize("names", [("db",), ("db", *(f"queue-{n}" for n in range(9)))])
+def test_unprotected_workloads_stay_visible_in_small_summaries(judge, names) -> None:
+    evaluation = require_zone_with_lone_databases(judge, *names)
+    summaries = [(38, render_summary(evaluation, 38, height)) for height in range(2, 7)]
+    summaries += [(width, [render_summary_line(evaluation, width)]) for width in (78, 98, 118)]
+    for width, lines in summaries:
+        (text,) = (line.plain for line in lines if "except for db" in line.plain)
+        assert len(text) <= width
+        assert bool(re.search(r" and \d more", text)) == (len(names) > 1)
