@@ -155,11 +155,16 @@ def _must_connect_vpc_first(design: Design) -> bool:
     return is_unreachable and can_wait and bool(list_node_group_pools(design))
 
 
+def _needs_endpoints_stack(design: Design) -> bool:
+    """Return whether there are endpoints to add, or eksctl's own, which admit only the nodes."""
+    return is_fully_private(design) or bool(list_extra_interface_endpoints(design))
+
+
 def build_endpoints_template(draft: EksctlExportContext) -> Documents:
-    """Build a CloudFormation template for the extra interface endpoints."""
-    wanted = list_extra_interface_endpoints(draft.design)
-    if not wanted:
+    """Build a CloudFormation template for extra interface endpoints and access to all of them."""
+    if not _needs_endpoints_stack(draft.design):
         return ()
+    wanted = list_extra_interface_endpoints(draft.design)
     region = draft.design.placement.region
 
     def of_cluster(output: str) -> dict[str, str]:
@@ -198,7 +203,11 @@ def build_endpoints_template(draft: EksctlExportContext) -> Documents:
         }
         for number, cidr in enumerate(list_vpc_cidrs(draft.design), 1)
     }
-    reason = "Private access to AWS services. Each endpoint is charged per AZ."
+    reason = (
+        "Private access to AWS services. Each endpoint is charged per AZ."
+        if wanted
+        else "Lets other hosts in the VPC use eksctl's endpoints, which admit only the nodes."
+    )
     return (
         {
             "AWSTemplateFormatVersion": "2010-09-09",
@@ -322,7 +331,7 @@ def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     """Return the commands that delete the cluster, after the endpoints that would block the VPC."""
     design, region = draft.design, draft.design.placement.region
     commands = list_unprotect_commands(design)
-    if list_extra_interface_endpoints(design):
+    if _needs_endpoints_stack(design):
         commands += list_stack_deletion_commands(_get_endpoints_stack_name(design), region)
     for service in list_extra_gateway_endpoints(design):
         commands.append(

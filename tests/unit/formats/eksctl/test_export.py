@@ -279,6 +279,18 @@ def test_a_host_in_the_vpc_still_reaches_sts_after_the_endpoints_stack_is_delete
     assert template["Resources"]["VpcAccess1"]["DeletionPolicy"] == "RetainExceptOnCreate"
 
 
+def test_a_host_in_the_vpc_reaches_eksctls_endpoints_when_no_other_is_needed() -> None:
+    changes = {"network.endpoints": ["s3", "ec2", "ecr.api", "ecr.dkr", "sts"]}
+    (template,) = further("endpoints", "eks-private", changes)
+    (rule,) = template["Resources"].values()
+    assert rule["Type"] == "AWS::EC2::SecurityGroupIngress"
+    assert (rule["Properties"]["CidrIp"], rule["Properties"]["ToPort"]) == ("10.0.0.0/16", 443)
+    assert any("eks-private-endpoints.yaml" in line for line in commands("eks-private", changes))
+    # The stack imports from eksctl's stack, which cannot be deleted before it.
+    teardown = "\n".join(exported("eks-private", changes).teardown)
+    assert teardown.index("eks-private-endpoints") < teardown.index("eksctl delete cluster")
+
+
 def test_gateway_endpoint_of_a_cluster_that_is_not_private_is_a_command() -> None:
     assert any(
         "create-vpc-endpoint" in line and ".s3 " in line for line in commands("eks-standard")
