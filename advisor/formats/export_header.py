@@ -62,13 +62,15 @@ def list_remaining_notes(notes: Mapping[str, str], written: Iterable[str]) -> li
 #
 # EKS and its add-ons use regional ECR, which VPC endpoints can reach. Helm charts use public
 # registries, including ECR Public, which has no endpoint (EKS user guide, private clusters; ECR
-# user guide, VPC endpoints, 2026).
+# user guide, VPC endpoints, 2026). The Prometheus operator gets the image of its config reloader
+# in a flag, so that image is on no "image:" line.
 
 _EKS: Final = (
     "The nodes have no internet egress. Before you install the add-ons, copy the container "
     "images of the charts and of your applications to ECR. With security.image_mirror, the Helm "
-    "values use security.image_registry. To list a chart's images, run helm template ... | grep "
-    "image:. The images of EKS and its add-ons are already in ECR."
+    "values use security.image_registry. To list a chart's images, run helm template ... --values "
+    "addons/values/NAME.yaml | grep -e image: -e config-reloader=. The images of EKS and its "
+    "add-ons are already in ECR."
 )
 _KOPS: Final = (
     "The nodes have no internet egress. Copy the files and container images that kops installs "

@@ -11,7 +11,11 @@ from advisor.formats.deployment import account_scripts, backups
 from advisor.formats.deployment.addon_files import get_committed_folder
 from advisor.formats.deployment.key_stack import get_key_stack_name
 from advisor.formats.deployment.regions import describe_additional_regions
-from advisor.formats.deployment.smoke_script import SMOKE, list_smoke_checks
+from advisor.formats.deployment.smoke_script import (
+    SMOKE,
+    list_mirrored_smoke_images,
+    list_smoke_checks,
+)
 from advisor.formats.deployment.teardown_script import TEARDOWN
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.deployment_model.placeholders import get_domain, list_placeholders
@@ -57,7 +61,7 @@ def build_instructions(deployment: Deployment, own: TargetInstructions) -> list[
         *_describe_installation(deployment),
         *own.after_install,
         Heading("Step 4: Test the cluster"),
-        f"This checks {_join_words(list_smoke_checks(deployment))}.",
+        *_describe_smoke_test(deployment),
         Command(f"./{SMOKE}"),
         *describe_additional_regions(deployment.design),
         Heading("Operating notes"),
@@ -177,6 +181,12 @@ def _describe_manual_dns(deployment: Deployment) -> Iterator[str]:
         if addon.address and any(each.field == "load_balancing.dns" for each in addon.manual_steps):
             yield f"Point the DNS record *.{get_domain(deployment.design)} at this load balancer:"
             yield Command(format_command(*kubectl, "--namespace", addon.namespace, *addon.address))
+
+
+def _describe_smoke_test(deployment: Deployment) -> Iterator[str]:
+    yield f"This checks {_join_words(list_smoke_checks(deployment))}."
+    if images := list_mirrored_smoke_images(deployment):
+        yield f"First copy {_join_words(images)} to your mirror."
 
 
 def _join_words(words: Sequence[str]) -> str:

@@ -49,6 +49,21 @@ def list_smoke_checks(deployment: Deployment) -> list[str]:
     return [name for name, applies in checks.items() if applies]
 
 
+def list_mirrored_smoke_images(deployment: Deployment) -> list[str]:
+    """Return the upstream names of the container images that the script pulls from the mirror."""
+    prefix = get_mirror_prefix(deployment.design)
+    if not prefix:
+        return []
+    ingress = _find_ingress(deployment)
+    example_images = [
+        container["image"].removeprefix(prefix)
+        for example in (ingress.examples if ingress else ())
+        if example["kind"] == "Deployment"
+        for container in example["spec"]["template"]["spec"]["containers"]
+    ]
+    return [_IMAGE, *example_images]
+
+
 def _list_commands(deployment: Deployment) -> Iterator[str]:
     design = deployment.design
     yield f"NAMESPACE={SMOKE_NAMESPACE}"

@@ -15,8 +15,9 @@
 # Step 1: Check and prepare the account:
 # The nodes have no internet egress. Before you install the add-ons, copy the container images
 #   of the charts and of your applications to ECR. With security.image_mirror, the Helm values use
-#   security.image_registry. To list a chart's images, run helm template ... | grep image:. The
-#   images of EKS and its add-ons are already in ECR.
+#   security.image_registry. To list a chart's images, run helm template ... --values
+#   addons/values/NAME.yaml | grep -e image: -e config-reloader=. The images of EKS and its add-
+#   ons are already in ECR.
 # You need eksctl 0.230+, kubectl 1.28+, Helm 3.8+, the AWS CLI 2.29+ and curl. Run all commands
 #   in one shell, in the exported folder (k8s-advisor export -o DIR).
 # preflight.sh changes nothing. prepare.sh creates the S3 buckets, the AWS Backup plan with its
@@ -54,6 +55,8 @@
 # Step 4: Test the cluster:
 # This checks the nodes against the cost estimate, cluster DNS, a volume and HTTP through the
 #   load balancer.
+# First copy public.ecr.aws/docker/library/busybox:1.37 and registry.k8s.io/e2e-test-
+#   images/agnhost:2.53 to your mirror.
 #   $ ./smoke.sh
 #
 # Operating notes:

@@ -41,6 +41,24 @@ def test_the_smoke_test_pulls_from_the_image_mirror() -> None:
     assert "DEFAULT_IMAGE=mirror.test/public.ecr.aws/" in list_text(exported)["smoke.sh"]
 
 
+@pytest.mark.parametrize("target", ["cloudformation", "eksctl", "terraform"])
+def test_the_readme_names_every_image_that_the_smoke_test_needs_in_the_mirror(target: str) -> None:
+    exported = export_preset(target, "eks-private", {"security.image_registry": "mirror.test"})
+    images = re.findall(r"mirror\.test/([\w./:-]+)", list_text(exported)["smoke.sh"])
+    readme = list_files_with_readme(exported)[-1].text
+    assert len(images) == 2
+    assert f"First copy {images[0]} and {images[1]} to your mirror." in readme
+
+
+def test_the_command_that_lists_images_to_mirror_finds_the_prometheus_config_reloader() -> None:
+    """The operator gets that image in a flag, and Prometheus cannot start without it."""
+    flag = "- --prometheus-config-reloader=quay.io/prometheus-operator/prometheus-config-reloader"
+    header = export_preset("terraform", "eks-private").header
+    (instructions,) = (line for line in header if "helm template" in line)
+    assert "--values addons/values/" in instructions
+    assert any(pattern in flag for pattern in re.findall(r" -e ([\w=:-]+)", instructions))
+
+
 def test_manual_steps_are_sentences() -> None:
     readme = list_files_with_readme(export_preset("capa", "ha-kops"))[-1].text
     section = readme.partition("## Manual steps")[2].partition("## Files")[0]
