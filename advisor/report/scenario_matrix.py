@@ -62,7 +62,7 @@ def format_outcome(result: ScenarioResult) -> str:
 
 
 def describe_scenario_changes(before: Evaluation, after: Evaluation) -> str:
-    """Return ``worse: No launches; better: AZ degraded``, or ``same``."""
+    """Return ``worse: EC2 launch outage; better: AZ degraded``, or ``same``."""
     required = list_required_scenarios(before.design)
     worse = list_regressions(before.scenarios, after.scenarios)
     better = [c for c in list_differences(before.scenarios, after.scenarios) if not c.worse]

@@ -213,7 +213,7 @@ def test_proposals_lead_with_a_recommendation_and_agree_with_whatif(run, tmp_pat
     options = ("--load", str(file), "--tool", "capa", "--survive", "no-launches", "-o", "shop")
     out = " ".join(run("propose", *options).out.split())
     assert out.startswith("Recommended: EKS, ")
-    assert "No launches (required) unaffected" in out
+    assert "EC2 launch outage (required) unaffected" in out
     assert "Confirmed in 300 random arrival orders." in out
     assert "The proposals do not use the NodePools" in out
     assert "min/yr" not in out

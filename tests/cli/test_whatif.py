@@ -124,7 +124,7 @@ def test_the_table_prices_a_fix_only_where_something_fails(run: Run, monkeypatch
     monkeypatch.setenv("COLUMNS", "200")
     rows = {line[:18].strip(): line for line in run("whatif", "dev").out.splitlines()}
     assert re.search(r"no data +API down: .* three control plane nodes", rows["Control plane node"])
-    assert re.search(r"2 yr, 62 min +Degraded: .* a minimum of 4 nodes", rows["No launches"])
+    assert re.search(r"2 yr, 62 min +Degraded: .* a minimum of 4 nodes", rows["EC2 launch outage"])
     assert rows["Node"].endswith("Unaffected (10 min failover)")
 
 

@@ -85,3 +85,9 @@ def test_a_failed_az_shows_its_losses_and_the_outcome(describe, judge):
     assert lines[0].startswith("✖ Workloads  Down")
     assert lines[1].startswith("✖ API  Down")
     assert set(read_boxes(find_line(lines, "workers"))[0].split()) == {"✖"}
+
+
+def test_the_eks_control_plane_is_in_none_of_the_subnets(describe):
+    lines = draw(describe("eks-standard"), height=32)
+    control_plane, subnet = (find_line(lines, text) for text in ("Control plane", "Public subnet"))
+    assert lines.index(control_plane) < lines.index(subnet)

@@ -64,12 +64,17 @@ def list_own_problems(evaluation: Evaluation, others: Sequence[Evaluation]) -> l
 
 
 def list_trade_offs(before: Evaluation, after: Evaluation) -> list[TradeOff]:
-    """List the differences in scenarios and operational overhead, the losses first."""
+    """List the differences in Spot use, scenarios and operational overhead, the losses first."""
     trade_offs = []
+    if _has_spot_nodes(after) and not _has_spot_nodes(before):
+        trade_offs.append(TradeOff("Uses Spot", "EC2 can reclaim its Spot nodes", is_worse=True))
     for change in filter(_is_known, list_differences(before.scenarios, after.scenarios)):
         name = name_failure(change.scenario)
+        # A check mark beside the name of a failure alone would read as if the failure were good.
+        outcome = "survives" if change.after.survived else "less impact"
+        label = name if change.worse else f"{name}: {outcome}"
         trade_offs.append(
-            TradeOff(name, f"{name} ({describe_outcome(change.after)})", change.worse)
+            TradeOff(label, f"{name} ({describe_outcome(change.after)})", change.worse)
         )
     if more := len(after.own_work) - len(before.own_work):
         direction = "more" if more > 0 else "fewer"
@@ -78,6 +83,10 @@ def list_trade_offs(before: Evaluation, after: Evaluation) -> list[TradeOff]:
             TradeOff("More upkeep" if more > 0 else "Less upkeep", components, more > 0)
         )
     return sorted(trade_offs, key=lambda trade_off: not trade_off.is_worse)
+
+
+def _has_spot_nodes(evaluation: Evaluation) -> bool:
+    return any(pool.spot_percent for pool in evaluation.design.nodes.pools)
 
 
 def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
