@@ -88,7 +88,9 @@ def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assess
     ingress, egress = check_ingress(cluster, failure, losses), check_egress(cluster, failure)
     has_egress = egress.impact.outcome is not Outcome.DOWN
     situation = Situation(cluster, failure, losses, blocker, has_egress, shifted)
-    applications = list(_iter_application_health(situation, pods))
+    # Pods that are Pending anyway are a finding, unless the failure removes or blocks capacity.
+    limits_capacity = growth_blocked or failure.zones or any(loss.lost for loss in losses)
+    applications = list(_iter_application_health(situation, pods if limits_capacity else None))
     data = _check_data(situation, applications)
 
     counted = [capacity, egress, ingress, *(counts_as for _, counts_as in applications)]
@@ -160,6 +162,9 @@ def _reschedule_pods(
     if not isinstance(workers.settled, SettledCluster):
         reason = workers.settled
         return None if reason is None else Rescheduling(Method.NOT_EVALUATED, unmodeled=(reason,))
+    if workers.unknown_nodes:
+        reason = f"{workers.unknown_nodes} is not known"
+        return Rescheduling(Method.NOT_EVALUATED, unmodeled=(reason,))
     if blocker and any(loss.lost for loss in losses):
         return Rescheduling(Method.NOT_EVALUATED, unmodeled=(f"it requires {blocker}",))
     nodes = {name for name in failure.names if name.startswith("node:")}

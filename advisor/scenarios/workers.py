@@ -24,6 +24,8 @@ from advisor.plan.sizing import Demand
 from advisor.scheduling import list_eligible_zones
 
 _WORKLOAD_SIZE: Final = ("cpu_requests_vcpus", "memory_requests_gib", "pods")
+_BUILT_IN_NODE_POOLS: Final = ("general-purpose", "system")
+_PLACEHOLDER_TYPES: Final = ("m6i.large",)
 
 
 class RunningGroup(NamedTuple):
@@ -129,7 +131,11 @@ class Workers:
         if lacks_karpenter_node_pools(design) or is_assumed(design.origin.assumed, "nodes.pools"):
             return "nodes.pools"
         size = "desired" if design.autoscaling.engine == NodeAutoscaler.NONE else "min"
-        return next(iter(list_unknown_pool_fields(design, size)), "")
+        fields = list_unknown_pool_fields(design, size)
+        if design.workload.shapes:
+            pools = filter(_is_auto_mode_placeholder, design.nodes.pools)
+            fields += [f"nodes.pools[{pool.name}].max" for pool in pools]
+        return next(iter(fields), "")
 
     @cached_property
     def unknown_capacity(self) -> str:
@@ -241,3 +247,9 @@ class Workers:
             is_node_pool=is_node_pool,
             rebalances=is_node_pool or uses_auto_scaling_groups(pool, design),
         )
+
+
+def _is_auto_mode_placeholder(pool: NodePool) -> bool:
+    """Return whether an import made up the size of a built-in NodePool, which has no limit."""
+    is_built_in = pool.kind == PoolKind.AUTO_MODE and pool.name in _BUILT_IN_NODE_POOLS
+    return is_built_in and pool.min == pool.max and pool.instance_types == _PLACEHOLDER_TYPES

@@ -147,6 +147,22 @@ def test_loaded_workloads_count():
     assert results[ScenarioId.STS].workloads.missing_field == "workload.applications[].uses_aws_api"
 
 
+def test_pods_that_are_pending_anyway_count_only_where_capacity_is_lost_or_blocked():
+    shapes = [{"name": "shop/huge", "cpu_millicores": 64_000}]
+    results = evaluate("eks-standard", with_applications() | {"workload.shapes": shapes})
+    blamed = {result.scenario.id for result in results if "shop/huge" in result.workloads.cause}
+    assert blamed == {"node", "zone", "zone-degraded", "no-launches", "image-pulls"}
+
+
+def test_placeholder_size_of_an_imported_auto_mode_cluster_decides_nothing():
+    shapes = [{"name": "shop/cart", "replicas": 30, "cpu_millicores": 1_000}]
+    imported = sized(2) | {"origin.assumed": {"regions": None}, "workload.shapes": shapes}
+    imported["nodes.pools[0].instance_types"] = ["m6i.large"]
+    results = evaluate("eks-auto", with_applications() | imported)
+    for scenario in (ScenarioId.NODE, ScenarioId.ZONE, ScenarioId.NO_LAUNCHES):
+        assert results[scenario].impact.missing_field == "nodes.pools[general-purpose].max"
+
+
 def test_volumes_without_an_application_are_unknown():
     zone = evaluate("eks-standard", with_applications(WEB))[ScenarioId.ZONE]
     assert (zone.outcome, zone.impact.missing_field) == (UNKNOWN, "workload.applications")
