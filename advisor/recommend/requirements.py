@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.recommend.cost_change import format_dollars
-from advisor.scenarios import Outcome
 
 
 class Requirement(NamedTuple):
@@ -28,7 +27,7 @@ def list_requirements(evaluation: Evaluation) -> tuple[Requirement, ...]:
         Requirement(
             result.scenario.id,
             result.scenario.short_title,
-            None if result.outcome is Outcome.UNKNOWN and not result.met else result.met,
+            None if result.is_undecided else result.met,
             result.cause,
             result.unprotected if result.met else (),
         )

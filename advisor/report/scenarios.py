@@ -112,10 +112,17 @@ def describe_requirement(result: ScenarioResult) -> str:
     """Return ``AZ down: met``, ``... missed`` or ``... unknown``, with unprotected workloads."""
     title = result.scenario.short_title
     if result.met:
-        names = [printable(name) for name in result.unprotected]
-        return f"{title}: met" + (f", except for {_abbreviate(names)}" if names else "")
-    worst = max(result.protectable.outcome.rank, result.api.outcome.rank)
-    return f"{title}: {'unknown' if worst == Outcome.UNKNOWN.rank else 'missed'}"
+        exception = describe_exception(result)
+        return f"{title}: met" + (f", {exception}" if exception else "")
+    return f"{title}: {'unknown' if result.is_undecided else 'missed'}"
+
+
+def describe_exception(result: ScenarioResult) -> str:
+    """Return ``except for db`` if a requirement is met although the scenario is not survived."""
+    if result.survived or not result.met:
+        return ""
+    names = [printable(name) for name in result.unprotected]
+    return f"except for {_abbreviate(names) or 'the data on EBS volumes'}"
 
 
 def describe_unprotected(results: ScenarioResults) -> str:

@@ -60,6 +60,11 @@ class ScenarioResult:
         """Whether the scenario is survived, apart from the workloads in ``unprotected``."""
         return self.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
 
+    @property
+    def is_undecided(self) -> bool:
+        """Whether only a missing value keeps the scenario from being ``met``."""
+        return choose_leading_impact(self.protectable, self.api).outcome is Outcome.UNKNOWN
+
 
 class ScenarioResults:
     """The scenarios of one design. Iteration yields every result in display order."""

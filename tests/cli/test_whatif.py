@@ -150,11 +150,56 @@ def test_all_commands_give_the_same_result(run, instance_type, least, desired, s
     failed = lost(run, "d.yaml", "--fail", "zone:a")
     assert (failed["workloads"], failed["api"]) == (zone["workloads"], zone["api"])
     assert zone["survived"] == (not failed["down"])
+    compared = json.loads(run("compare", "d.yaml", "dev", "--format", "json").out)
+    assert compared["scenarios"][0] == scenarios
     assert zone["survived"] == ("AZ-006" not in run("check", "d.yaml").out)
     assert run("diagram", "d.yaml", "-o", "d.svg").code == 0
     diagram = " ".join(" ".join(fromstring(Path("d.svg").read_bytes()).itertext()).split())
     assert zone["survived"] == ("Single point of failure: " not in diagram)
     assert f"AZ outage: {zone['outcome'].capitalize()}" in diagram
+
+
+DATABASE = "applications: [{name: db, replicas: 1, critical: true, volume: ebs}]"
+
+
+@pytest.mark.parametrize(
+    ("settings", "headline", "summary"),
+    [
+        (f"workload: {{{DATABASE}}}", "and met: AZ down (except for db).", "met, except for db"),
+        (
+            "workload: {stateful_gib: 10, stateful_volumes: 1}",
+            "and met: AZ down (except for the data on EBS volumes).",
+            "met, except for the data on EBS volumes",
+        ),
+        (
+            f"workload: {{{DATABASE}}}\norigin: {{assumed: {{network.nat.mode: null}}}}",
+            "but unknown: AZ down.",
+            "unknown",
+        ),
+        (
+            f"workload: {{{DATABASE}, peak_factor: 3}}",
+            "others degraded: 4 nodes hold",
+            "missed",
+        ),
+    ],
+    ids=["unprotected workload", "unknown data", "unknown value", "too small as well"],
+)
+def test_a_requirement_names_what_it_leaves_out(run, monkeypatch, settings, headline, summary):
+    monkeypatch.setenv("COLUMNS", "300")
+    pool = {"name": "workers", "instance_types": ["m6i.2xlarge"], "min": 6, "desired": 6}
+    text = f"schema_version: 1\nname: d\nnodes: {json.dumps({'pools': [pool]})}\n{settings}\n"
+    Path("d.yaml").write_text(text, encoding="utf-8")
+    assert headline in " ".join(run("whatif", "d.yaml").out.split())
+    assert f"AZ down: {summary}\n" in run("report", "d.yaml", "--format", "markdown").out
+
+
+def test_an_unknown_result_is_not_called_better(run: Run) -> None:
+    text = "schema_version: 1\nname: d\ncontrol_plane: {managed: true}\netcd: {topology: managed}\n"
+    Path("unknown.yaml").write_text(text, encoding="utf-8")
+    web = "workload: {applications: [{name: web, critical: true, uses_aws_api: true}]}\n"
+    Path("known.yaml").write_text(text + web, encoding="utf-8")
+    out = " ".join(run("compare", "known.yaml", "unknown.yaml").out.split())
+    assert "may differ in 1 failure scenario (STS down)" in out
 
 
 def test_registries_are_read_from_the_manifests(run: Run) -> None:

@@ -25,7 +25,7 @@ from advisor.report.record.document import (
     ListBlock,
     Paragraph,
 )
-from advisor.report.scenarios import describe_unprotected, summarize_scenarios
+from advisor.report.scenarios import describe_requirement, describe_unprotected, summarize_scenarios
 from advisor.report.text import capitalize_first, format_count, join_words
 from advisor.report.totals import (
     describe_total,
@@ -68,9 +68,8 @@ def _summarize_requirements(evaluation: Evaluation) -> KeyFigure:
     if not requirements:
         return KeyFigure("Requirements", "None set", "no budget and no required failure scenario")
     results = [requirement.met for requirement in requirements]
-    details = "; ".join(
-        f"{requirement.title}: {_RESULTS[requirement.met]}" for requirement in requirements
-    )
+    budget = (f"{r.title}: {_RESULTS[r.met]}" for r in requirements if r.id == "budget")
+    details = "; ".join((*budget, *map(describe_requirement, evaluation.scenarios.required)))
     return KeyFigure("Requirements", f"{results.count(True)} of {len(results)} met", details)
 
 

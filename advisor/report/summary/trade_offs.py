@@ -120,7 +120,15 @@ def describe_cost_and_scenario_change(before: Evaluation, after: Evaluation) -> 
 
 def _is_known(change: ScenarioChange) -> bool:
     """Return False if a missing value leaves it open which design does better."""
-    return Outcome.UNKNOWN not in (change.before.outcome, change.after.outcome)
+    before, after = change.before, change.after
+    parts = (
+        {before.workloads.outcome, after.workloads.outcome},
+        {before.protectable.outcome, after.protectable.outcome},
+        {before.api.outcome, after.api.outcome},
+    )
+    return Outcome.UNKNOWN not in (before.outcome, after.outcome) and any(
+        len(outcomes) > 1 and Outcome.UNKNOWN not in outcomes for outcomes in parts
+    )
 
 
 def _name_scenarios(changes: Sequence[ScenarioChange]) -> str:

@@ -13,6 +13,7 @@ from advisor.report.rescheduling import list_rescheduling_notes, name_workloads
 from advisor.report.scenarios import (
     OUTCOME_LABELS,
     describe_evidence,
+    describe_exception,
     describe_impact,
     describe_result,
     describe_unprotected,
@@ -114,12 +115,18 @@ def _describe_requirements(name: str, results: ScenarioResults) -> str:
         return f"{text} The design requires none of them."
     groups = {
         "Required and met": [result for result in results.required if result.met],
-        "Required but not met": list(results.missed),
+        "Required but not met": [result for result in results.missed if not result.is_undecided],
+        "Required but unknown": [result for result in results.missed if result.is_undecided],
     }
     for label, group in groups.items():
         if group:
-            text += f" {label}: {', '.join(result.scenario.short_title for result in group)}."
+            text += f" {label}: {', '.join(map(_name_requirement, group))}."
     return text
+
+
+def _name_requirement(result: ScenarioResult) -> str:
+    exception = describe_exception(result)
+    return result.scenario.short_title + (f" ({exception})" if exception else "")
 
 
 def _describe_headline(impact: FailureSimulation, name: str) -> str:
@@ -142,6 +149,8 @@ def _describe_briefly(result: ScenarioResult) -> str:
         seconds = result.impact.failover_seconds
         return "Unaffected" + (f" ({format_duration(seconds)} failover)" if seconds else "")
     text = describe_result(result)
+    if Outcome.UNAFFECTED.rank < result.protectable.outcome.rank < result.workloads.outcome.rank:
+        text += f"; others {_lower_first(describe_impact(result.protectable))}"
     if result.api.outcome.rank > result.workloads.outcome.rank:
         other, outcome = "workloads", result.workloads.outcome
     else:
@@ -165,7 +174,9 @@ def _format_fix(
         if field := result.impact.missing_field:
             return Cell(_suggest_input(field), Style.DIM)
         manifest_fixes = (
-            each.fix for each in results.unprotected if each.name in result.unprotected
+            each.fix
+            for each in results.unprotected
+            if result.met and each.name in result.unprotected
         )
         return (
             Cell(manifest_fix)
