@@ -30,7 +30,7 @@ EXAMPLES: Final = {
     "ask": (
         "ask eks-standard --name prod",
         "ask prod --all",
-        "ask eks-standard --answer cpu-requests=8 --recommended --name small",
+        "ask eks-standard --answer cpu-requests=8 --recommended",
     ),
     "designs": ("designs list", "designs duplicate eks-standard prod"),
     "designs list": ("designs list --format json",),

@@ -111,6 +111,8 @@ def _format_mitigations(helps: Sequence[OutageMitigation], found: FailureSimulat
     if not helps:
         if found.survived:
             return wrap_text("No design change is needed to survive this failure.")
+        if missing := found.workloads.missing_field or found.api.missing_field:
+            return wrap_text(f"To get a result, set {missing} in a design.")
         return wrap_text("None of the evaluated design changes improves this result.")
     lines = ["Design changes that would help"]
     for help_ in helps:

@@ -183,11 +183,10 @@ class _Search:
     def _list_ample_sizes(self) -> tuple[tuple[str, int], ...]:
         """Return sizes with which each group alone holds the peak, even without half its nodes."""
         workers = self._evaluation.scenarios.cluster.workers
-        if workers.unknown_capacity:
-            return ()
+        # Without known demands, more nodes can still keep a group from losing its last one.
+        demands = () if workers.unknown_capacity else workers.list_demands(zone_lost=False)
         sizes = []
         for index, group in enumerate(workers.groups):
-            demands = workers.list_demands(zone_lost=False)
             needed = (d.amount / d.per_node[index] for d in demands if d.per_node[index])
             nodes = max(ceil(max(needed, default=0)), sum(group.nodes.values()))
             if nodes and not group.is_fargate:

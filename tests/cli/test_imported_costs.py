@@ -1,6 +1,5 @@
 """Reports on an imported file cover what the tool creates and name what they leave out."""
 
-import json
 import re
 from decimal import Decimal
 
@@ -145,14 +144,14 @@ def test_a_multi_az_group_replaces_its_only_node_in_another_az(report):
     )
     assert "instances of web, db in the remaining AZs: takes " in text
     assert "only tainted nodes remain" in text
-    assert re.search("Design changes that would help.* more nodes? in web", text)
+    assert re.search("Design changes that would help.* 2 nodes in web", text)
 
 
-def test_tainted_nodes_do_not_inflate_the_assumed_load(report):
-    found = json.loads(
-        report("whatif", "--fail", "zone:a", "--format", "json", managedNodeGroups=[WEB, TAINTED])
-    )
-    assert all(state["works"] for state in found["states"])
+def test_an_assumed_load_gives_no_capacity_verdict(report):
+    text = report("whatif", "--fail", "zone:a", managedNodeGroups=[WEB, TAINTED])
+    assert "Workloads: Unknown" in text
+    assert "To get a result, set workload.cpu_requests_vcpus" in text
+    assert not re.search("Down|Degraded", text)
 
 
 def test_terraform_modules_bill_a_capability_and_an_idle_nat_gateway(run, tmp_path):

@@ -136,14 +136,14 @@ async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
         await page.sees("ha-kops")
         await page.types("n")
         await page.types("\r")
-        await page.sees("Prices differ by up to a third")
+        await page.sees("Architecture")
         await page.types("e")
-        await page.sees("kops.k8s.io/v1alpha2")
+        await page.sees("Enter: write")
         await page.types("w")
         file = await page.download()
-        assert file.name == "ha-kops-kops.zip"
+        assert file.name == "eks-standard-cloudformation.zip"
         with ZipFile(file) as archive:
-            assert b"kind: Cluster" in archive.read("ha-kops.yaml")
-            assert b"kops create -f ha-kops.yaml" in archive.read("README.md")
+            assert b"AWS::EKS::Cluster" in archive.read("eks-standard.yaml")
+            assert b"aws cloudformation deploy" in archive.read("README.md")
         assert {urlsplit(each).netloc for each in page.requests} == {urlsplit(address).netloc}
     assert [path.name for path in tmp_path.iterdir()] == ["browser"]

@@ -1,6 +1,6 @@
 """The architecture diagram of a design.
 
-``describe`` and ``build`` turn the plan into an ``Architecture``, which says what the diagram shows.
+``describe`` and ``build`` turn the plan into an ``Architecture``: what the diagram shows.
 ``layout`` positions it as a ``Drawing``, which ``svg`` and ``drawio`` write as it is.
 ``mermaid`` writes the ``Architecture`` directly, because Mermaid does its own layout. The wizard
 draws the same ``Architecture`` as text.
