@@ -89,6 +89,8 @@ def _compare_with_peak(
     nodes = sum(counts[index] for index, loss in enumerate(losses) if not loss.group.is_fargate)
     percent = min(99, round(eventually * 100))
     cause = f"{nodes} node{' holds' if nodes == 1 else 's hold'} {percent}% of the peak"
+    if SPOT not in failure.names and any(loss.reclaimed and loss.lost for loss in losses):
+        cause += " after Spot interruptions"
     if failure.zones and LAUNCHES not in failure.names:
         detail += _describe_uncertain_launches(cluster, failure, losses, eventually)
     return ServiceHealth(CAPACITY, Impact(Outcome.DEGRADED, cause, served=eventually), detail)

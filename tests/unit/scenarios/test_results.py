@@ -48,6 +48,11 @@ def test_minimum_at_the_peak_survives_a_launch_outage_and_a_smaller_one_does_not
     assert evaluate("eks-standard", NIGHT_SIZE | sized(8, 15))[ScenarioId.NO_LAUNCHES].survived
 
 
+def test_launch_outage_says_why_fewer_spot_nodes_run():
+    cause = evaluate("spot-saver")[ScenarioId.NO_LAUNCHES].cause
+    assert cause == "5 nodes hold 67% of the peak after Spot interruptions"
+
+
 def test_external_etcd_changes_no_outcome_but_separates_the_failures():
     stacked, external = evaluate("ha-kops"), evaluate("ha-kops", EXTERNAL_ETCD)
     assert list_differences(stacked, external) == ()
