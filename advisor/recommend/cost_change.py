@@ -13,6 +13,7 @@ from advisor.plan.required_sizes import is_workload_assumed
 
 _MATERIAL_USD: Final = Decimal(10)
 _MATERIAL_SHARE: Final = Decimal("0.02")
+_UNKNOWN_NODES: Final = "the nodes of a workload whose size is not set"
 
 
 class CostChange(NamedTuple):
@@ -28,6 +29,8 @@ class CostChange(NamedTuple):
     @property
     def usd(self) -> Decimal | None:
         """The change, or None if unpriced charges could reverse its sign."""
+        if _UNKNOWN_NODES in (*self.added, *self.removed):  # there may be more nodes or fewer
+            return None
         if (self.added and self.priced_usd <= 0) or (self.removed and self.priced_usd >= 0):
             return None
         return self.priced_usd
@@ -74,5 +77,5 @@ def is_sized_by_placeholder(design: Design) -> bool:
 def _list_unpriced(evaluation: Evaluation) -> dict[str, None]:
     lines = [line.description for line in evaluation.bill.unpriced]
     if is_sized_by_placeholder(evaluation.design):
-        lines.append("the nodes of a workload whose size is not set")
+        lines.append(_UNKNOWN_NODES)
     return dict.fromkeys((*list_unpriced_choices(evaluation.design), *lines))
