@@ -18,6 +18,8 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import (
     Alerting,
     EksCapability,
+    IngressController,
+    LoadBalancerKind,
     Logging,
     MeshKind,
     Metrics,
@@ -65,6 +67,7 @@ _UNBILLED_CHOICES: Final[Mapping[str, Mapping[str, tuple[str, str]]]] = {
 
 _RUNTIME_MONITORING: Final = "GuardDuty Runtime Monitoring"
 _VELERO_BACKUPS: Final = "Velero backups in S3"
+_SERVICE_LOAD_BALANCERS: Final = "a load balancer for each further Service"
 
 _CAPABILITY_USAGE: Final = {
     EksCapability.ACK: ("resources managed by ACK", "EKS/capability_ack_resource"),
@@ -104,7 +107,15 @@ def list_unpriced_choices(design: Design) -> tuple[str, ...]:
         names.append(_RUNTIME_MONITORING)
     if design.platform.backup_tool:
         names.append(_VELERO_BACKUPS)
+    if _has_load_balancer_per_service(design):
+        names.append(_SERVICE_LOAD_BALANCERS)
     return tuple(names)
+
+
+def _has_load_balancer_per_service(design: Design) -> bool:
+    """Without an ingress controller, Services cannot share the load balancers that are priced."""
+    balancing = design.load_balancing
+    return balancing.kind != LoadBalancerKind.NONE and balancing.ingress == IngressController.NONE
 
 
 def omits_karpenter_nodes(design: Design) -> bool:
@@ -165,6 +176,8 @@ def _iter_addon_charges(design: Design) -> Iterator[tuple[str, str]]:
         yield "snapshots of the Prometheus volume", "EBS/snapshot_gb_month"
     if design.platform.backup_tool:
         yield _VELERO_BACKUPS, "S3/standard_gb_month_first_50tb"
+    if _has_load_balancer_per_service(design):
+        yield _SERVICE_LOAD_BALANCERS, ""
     if cluster.sends_alerts_to_sns:
         external = wanted.alerting == Alerting.EXTERNAL
         yield f"SNS alert notifications{' and the heartbeat alarm' if external else ''}", ""

@@ -99,6 +99,13 @@ def test_an_option_without_a_price_shows_no_saving():
     assert row.cost_text.endswith("+ usage")
 
 
+@pytest.mark.parametrize("preset", ["eks-standard", "ha-kops"])
+def test_a_load_balancer_per_service_is_not_free(preset):
+    row = preview(open_session(preset), "ingress", "none")
+    assert row.unpriced == ("a load balancer for each further Service",)
+    assert (row.change_usd, row.change_text) == (None, "usage charges")
+
+
 def test_a_question_of_preference_says_so():
     advice = advise(open_session("eks-standard"), "gitops")
     assert advice.recommendation is None
