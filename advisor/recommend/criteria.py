@@ -181,6 +181,15 @@ def _select_cheapest(candidates: Sequence[Candidate]) -> list[Candidate]:
     ]
 
 
+def _select_closest_to_budget(candidates: Sequence[Candidate]) -> list[Candidate]:
+    # While a required scenario is missed, a saving could move the design further from meeting it.
+    if all(BUDGET_RULE in c.problems and not c.evaluation.scenarios.missed for c in candidates):
+        return _select_cheapest(candidates)
+    return []
+
+
+BUDGET_TEST: Final = Test(Criterion.REQUIREMENTS, _select_closest_to_budget)
+"""Puts cost before preferences if every option exceeds the budget."""
 COST_TEST: Final = Test(Criterion.COST, _select_cheapest)
 OPERATIONS_TEST: Final = Test(
     Criterion.OPERATIONS, _select_lowest(lambda c: len(c.evaluation.own_work))

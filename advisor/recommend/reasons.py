@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.recommend.cost_change import compute_cost_change, format_dollars
-from advisor.recommend.criteria import PLACEHOLDER_RULES, Candidate, Criterion, Test
+from advisor.recommend.criteria import BUDGET_TEST, PLACEHOLDER_RULES, Candidate, Criterion, Test
 from advisor.recommend.requirements import list_requirements
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
@@ -39,6 +39,9 @@ def explain_choice(winner: Candidate, rival: Candidate, test: Test | None, subje
         if has_error and cost == _SAME_COST:  # often because the tool ignores the option
             return f"{lead}; {rival.name} would {describe_problem(winner, rival)}."
         return f"{lead}; {rival.name} would {cost}."
+    if test is BUDGET_TEST:
+        budget = format_dollars(winner.evaluation.design.goals.monthly_budget_usd or 0)
+        return f"{subject} comes closest to the budget of {budget}; {rival.name} would {cost}."
     if test.criterion is Criterion.COST:
         saving = format_dollars(rival.evaluation.bill.total - winner.evaluation.bill.total)
         return f"{subject} {_describe_tie(winner)} and costs {saving}/month less than {rival.name}."

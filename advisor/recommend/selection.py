@@ -10,6 +10,7 @@ from advisor.decisions.typed_values import format_answer
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.cost_change import compute_cost_change, is_materially_cheaper
 from advisor.recommend.criteria import (
+    BUDGET_TEST,
     COST_TEST,
     OPERATIONS_TEST,
     Candidate,
@@ -47,6 +48,7 @@ def select_option(
     """
     tests = [
         *list_requirement_tests(current),
+        *([BUDGET_TEST] if always else []),
         *list_preference_tests(list_preferences(decision.id), [current]),
     ]
     candidates = list(rows)

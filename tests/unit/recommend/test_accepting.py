@@ -3,6 +3,7 @@
 import pytest
 
 from advisor import presets
+from advisor.model import paths
 from advisor.model.vocabulary import LoadBalancerKind, NatMode, NodeAutoscaler, NodeSubnets
 from advisor.recommend.criteria import BUDGET_RULE, PLACEHOLDER_RULES
 from advisor.rules import Severity
@@ -59,6 +60,16 @@ def test_a_preset_keeps_its_tool_and_only_placeholder_warnings(preset):
         assert advice.recommendation.is_current
         assert advice.recommendation.reason.endswith(".")
         assert len(advice.recommendation.reason) <= 160
+
+
+def test_a_budget_out_of_reach_leads_to_the_closest_design():
+    def accept(budget):
+        design = paths.replace(presets.load("eks-standard"), {"goals.monthly_budget_usd": budget})
+        return accept_and_check(design).evaluation
+
+    closest = accept(900)
+    assert 900 < closest.bill.total <= accept(1500).bill.total <= 1500
+    assert not closest.scenarios.missed
 
 
 def test_a_new_design_may_move_to_eks():
