@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from advisor.model.assumed_fields import is_assumed
 from advisor.recommend.cost_change import compute_cost_change, format_dollars
 from advisor.recommend.criteria import BUDGET_TEST, PLACEHOLDER_RULES, Candidate, Criterion, Test
 from advisor.recommend.requirements import list_requirements
@@ -91,7 +92,8 @@ def _explain_scenario(winner: Candidate, rival: Candidate, subject: str, cost: s
     also_missed = {result.scenario.id for result in winner.evaluation.scenarios.missed}
     missed = min(rival.evaluation.scenarios.missed, key=lambda r: r.scenario.id in also_missed)
     event = lower_first_word(missed.scenario.title)
-    lead = f"{subject} keeps working when {event}, as you require"
+    basis = "an assumed requirement" if _has_assumed_goals(winner) else "as you require"
+    lead = f"{subject} keeps working when {event}, {basis}"
     if missed.scenario.id in also_missed:
         lead = f"{subject} loses the least when {event}"
     return f"{lead}; {rival.name} would {cost} {_describe_loss(missed)}."
@@ -104,7 +106,14 @@ def _describe_loss(result: ScenarioResult) -> str:
     return _WORKLOAD_LOSSES[workloads]
 
 
+def _has_assumed_goals(candidate: Candidate) -> bool:
+    """Return whether an import only assumed which scenarios the design must survive."""
+    return is_assumed(candidate.evaluation.design.origin.assumed, "goals.survive_zone_loss")
+
+
 def _describe_tie(winner: Candidate) -> str:
+    if _has_assumed_goals(winner):
+        return "is no worse on the assumed requirements"
     is_met = all(requirement.met for requirement in list_requirements(winner.evaluation))
     return "meets your requirements" if is_met else "is no worse on your requirements"
 

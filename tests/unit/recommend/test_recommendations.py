@@ -12,6 +12,8 @@ from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.recommend import Criterion, choose_design, list_requirements, preferences
 from advisor.recommend.answers import get_question
+from advisor.recommend.criteria import COST_TEST, Candidate
+from advisor.recommend.reasons import explain_choice
 from advisor.resources import find_bundled_directory
 from tests.unit.recommend.sessions import advise, answer, get_context, open_session, preview
 
@@ -104,6 +106,16 @@ def test_a_load_balancer_per_service_is_not_free(preset):
     row = preview(open_session(preset), "ingress", "none")
     assert row.unpriced == ("a load balancer for each further Service",)
     assert (row.change_usd, row.change_text) == (None, "usage charges")
+
+
+def test_assumed_goals_are_not_called_your_requirements():
+    cluster = api.load(Path(__file__).parents[2] / "corpus/manifests/eksctl-by-hand.yaml")
+    design = cluster.design
+    winner = Candidate("a", get_context().evaluate(design))
+    rival = Candidate("b", evaluate("eks-standard"))
+    reason = explain_choice(winner, rival, COST_TEST, "It")
+    assert reason.startswith("It is no worse on the assumed requirements and costs $")
+    assert "meets your requirements" in explain_choice(rival, winner, COST_TEST, "It")
 
 
 def test_a_question_of_preference_says_so():
