@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Final, NamedTuple
 
+from advisor.decisions.typed_values import format_answer
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.recommend.capabilities import list_removed_capabilities
@@ -28,8 +29,8 @@ _REQUIREMENTS: Final = {
     "required_scenarios": "required scenarios",
     "availability_percent": "availability targets",
     "monthly_budget_usd": "budgets",
-    "rpo_minutes": "recovery objectives",
-    "rto_minutes": "recovery objectives",
+    "rpo_minutes": "recovery point objectives",
+    "rto_minutes": "recovery time objectives",
 }
 
 
@@ -107,10 +108,16 @@ def _find_different_need(designs: Sequence[Design]) -> str:
     first, *others = designs
     for field, name in _REQUIREMENTS.items():
         if any(getattr(other.goals, field) != getattr(first.goals, field) for other in others):
-            return name
+            values = dict.fromkeys(_format_goal(design, field) for design in designs)
+            return f"{name} (goals.{field}: {' vs '.join(values)})"
     if any(_get_workload(other) != _get_workload(first) for other in others):
         return "workloads"
     return ""
+
+
+def _format_goal(design: Design, field: str) -> str:
+    value = design.goals.model_dump(mode="json")[field]
+    return "not set" if value in (None, []) else format_answer(value)
 
 
 def _get_workload(design: Design) -> object:

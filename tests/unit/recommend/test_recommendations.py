@@ -118,6 +118,11 @@ def test_assumed_goals_are_not_called_your_requirements():
     assert "meets your requirements" in explain_choice(rival, winner, COST_TEST, "It")
 
 
+def test_the_verdict_names_the_requirement_that_differs():
+    verdict = choose_design([evaluate("ha-kops"), evaluate("eks-standard")])
+    assert "recovery point objectives (goals.rpo_minutes: 15 vs 60)" in verdict.reason
+
+
 def test_a_question_of_preference_says_so():
     advice = advise(open_session("eks-standard"), "gitops")
     assert advice.recommendation is None
