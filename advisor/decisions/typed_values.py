@@ -12,12 +12,15 @@ from advisor.catalog import Catalog
 from advisor.decisions.decision import Decision, Input, Option, Value
 from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answer
 from advisor.decisions.offers import list_offered_options
+from advisor.decisions.registry import find_node_group
 from advisor.errors import AdvisorError, did_you_mean
 from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
 from advisor.model.text import printable
 
 _NOT_SET: Final = ("", "null", "~")
 _SWITCH_WORDS: Final = {"yes": "true", "no": "false"}
+_ARCHITECTURES: Final = {"x86_64": "amd64", "arm64": "arm64"}
 _NUMBER: Final = re.compile(r"\d+(\.\d+)?")
 
 
@@ -64,10 +67,27 @@ def parse_file_value(
     options += tuple(o for o in decision.options if o.history and o.applies(design))
     if decision.input in (Input.MANY, Input.RANGES):
         words = text.removeprefix("[").removesuffix("]").replace(",", " ").split()
+        if decision.id == "pool-types" and pool is not None:
+            _check_architecture(words, find_node_group(design, pool), catalog)
         return [_match_option(options, word) if options else _unquote(word) for word in words]
     if text.startswith("{") and any(isinstance(option.value, dict) for option in options):
         return _parse_flow_yaml(text)
     return _match_option(options, text)
+
+
+def _check_architecture(words: Sequence[str], group: NodePool, catalog: Catalog) -> None:
+    """Reject an instance type that is not offered because it has another CPU architecture."""
+    for name in map(_unquote, words):
+        facts = catalog.instance_type(name)
+        architecture = _ARCHITECTURES.get(facts.arch) if facts else None
+        if architecture is not None and architecture != group.architecture:
+            group_name = printable(group.name)
+            raise AdvisorError(
+                f'{name} is an {architecture} instance type, but node group "{group_name}" has '
+                f"the CPU architecture {group.architecture}.",
+                hint=f"Also answer pool-architecture:{group_name}={architecture} if your container "
+                f"images support it, or choose an {group.architecture} instance type.",
+            )
 
 
 def _match_option(options: Sequence[Option], text: str) -> Value:

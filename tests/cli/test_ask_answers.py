@@ -82,6 +82,16 @@ def test_a_wrong_answer_exits_with_2_and_saves_nothing(run, home, answers, messa
     assert DesignStore(home).names() == []
 
 
+def test_an_instance_type_of_another_architecture_names_the_missing_answer(run):
+    command = ("ask", "eks-standard", "--recommended", "--answer", "pool-types=m7g.large")
+    done = run(*command)
+    assert done.code == ExitCode.USAGE
+    error = " ".join(done.err.split())
+    assert 'is an arm64 instance type, but node group "workers" has' in error
+    assert "pool-architecture:workers=arm64" in error
+    assert run(*command, "--answer", "pool-architecture:workers=arm64").code != ExitCode.USAGE
+
+
 def test_recommended_does_not_replace_an_imported_cluster(run, home, tmp_path):
     file = tmp_path / "cluster.yaml"
     file.write_text(
