@@ -209,6 +209,8 @@ def _build_search(
     by: SearchContext,
 ) -> DesignSearch:
     """Create a search over the usual settings, in which the node groups change as a whole."""
+    if not start.design.control_plane.managed:
+        hold = {*hold, "load-balancer"}  # or a dollar less would undo the recommended ingress
     settings = (
         VariableSetting(MACHINES, "Node groups", tuple(map(_build_fleet_option, layouts))),
         *list_variable_settings(start.design, by.catalog, hold=hold),

@@ -4,19 +4,23 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from itertools import chain
 from typing import Any, Final
 
 from pydantic import ValidationError
 
 from advisor import presets
 from advisor.catalog import Catalog
+from advisor.decisions.zone_count import choose_zones
 from advisor.explore.platforms import apply_decision, get_platform_name
 from advisor.explore.requirements import DesignRequirements, NetworkAccess
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import Environment, NodeAutoscaler, Tool
 from advisor.plan.required_sizes import add_placeholder_pods
 from advisor.plan.workloads import SIZES, apply_workload_profile
+from advisor.scheduling.cluster import ZONE_LABELS
 
 KARPENTER: Final = "EKS with Karpenter"
 
@@ -69,6 +73,23 @@ def needs_one_nat_gateway(requirements: DesignRequirements) -> bool:
     return requirements.environment == Environment.DEVELOPMENT and not requirements.survive_zone
 
 
+def _needs_only_two_zones(requirements: DesignRequirements) -> bool:
+    """Return whether a third AZ would only add cost. EKS and an ALB need two."""
+    return requirements.environment == Environment.DEVELOPMENT and not (
+        requirements.survive_zone
+        or requirements.required_scenarios
+        or requirements.has_availability_target
+        or any(map(_depends_on_zones, requirements.shapes))
+    )
+
+
+def _depends_on_zones(shape: PodShape) -> bool:
+    """Return whether the pods could stay Pending with fewer AZs."""
+    selectors = chain(shape.node_selector, *(term.requirements for term in shape.node_affinity))
+    selects_zone = any(selector.key in ZONE_LABELS for selector in selectors)
+    return selects_zone or shape.one_per_zone or shape.zone_min_domains > 2
+
+
 def iter_starting_designs(requirements: DesignRequirements, catalog: Catalog) -> Iterator[Design]:
     """Yield each platform's preset, adapted to the workload, the environment and the tool.
 
@@ -86,6 +107,8 @@ def iter_starting_designs(requirements: DesignRequirements, catalog: Catalog) ->
             design = apply_decision(design, "tool", tool.value)
         except ValidationError:
             continue  # the tool does not support this platform
+        if _needs_only_two_zones(requirements):
+            design = apply_decision(design, "zones", choose_zones(design, 2))
         if needs_one_nat_gateway(requirements):
             design = apply_decision(design, "nat", "single")
         design = _restrict_network(design, requirements.network)

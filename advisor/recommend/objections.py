@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Final
 
+from advisor.catalog import Catalog, InstanceType
 from advisor.decisions import Decision
 from advisor.decisions.conditions import is_eks
 from advisor.decisions.offers import name_tool
-from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import Tool
 from advisor.recommend.capabilities import is_imported
 from advisor.recommend.cost_change import is_sized_by_placeholder
@@ -20,9 +21,13 @@ from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 _MEMORY_MARGIN: Final = 4 / 3
 """Totals are often estimates, and running out of memory kills pods where CPU only throttles."""
+_SPOT_TOLERANCE: Final = 0.05
+"""Rounding to whole nodes shifts the Spot share by about this much."""
 
 
-def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -> str:
+def find_objection(
+    decision: Decision, row: OptionRow, keep_tool: bool | Tool, catalog: Catalog
+) -> str:
     """Return a sentence with ``{name}`` and ``{cost}`` that rules the option out, or "".
 
     ``keep_tool`` is as for ``Recommender``.
@@ -42,8 +47,12 @@ def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -
         return f"It keeps {name_tool(old)}, which this design uses; {{name}} would {{cost}}."
     if old == new and not is_asked and is_eks(before) != is_eks(after):
         return "It keeps your control plane; {name} would replace it and {cost}."
-    if decision.id == "pool-types" and _leaves_little_memory(row):
+    if decision.id == "pool-types" and _leaves_little_memory(row, catalog):
         return "{name} would {cost}, but leaves little memory beyond the requests."
+    if decision.id == "pool-types" and (
+        _compute_spot_share(after, catalog) > _compute_spot_share(before, catalog) + _SPOT_TOLERANCE
+    ):
+        return "{name} would {cost}, but moves more of the workload to Spot Instances."
     if is_sized_by_placeholder(after) and not is_sized_by_placeholder(before):
         return "It keeps your nodes; what {name} would launch is unknown until the workload is set."
     if _may_break_unknown_requirement(row):
@@ -51,20 +60,39 @@ def find_objection(decision: Decision, row: OptionRow, keep_tool: bool | Tool) -
     return ""
 
 
-def _leaves_little_memory(row: OptionRow) -> bool:
-    """Return whether the nodes get less memory per vCPU than totals alone can justify."""
-    workload = row.baseline.design.workload
-    if row.evaluation is None or workload.shapes or not workload.cpu_requests_vcpus:
+def _leaves_little_memory(row: OptionRow, catalog: Catalog) -> bool:
+    """Return whether a node group gets less memory per vCPU than totals alone can justify.
+
+    Spare memory in another group does not count, because a pod cannot use it.
+    """
+    before = row.baseline.design
+    workload = before.workload
+    if row.design is None or workload.shapes or not workload.cpu_requests_vcpus:
         return False
-    old, new = map(_compute_gib_per_vcpu, (row.baseline, row.evaluation))
-    requested = workload.memory_requests_gib / workload.cpu_requests_vcpus
-    return 0 < new < min(old, requested * _MEMORY_MARGIN)
+    needed = workload.memory_requests_gib / workload.cpu_requests_vcpus * _MEMORY_MARGIN
+    for old, new in zip(before.nodes.pools, row.design.nodes.pools, strict=False):
+        was, now = _get_first_type(old, catalog), _get_first_type(new, catalog)
+        if was is None or now is None or was == now:
+            continue
+        # Burstable vCPUs are partial, so their ratio is no precedent for other instance types.
+        least = needed if was.burstable else min(needed, float(was.memory_gib) / was.vcpus)
+        if float(now.memory_gib) / now.vcpus < least:
+            return True
+    return False
 
 
-def _compute_gib_per_vcpu(evaluation: Evaluation) -> float:
-    facts = evaluation.plan.facts
-    vcpus = facts.get("vcpus_desired")
-    return float(facts.get("memory_gib_desired") or 0) / vcpus if vcpus else 0.0
+def _compute_spot_share(design: Design, catalog: Catalog) -> float:
+    """Return the share of the vCPUs that node groups with Spot Instances provide."""
+    total = spot = 0
+    for group in design.nodes.pools:
+        kind = _get_first_type(group, catalog)
+        vcpus = kind.vcpus * group.desired if kind else 0
+        total, spot = total + vcpus, spot + (vcpus if group.spot_percent else 0)
+    return spot / total if total else 0.0
+
+
+def _get_first_type(group: NodePool, catalog: Catalog) -> InstanceType | None:
+    return catalog.instance_type(group.instance_types[0]) if group.instance_types else None
 
 
 def _may_break_unknown_requirement(row: OptionRow) -> bool:

@@ -188,9 +188,13 @@ class Recommender:
             resized = resize_node_groups(design, self._catalog, keep=self._context.kept_groups)
             if _count_nodes(resized) != _count_nodes(design):
                 candidate = Candidate(name, self._evaluate(resized), topic=current.topic)
-                if not adds_problem(candidate, current):
+                # Several groups can fit in more than one way, and a dearer way is no yardstick.
+                is_needless = candidate.evaluation.bill.total > evaluation.bill.total and not (
+                    adds_problem(current, candidate) or current.shortfall > candidate.shortfall
+                )
+                if not (adds_problem(candidate, current) or is_needless):
                     return candidate
-        objection = find_objection(decision, row, self._keep_tool)
+        objection = find_objection(decision, row, self._keep_tool, self._catalog)
         return Candidate(name, evaluation, objection, current.topic)
 
     def _complete(

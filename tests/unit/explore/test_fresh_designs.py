@@ -1,0 +1,59 @@
+"""The wizard's recommendations agree with the designs that its five questions lead to."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from advisor.actions.new_design import NewDesignAnswers, suggest_designs
+from advisor.explore.requirements import DesignRequirements, NetworkAccess
+from advisor.explore.starting_designs import iter_starting_designs
+from advisor.model.shapes import LabelRequirement, PodShape
+from advisor.model.vocabulary import Environment, ScenarioId
+from advisor.session import Session
+from tests.unit.explore.test_recommendations import get_context
+
+DEVELOPMENT = DesignRequirements(
+    pods=20,
+    vcpus=4,
+    memory_gib=8,
+    region="us-east-1",
+    availability_percent=99,
+    survive_zone=False,
+    environment=Environment.DEVELOPMENT,
+)
+IN_THIRD_ZONE = LabelRequirement(key="topology.kubernetes.io/zone", values=("us-east-1c",))
+
+
+@pytest.mark.parametrize(
+    ("environment", "pods"),
+    [(Environment.DEVELOPMENT, 20), (Environment.DEVELOPMENT, 100), (Environment.PRODUCTION, 100)],
+)
+def test_the_recommended_and_the_kops_design_follow_every_recommendation(environment, pods):
+    context = get_context()
+    answers = NewDesignAnswers(environment, pods, None, "us-east-1", NetworkAccess.PUBLIC)
+    recommended, *others = suggest_designs(answers, context.judgement).designs
+    (kops,) = (other for other in others if other.proposal.platform == "kops")
+    for suggestion in (recommended, kops):
+        departures = Session(suggestion.evaluation.design, context.evaluate).list_departures()
+        assert [(d.decision.id, d.recommendation.label) for d in departures] == []
+
+
+@pytest.mark.parametrize(
+    ("changes", "zones"),
+    [
+        ({}, 2),
+        ({"shapes": (PodShape(name="shop/cart", replicas=3),)}, 2),
+        ({"environment": Environment.STAGING}, 3),
+        ({"survive_zone": True}, 3),
+        ({"required_scenarios": (ScenarioId.CONTROL_PLANE_NODE,)}, 3),
+        ({"availability_percent": 99.9}, 3),
+        ({"shapes": (PodShape(name="shop/db", replicas=3, one_per_zone=True),)}, 3),
+        ({"shapes": (PodShape(name="shop/db", zone_max_skew=1, zone_min_domains=3),)}, 3),
+        ({"shapes": (PodShape(name="shop/db", node_selector=(IN_THIRD_ZONE,)),)}, 3),
+    ],
+)
+def test_development_uses_two_zones_unless_something_needs_a_third(changes, zones):
+    designs = iter_starting_designs(replace(DEVELOPMENT, **changes), get_context().catalog)
+    assert {len(design.placement.zones) for design in designs} == {zones}
