@@ -17,7 +17,7 @@ from advisor.plan import Plan
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.rules import Facts, Findings, RuleBook
-from advisor.scenarios import Outcome, ScenarioResults
+from advisor.scenarios import Outcome, ScenarioId, ScenarioResults, list_required_scenarios
 from advisor.scenarios.outcomes import choose_leading_impact
 
 
@@ -125,13 +125,26 @@ def _build_rule_facts(
 def _scenario_facts(design: Design, scenarios: ScenarioResults) -> dict[str, Any]:
     """Return the missed scenarios, or nothing if an unknown result may hide one."""
     missed, is_complete = [], True
-    for scenario in dict.fromkeys(design.goals.required_scenarios):
+    checked = design.goals.required_scenarios
+    if _needs_quorum_in_two_zones(design, scenarios):
+        checked += (ScenarioId.ZONE,)
+    for scenario in dict.fromkeys(checked):
         result = scenarios[scenario]
         impact = choose_leading_impact(result.protectable, result.api)
         is_complete &= impact.outcome is not Outcome.UNKNOWN
         if impact.outcome in (Outcome.DEGRADED, Outcome.DOWN):
             missed.append({"id": scenario, "outcome": impact.outcome, "cause": impact.cause})
     return {"missed_scenarios": missed} if missed or is_complete else {}
+
+
+def _needs_quorum_in_two_zones(design: Design, scenarios: ScenarioResults) -> bool:
+    """The other ways to miss ``goals.survive_zone_loss`` have more specific rules."""
+    cluster = scenarios.cluster
+    return (
+        len(cluster.worker_zones) == 2
+        and ScenarioId.ZONE in list_required_scenarios(design)
+        and any(app.zonal_volume and app.replicas > app.quorum for app in cluster.applications)
+    )
 
 
 def availability_facts(design: Design, availability: Availability) -> dict[str, Any]:

@@ -339,7 +339,7 @@ AVAILABILITY_FACTS = _declare_facts(
     ("serving_optimistic_minutes_per_year", _NUMBER, ""),
     ("serving_pessimistic_minutes_per_year", _NUMBER, ""),
     ("target_minutes_per_year", _NUMBER, "downtime allowed by the availability target"),
-    ("missed_scenarios", _LIST, "those of goals.required_scenarios that are degraded or down"),
+    ("missed_scenarios", _LIST, "required scenarios that are degraded or down (see GOAL-008)"),
     ("missed_scenarios[]", _SECTION, ""),
     ("missed_scenarios[].id", _STRING, ""),
     ("missed_scenarios[].outcome", _STRING, "degraded or down"),
