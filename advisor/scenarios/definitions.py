@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from functools import cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from advisor import resources
 from advisor.errors import AdvisorError
@@ -38,8 +38,7 @@ class Scenario(NamedTuple):
 @cache
 def load_scenarios() -> Mapping[ScenarioId, Scenario]:
     """Return the scenarios in display order."""
-    path = resources.find_bundled_directory("data") / "scenarios.json"
-    document = json.loads(path.read_text(encoding="utf-8"))
+    document = _read_document()
     history = document["history"]
     scenarios = {}
     for name, row in document["scenarios"].items():
@@ -56,6 +55,18 @@ def load_scenarios() -> Mapping[ScenarioId, Scenario]:
         scenario = Scenario(ScenarioId(name), row["title"], row["short_title"], observation)
         scenarios[scenario.id] = scenario
     return scenarios
+
+
+def get_launch_outage_rate(region: str) -> float | None:
+    """Return the launch outages per year of a Region that had clearly more than the average."""
+    rates: Mapping[str, float] = _read_document()["history"]["launch_outages_per_year"]
+    return rates.get(region)
+
+
+@cache
+def _read_document() -> Any:
+    path = resources.find_bundled_directory("data") / "scenarios.json"
+    return json.loads(path.read_text(encoding="utf-8"))
 
 
 def get_scenario(name: str) -> Scenario:

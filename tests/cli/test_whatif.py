@@ -202,6 +202,13 @@ def test_an_unknown_result_is_not_called_better(run: Run) -> None:
     assert "may differ in 1 failure scenario (STS down)" in out
 
 
+def test_the_table_says_that_us_east_1_fails_more_often(run: Run) -> None:
+    placement = "{region: us-east-1, zones: [us-east-1a, us-east-1b, us-east-1c]}"
+    text = f"schema_version: 1\nname: d\nplacement: {placement}\n"
+    Path("d.yaml").write_text(text, encoding="utf-8")
+    assert "us-east-1 had 2.4 launch outages" in " ".join(run("whatif", "d.yaml").out.split())
+
+
 def test_registries_are_read_from_the_manifests(run: Run) -> None:
     pods = [container(image="quay.io/shop/cart:1"), container(image="redis:8", name="cache")]
     write_manifests(Path("pods.yaml"), deployment("cart", 3, containers=pods))

@@ -23,6 +23,7 @@ from advisor.report.summary.screen import Cell, Row, Screen, Style, format_dolla
 from advisor.report.text import format_count
 from advisor.report.whatif import format_mitigation
 from advisor.scenarios import Outcome, Scenario, ScenarioResult, ScenarioResults
+from advisor.scenarios.definitions import get_launch_outage_rate
 from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
 
 _MAX_STATES: Final = 10
@@ -93,6 +94,9 @@ def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: 
         f'"Seen every" is the time between incidents in one AZ or Region, and their median '
         f"duration. Source: AWS status history, {seen.period}. Prices are per month."
     )
+    region = cluster.design.placement.region
+    if rate := get_launch_outage_rate(region):
+        legend += f" The times average all Regions; {region} had {rate:g} launch outages per year."
     candidates = results.missed or [result for result, fix in fixes if fix] or results
     example = max(candidates, key=lambda result: result.outcome.rank).scenario.id
     arguments = (*cluster.arguments, *cluster.load_arguments, "--scenario", example)

@@ -11,6 +11,7 @@ import pytest
 from advisor import resources
 from advisor.availability import Parameters
 from advisor.scenarios import ScenarioId, load_scenarios
+from advisor.scenarios.definitions import get_launch_outage_rate
 
 DATA = resources.find_bundled_directory("data")
 DOCUMENT = json.loads((DATA / "scenarios.json").read_text(encoding="utf-8"))
@@ -56,3 +57,10 @@ def test_measured_parameters_match_the_incident_table(scenario, rate, duration, 
     mean = statistics.mean(list_minutes(select_incidents(scenario)))
     assert parameters[rate].values.base == pytest.approx(observed, rel=0.01)
     assert parameters[duration].values.base * minutes_per_unit == pytest.approx(mean, rel=0.02)
+
+
+def test_launch_outage_rate_of_us_east_1_matches_the_incident_table():
+    events = sum(row["region"] == "us-east-1" for row in select_incidents("no-launches"))
+    years = DOCUMENT["history"]["years"]["Region"] / 15
+    assert get_launch_outage_rate("us-east-1") == round(events / years, 1)
+    assert get_launch_outage_rate("eu-central-1") is None
