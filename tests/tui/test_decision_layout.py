@@ -96,6 +96,17 @@ def test_the_cheapest_option_says_what_it_gives_up_in_a_small_terminal(ask):
     assert "You cannot access etcd" in row
 
 
+@pytest.mark.parametrize(
+    ("preset", "label"), [("eks-standard", "Ingress with ALB"), ("ha-kops", "with Cilium")]
+)
+def test_the_cheapest_ingress_has_its_whole_trade_off_in_a_small_terminal(ask, preset, label):
+    asked = ask(preset, "ingress")
+    lines = lay_out(asked, SMALL)
+    choice = next(choice for choice in asked[0].choices if label in choice.label)
+    assert choice.tradeoff in read_row(lines, asked, label)
+    assert "+ usage ▲ Removes ingress" in read_row(lines, asked, "None")
+
+
 def test_the_details_name_the_dependent_changes(ask):
     text = "\n".join(
         line.text.plain for line in lay_out(ask("ha-kops", "control-plane-count"), USUAL)

@@ -225,13 +225,18 @@ class OptionTable:
 
     @cached_property
     def _by_cost(self) -> list[int]:
-        """The positions, cheapest first. Of two that cost the same, one with a drawback leads."""
+        """The positions, cheapest first.
 
-        def rank(position: int) -> tuple[float, bool]:
+        Of two that cost the same, one without unpriced charges leads, then one with a drawback,
+        and then one that is not the current answer.
+        """
+
+        def rank(position: int) -> tuple[float, bool, bool, bool]:
             row = self._rows.get(position)
             if row is None or row.monthly_usd is None:
-                return inf, True
-            return round(row.monthly_usd), not has_grave_consequence(row)
+                return inf, True, True, True
+            is_sound = not has_grave_consequence(row)
+            return round(row.monthly_usd), bool(row.unpriced), is_sound, row.is_current
 
         return sorted(range(len(self._question.choices)), key=rank)
 
