@@ -9,8 +9,9 @@ from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
+from advisor import recommend
 from advisor.catalog import Catalog, bundled
 from advisor.decisions import Decision, Option, get_answer
 from advisor.decisions.decision import Value
@@ -19,12 +20,13 @@ from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design
 from advisor.plan.right_sizing import resize_node_groups
-from advisor.recommend import Advice, AnswerContext, Departure, OptionRow, Recommender
-from advisor.recommend.answers import Answer, record_answer
+from advisor.recommend.answers import Answer, AnswerContext, record_answer
 from advisor.recommend.cost_change import CostChange, compute_cost_change
-from advisor.recommend.option_rows import list_new_findings
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
+
+if TYPE_CHECKING:
+    from advisor.recommend import Advice, Departure, OptionRow, Recommender
 
 __all__ = [
     "ChangeEffect",
@@ -95,7 +97,7 @@ class ChangeEffect:
     @property
     def new_findings(self) -> tuple[Finding, ...]:
         """The findings of the rules in ``appears``, worst first."""
-        return list_new_findings(*self.evaluations) if self.evaluations else ()
+        return recommend.list_new_findings(*self.evaluations) if self.evaluations else ()
 
 
 class UndoEntry(NamedTuple):
@@ -192,7 +194,7 @@ class Session:
         """The recommender for the session's current state."""
         if self._recommender is None:
             keep_tool = self._keep_tool and self._opened.provisioner.tool
-            self._recommender = Recommender(
+            self._recommender = recommend.Recommender(
                 self.evaluate, self._catalog, keep_tool=keep_tool, context=self._context
             )
         return self._recommender
@@ -259,7 +261,9 @@ class Session:
         if resized is design or resized.nodes == needed_before.nodes:
             return None
         option = Option(None, _RESIZE_LABEL, "")
-        return OptionRow(option, "", False, self.evaluation, self.evaluate(resized), resized)
+        return recommend.OptionRow(
+            option, "", False, self.evaluation, self.evaluate(resized), resized
+        )
 
     def accept_resize(self) -> bool:
         """Apply ``resize_offer``, and return whether there was one."""

@@ -108,3 +108,12 @@ def _loaded_by(arguments: list[str]) -> tuple[int, set[str]]:
     )
     report = json.loads(done.stderr.splitlines()[-1])
     return report["code"], set(report["loaded"])
+
+
+def test_the_wizard_paints_before_it_imports_the_recommender() -> None:
+    statement = "import sys, advisor.tui.startup, advisor.tui.screens.design; print(*sys.modules)"
+    done = subprocess.run(
+        [sys.executable, "-c", statement], capture_output=True, text=True, check=True
+    )
+    later = ("advice", "criteria", "option_rows", "preferences", "recommender", "verdict")
+    assert set(done.stdout.split()) & {f"advisor.recommend.{name}" for name in later} == set()
