@@ -292,7 +292,7 @@ async def test_a_file_is_replaced_only_when_told_so(
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("e", "w", "enter")
-        assert "already exists" in await settled(pilot)
+        assert "You wrote or edited 1 file" in await settled(pilot)
         await pilot.press("c")
         assert mine.read_text() == "mine\n"
         await pilot.press("w", "enter", "r")

@@ -41,8 +41,11 @@ def list_vpc_cidrs(design: Design) -> tuple[str, ...]:
     return tuple(cidr for cidr in cidrs if ":" not in cidr)
 
 
-def list_api_clients(design: Design) -> list[ApiClients]:
-    """Return the networks other than the nodes that can reach the private endpoint."""
+def list_api_clients(design: Design, *, private_only: bool = False) -> list[ApiClients]:
+    """Return the networks other than the nodes that can reach the private endpoint.
+
+    ``private_only`` means that the tool turns the public endpoint off, whatever the design says.
+    """
     network = design.network
     # EC2 rejects a second rule for the same CIDR.
     vpc_cidrs = tuple(cidr for cidr in list_vpc_cidrs(design) if cidr not in network.peer_cidrs)
@@ -63,7 +66,7 @@ def list_api_clients(design: Design) -> list[ApiClients]:
         ApiClients(
             "vpc",
             "control_plane.private_path",
-            () if has_public_endpoint(design) else vpc_cidrs,
+            vpc_cidrs if private_only or not has_public_endpoint(design) else (),
             "Allows a bastion host, CI runner or VPN endpoint in the VPC to reach the API.",
         ),
     ]

@@ -158,7 +158,7 @@ def _build_api_client_cidrs(draft: EksctlExportContext, *, ipv6: bool) -> Any:
     """List the CIDRs of one IP family. eksctl admits the networks of hybrid nodes by itself."""
     cidrs = [
         cidr
-        for clients in list_api_clients(draft.design)
+        for clients in list_api_clients(draft.design, private_only=is_fully_private(draft.design))
         for cidr in clients.cidrs
         if clients.path != "network.remote_networks" and (":" in cidr) == ipv6
     ]
