@@ -51,12 +51,14 @@ _MINOR_VERSION: Final = r"^1\.\d{1,3}(\.\d{1,3})?$"
 _DOMAIN: Final = r"^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?$"
 _GIT_URL: Final = r"^(https://|ssh://([a-z0-9_-]+@)?)[A-Za-z0-9.-]+(:\d+)?/[A-Za-z0-9._~/%-]+$"
 _BUCKET: Final = r"^[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]$"
+REGISTRY_HOST: Final = r"^[A-Za-z0-9.:-]{1,260}$"
 _REGISTRY: Final = r"^[a-z0-9-]+(\.[a-z0-9-]+)+(:\d+)?(/[a-z0-9][a-z0-9._-]*)*$"
 
 PATTERN_DESCRIPTIONS: Final = {
     _DOMAIN: "a lowercase domain name such as apps.example.com",
     _GIT_URL: "an https:// or ssh:// Git URL without a password, such as https://github.com/acme/apps",
     _BUCKET: "an S3 bucket name such as acme-backups",
+    REGISTRY_HOST: "a registry host such as quay.io",
     _REGISTRY: "a registry host with an optional path, such as registry.example.com/mirror",
     _REGION: "an AWS Region such as eu-central-1",
     _ZONE: "an Availability Zone such as eu-central-1a",

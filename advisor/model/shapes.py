@@ -5,7 +5,7 @@ from typing import Annotated, Final, Literal
 
 from pydantic import Field, StringConstraints
 
-from advisor.model.base import Count, Section
+from advisor.model.base import REGISTRY_HOST, Count, Section
 from advisor.model.vocabulary import TaintEffect
 
 MAX_SHAPES: Final = 2_000
@@ -14,7 +14,6 @@ MAX_TEXT_LENGTH: Final = 320
 MAX_REQUEST: Final = 1_000_000_000
 
 _Text = Annotated[str, StringConstraints(max_length=MAX_TEXT_LENGTH, pattern=r"^[^\x00-\x1f]*$")]
-REGISTRY_HOST: Final = r"^[A-Za-z0-9.:-]{1,260}$"
 RegistryHost = Annotated[str, StringConstraints(pattern=REGISTRY_HOST)]
 _Request = Annotated[int, Field(ge=0, le=MAX_REQUEST)]
 

@@ -21,7 +21,7 @@ from advisor.formats.workloads.selectors import (
     parse_match_labels,
     parse_selector,
 )
-from advisor.model.shapes import REGISTRY_HOST
+from advisor.model.base import REGISTRY_HOST
 from advisor.model.vocabulary import TaintEffect
 from advisor.scheduling.cluster import ZONE_LABELS
 
