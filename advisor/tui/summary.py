@@ -90,12 +90,17 @@ def _render_requirement(
 
 def _render_exceptions(workloads: Sequence[str], width: int) -> Content:
     """Name as many of the unprotected workloads as fit, and count the others."""
-    for count in range(min(len(workloads), _MAX_NAMED), 0, -1):
-        names = Content(f"except for {printable(', '.join(workloads[:count]))}")
-        others = f" and {len(workloads) - count} more" if workloads[count:] else ""
+    for count in range(min(len(workloads), _MAX_NAMED), 1, -1):
+        names, others = _split_exceptions(workloads, count)
         if names.cell_length + len(others) <= width:
-            break
+            return (names + others).stylize(WARNING)
+    names, others = _split_exceptions(workloads, 1)
     return (names.truncate(max(1, width - len(others)), ellipsis=True) + others).stylize(WARNING)
+
+
+def _split_exceptions(workloads: Sequence[str], count: int) -> tuple[Content, str]:
+    names = Content(f"except for {printable(', '.join(workloads[:count]))}")
+    return names, f" and {len(workloads) - count} more" if workloads[count:] else ""
 
 
 def _append_exceptions(line: Content, workloads: Sequence[str], width: int) -> Content:
