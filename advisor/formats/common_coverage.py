@@ -31,7 +31,7 @@ from advisor.model.vocabulary import (
     UpgradeStrategy,
     VolumeType,
 )
-from advisor.plan.node_groups import uses_node_pools
+from advisor.plan.node_groups import launches_for_pods
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.resources import HOURS_PER_WEEK
 
@@ -136,7 +136,7 @@ def _report_running_hours(field: Field) -> Verdict:
     running = [
         pool.name
         for pool in design.nodes.pools
-        if not (pool.always_on or pool.kind == PoolKind.FARGATE or uses_node_pools(pool, design))
+        if not (pool.always_on or pool.kind == PoolKind.FARGATE or launches_for_pods(pool, design))
         and (pool.min or fixed)
     ]
     if running:
@@ -156,7 +156,7 @@ def _report_placeholder_pods(field: Field) -> Verdict:
     design, pool = field.owners[0], field.owners[-1]
     assert isinstance(design, Design)
     assert isinstance(pool, NodePool)
-    if not (field.value and pool.min and uses_node_pools(pool, design)):
+    if not (field.value and pool.min and launches_for_pods(pool, design)):
         return INFORMS
     return not_expressible(
         f"to keep the {pool.min} nodes in the estimate running, deploy {pool.min} pause pods that "

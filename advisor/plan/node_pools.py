@@ -17,7 +17,7 @@ from advisor.plan.autoscaling import launch_nodes
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity, measure_by_pods
 from advisor.plan.layout import pool_zones
 from advisor.plan.node_facts import runs_workload_on_fargate
-from advisor.plan.node_groups import expand_pool, uses_node_pools
+from advisor.plan.node_groups import expand_pool, launches_for_pods, uses_node_pools
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.simulation import SchedulingModel, build_scheduling_model
 
@@ -52,7 +52,7 @@ def _is_imported(design: Design) -> bool:
 
 def list_node_pools(design: Design) -> list[NodePool]:
     """Return the node groups that are deployed as NodePools."""
-    return [pool for pool in design.nodes.pools if uses_node_pools(pool, design)]
+    return [pool for pool in design.nodes.pools if launches_for_pods(pool, design)]
 
 
 def count_launched_nodes(design: Design, catalog: Catalog) -> dict[str, int]:
@@ -115,7 +115,7 @@ def _resize_node_pool(pool: NodePool, count: int, design: Design) -> NodePool:
     if not pool.placeholder_pods:
         always_on = pool.always_on or design.workload.hours_per_week == HOURS_PER_WEEK
         fields["min"] = count if always_on else 0
-    if count != pool.desired and 0 < pool.spot_percent < 100:
+    if count != pool.desired and 0 < pool.spot_percent < 100 and uses_node_pools(pool, design):
         # The export derives its On-Demand limit from the stated desired size.
         (group,) = expand_pool(pool, design)
         fields |= {"on_demand_base": group.on_demand_base, "spot_percent": group.spot_percent}

@@ -14,7 +14,7 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ApplicationVolume, LoadBalancerKind
 from advisor.plan.layout import control_plane_zones, deduplicate
-from advisor.plan.node_groups import uses_node_pools
+from advisor.plan.node_groups import launches_for_pods
 from advisor.plan.provisioning import uses_single_nat_gateway
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.plan.traffic import worker_zones
@@ -51,7 +51,7 @@ def build_minimum_size_remedy(pool: NodePool, size: int, design: Design) -> Reme
         f"{where}.max": max(size, pool.max),
     }
     exceeds_max = size > pool.max
-    if not uses_node_pools(pool, design):
+    if not launches_for_pods(pool, design):
         title = f"a minimum {'and maximum ' * exceeds_max}of {size} nodes in {pool.name}"
         return Remedy(title, changes)
     # A NodePool has no minimum size, and its maximum is assumed if it sets no limits.

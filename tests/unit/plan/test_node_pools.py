@@ -99,3 +99,19 @@ def test_only_an_import_keeps_its_counts(origin, nodes):
 def test_launched_counts_are_stable(design):
     once = apply_launched_counts(design, bundled())
     assert apply_launched_counts(once, bundled()) == once
+
+
+@pytest.mark.parametrize("group_per_zone", [False, True])
+def test_karpenter_on_kops_runs_the_nodes_that_the_pods_need(group_per_zone):
+    karpenter = {
+        "autoscaling.engine": "karpenter",
+        "nodes.pools[-1].kind": "karpenter",
+        "nodes.pools[-1].group_per_zone": group_per_zone,
+        "nodes.pools[-1].spot_percent": 50,
+        "nodes.pools[-1].min": 9,
+        "nodes.pools[-1].desired": 9,
+    }
+    launched = count_nodes("ha-kops", karpenter)
+    assert 0 < launched < 6
+    assert count_nodes("ha-kops", karpenter | SIX_NODES) == launched
+    assert count_nodes("ha-kops", karpenter | {"nodes.pools[-1].placeholder_pods": True}) == 9
