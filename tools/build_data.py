@@ -287,6 +287,10 @@ def count_rows_by_source(path: str, document: Document) -> Counter[tuple[str, st
         for *_, name in document["releases"]:
             source = document["sources"][name]
             counts["support_calendar", source["text"], source["as_of"], "documented"] += 1
+    elif path == "scenarios.json":
+        history = document["history"]
+        observed = sum("observed" in scenario for scenario in document["scenarios"].values())
+        counts["scenarios", history["source"], history["as_of"], "measured"] += observed
     elif "services" in document:
         for table in PRICE_TABLES:
             for row in document.get(table, {}).values():

@@ -74,6 +74,17 @@
   remedy: Keep only one of these fields under ssh.
   in: tutorial
   fires: {nodeGroups.0.ssh.publicKeyName: a, nodeGroups.0.ssh.publicKey: b}
+- late: EKSCTL-370 SSH public key is not in OpenSSH format
+  at: groups.*.ssh
+  when: >-
+    "publicKey" in value.stated && !value.publicKey.matches("(ssh|ecdsa|sk)-[^ ]+ +AAAA") &&
+    ("allow" in value.stated ? value.allow : value.publicKey + value.publicKeyName +
+    value.publicKeyPath != "")
+  place: publicKey
+  message: '{group.label} sets ssh.publicKey to text that eksctl cannot parse as a public key.'
+  remedy: Set ssh.publicKey to the content of your .pub file, or remove it.
+  in: tutorial
+  fires: {nodeGroups.0.ssh.publicKey: '~/.ssh/id_rsa.pub'}
 - refused: EKSCTL-341 Field is not supported by the AMI family
   any:
   - at: groups.*.kubeletExtraConfig
