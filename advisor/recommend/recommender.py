@@ -188,7 +188,7 @@ class Recommender:
             resized = resize_node_groups(design, self._catalog, keep=self._context.kept_groups)
             if _count_nodes(resized) != _count_nodes(design):
                 candidate = Candidate(name, self._evaluate(resized), topic=current.topic)
-                # Several groups can fit in more than one way, and a dearer way is no yardstick.
+                # Several groups can fit in more than one way, and a costlier way is no yardstick.
                 is_needless = candidate.evaluation.bill.total > evaluation.bill.total and not (
                     adds_problem(current, candidate) or current.shortfall > candidate.shortfall
                 )
