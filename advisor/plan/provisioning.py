@@ -109,9 +109,13 @@ def uses_interruption_queue(design: Design) -> bool:
     """Return whether interruption notices arrive through an SQS queue instead of IMDS."""
     tool, managed = design.provisioner.tool, design.control_plane.managed
     with_karpenter = design.autoscaling.engine == NodeAutoscaler.KARPENTER
+    if with_karpenter and is_kops_cluster(design):
+        # From 1.37, kops creates the queue whenever Karpenter is enabled.
+        release = (design.provisioner.version or "0").split(".")[:2]
+        return tuple(map(int, release)) >= (1, 37)
     match design.autoscaling.interruption:
         case Interruption.NODE_TERMINATION_HANDLER if is_kops_cluster(design):
-            return not with_karpenter  # kops rejects this combination
+            return True
         case Interruption.NODE_TERMINATION_HANDLER:
             return tool == Tool.TERRAFORM or (managed and tool == Tool.CLOUDFORMATION)
         case Interruption.KARPENTER:

@@ -145,6 +145,7 @@ def test_what_aws_refuses_has_an_error_of_ours() -> None:
 
 NOT_SO = {
     "CKV_AWS_18": "no bucket for access logs is known; a trail of the account has the accesses",
+    "CKV_AWS_26": "alarms hold no data, and CloudWatch cannot publish with the AWS managed key",
     "CKV_AWS_27": "the queue is encrypted by SQS itself (SqsManagedSseEnabled)",
     "CKV_AWS_91": "a network load balancer logs TLS listeners only, and the API's is TCP",
     "CKV_AWS_111": "controllers change what they find by tag; their projects document the policy",

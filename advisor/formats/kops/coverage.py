@@ -44,6 +44,7 @@ from advisor.model.vocabulary import (
     UserAuthentication,
     VolumeType,
 )
+from advisor.plan.provisioning import uses_interruption_queue
 
 
 def build_coverage_table(draft: KopsExportContext) -> CoverageTable:
@@ -108,7 +109,7 @@ def build_autoscaling_coverage(draft: KopsExportContext) -> CoverageTable:
         **common_coverage.pod_autoscaler_coverage(),
         "autoscaling.engine": _assess_autoscaling_engine,
         "autoscaling.interruption": lambda field: _assess_interruption_handling(
-            field, with_karpenter
+            field, with_karpenter, has_queue=uses_interruption_queue(draft.design)
         ),
         **_build_cluster_autoscaler_coverage(draft),
         **_build_karpenter_coverage(draft),
@@ -129,7 +130,9 @@ def _assess_autoscaling_engine(field: Field) -> Verdict:
             return INFORMS
 
 
-def _assess_interruption_handling(field: Field, with_karpenter: bool) -> Verdict:
+def _assess_interruption_handling(
+    field: Field, with_karpenter: bool, *, has_queue: bool
+) -> Verdict:
     target = "Cluster.spec.nodeTerminationHandler"
     match field.value:
         case Interruption.NODE_TERMINATION_HANDLER if with_karpenter:
@@ -139,6 +142,8 @@ def _assess_interruption_handling(field: Field, with_karpenter: bool) -> Verdict
             )
         case Interruption.NODE_TERMINATION_HANDLER | Interruption.NONE:
             return expressed(target)
+        case Interruption.KARPENTER if has_queue:
+            return expressed("Cluster.spec.karpenter")
         case Interruption.KARPENTER:
             return not_expressible(
                 "kops creates no interruption queue for Karpenter; interruption handling is "

@@ -285,6 +285,12 @@ def test_who_makes_a_queue_for_the_termination_handler(tool: str, preset: str, q
     assert made_by(tool, preset, handler).count(ResourceKind.QUEUE) == queues
 
 
+@pytest.mark.parametrize(("release", "queues"), [("1.36", 0), ("1.37", 1)])
+def test_kops_creates_a_queue_for_karpenter_from_1_37(release: str, queues: int) -> None:
+    changes = {"autoscaling.engine": "karpenter", "provisioner.version": release}
+    assert made_by("kops", "ha-kops", changes).count(ResourceKind.QUEUE) == queues
+
+
 def test_karpenters_queue_goes_with_karpenter() -> None:
     queue = {"autoscaling.interruption": "karpenter"}
     for tool in ("eksctl", "cloudformation"):
