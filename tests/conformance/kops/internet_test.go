@@ -21,6 +21,10 @@ var published = regexp.MustCompile(`^https://(?:` +
 	`github\.com/kubernetes-sigs/cri-tools/releases/download/v[\d.]+/[\w.-]+\.tar\.gz\.sha256|` +
 	`artifacts\.k8s\.io/binaries/cloud-provider-aws/v[\d.]+/linux/\w+/[\w-]+\.sha256)$`)
 
+// staged matches the checksum files in a user's own file repository. `kops get assets --copy`
+// writes one beside every file.
+var staged = regexp.MustCompile(`^https://files\.example\.com/.*\.sha256$`)
+
 // web stands for the servers kops asks for the newest version and for checksums.
 type web struct{}
 
@@ -30,7 +34,7 @@ func (web) RoundTrip(request *http.Request) (*http.Response, error) {
 	switch url := request.URL.String(); {
 	case url == "https://dl.k8s.io/release/stable.txt":
 		response.StatusCode, body = http.StatusOK, "v1.36.0"
-	case published.MatchString(url):
+	case published.MatchString(url), staged.MatchString(url):
 		response.StatusCode, body = http.StatusOK, strings.Repeat("0", 64)
 	}
 	response.Body = io.NopCloser(strings.NewReader(body))
