@@ -45,6 +45,7 @@ from advisor.model.vocabulary import (
     ContainerRuntime,
     Interruption,
     LoadBalancerController,
+    LoadBalancerKind,
     NodeAutoscaler,
     NodeUpgrade,
     OperatingSystem,
@@ -80,7 +81,17 @@ def build_coverage_table(draft: KubeadmDraft) -> CoverageTable:
         **_build_node_group_coverage(draft),
         **build_cluster_coverage(draft),
         **build_software_coverage(draft),
+        **_build_in_tree_controller_coverage(draft),
     }
+
+
+def _build_in_tree_controller_coverage(draft: KubeadmDraft) -> CoverageTable:
+    """The cloud controller manager gets IAM permissions for the load balancers that it creates."""
+    wanted = draft.design.load_balancing
+    in_tree = wanted.controller == LoadBalancerController.IN_TREE
+    if not in_tree or wanted.kind == LoadBalancerKind.NONE or not wanted.count:
+        return {}
+    return {"load_balancing.controller": expressed("aws/addons.yaml")}
 
 
 def _build_placement_coverage(draft: KubeadmDraft) -> CoverageTable:
