@@ -43,12 +43,12 @@ _SHELL_FAKES: Final = {
 esac""",
 }
 _MOUNTS: Final = """
-for folder in etc var run usr/local/sbin; do mount --bind "$NODE/root/$folder" "/$folder"; done
+for folder in etc var run usr/local/sbin; do mount --bind "$NODE/rootfs/$folder" "/$folder"; done
 mount --bind "$VOLUME" /var/lib/etcd
 for name in null urandom; do
-  touch "$NODE/root/dev/$name" && mount --bind "/dev/$name" "$NODE/root/dev/$name"
+  touch "$NODE/rootfs/dev/$name" && mount --bind "/dev/$name" "$NODE/rootfs/dev/$name"
 done
-mount --rbind "$NODE/root/dev" /dev
+mount --rbind "$NODE/rootfs/dev" /dev
 mount -t sysfs sysfs /sys
 hostname "$NAME"
 """
@@ -79,7 +79,7 @@ class Node:
     def __init__(self, account: Account, group: str, number: int) -> None:
         self.group, self.id = group, f"i-{number:04}"
         self.folder = account.folder / "nodes" / self.id
-        self.root = self.folder / "root"
+        self.root = self.folder / "rootfs"
         self.volume = account.folder / "volumes" / account.stack_id / group
         self._account, self._number = account, number
         self._describe()
