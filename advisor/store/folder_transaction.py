@@ -32,6 +32,10 @@ _POINTERS: Final = "folders-in-progress"
 """Lists unfinished folders in the data folder, so that any later command can restore them."""
 
 
+class FolderLockedError(StorageError):
+    """Another process is writing the folder."""
+
+
 class FileReplacement(NamedTuple):
     """A file to write. Names are relative to the folder."""
 
@@ -56,7 +60,7 @@ def lock_output_folder(folder: Path) -> Iterator[None]:
     """Keep other processes from writing ``folder``, without leaving a lock file in it.
 
     Raises:
-        StorageError: Another process is writing the folder.
+        FolderLockedError: Another process is writing the folder.
     """
     if sys.platform == "win32":
         yield
@@ -68,7 +72,7 @@ def lock_output_folder(folder: Path) -> Iterator[None]:
         try:
             fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise StorageError(
+            raise FolderLockedError(
                 f"Another k8s-advisor process is writing to {format_path(folder)}.",
                 hint="Nothing was written. Try again when it has finished.",
             ) from None
@@ -167,25 +171,16 @@ def roll_back_interrupted_folders() -> list[Path]:
         folder = pointer
         try:
             folder = Path(os.fsdecode(pointer.read_bytes()))
-            if _roll_back_unless_locked(folder):
-                restored.append(folder)
+            with lock_output_folder(folder):
+                if roll_back_folder(folder):
+                    restored.append(folder)
+        except FolderLockedError:
+            continue  # its writer is still running
         except FileNotFoundError:  # the folder was deleted, or its writer has just finished
             pointer.unlink(missing_ok=True)
         except OSError as error:
             raise create_storage_error(error, folder, "restore") from None
     return restored
-
-
-def _roll_back_unless_locked(folder: Path) -> bool:
-    is_locked_here = False
-    try:
-        with lock_output_folder(folder):
-            is_locked_here = True
-            return roll_back_folder(folder)
-    except StorageError:
-        if is_locked_here:
-            raise
-        return False  # its writer is still running
 
 
 def is_inside_folder(folder: Path, name: str) -> bool:
