@@ -7,14 +7,19 @@ because a deleted design can be restored.
 
 from __future__ import annotations
 
-import hashlib
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.model.text import MAX_FOREIGN_BYTES
 from advisor.store.boundary import read_inside, require_inside
-from advisor.store.files import create_storage_error, format_path, slugify_design_name, write_file
+from advisor.store.files import (
+    compute_digest,
+    create_storage_error,
+    format_path,
+    slugify_design_name,
+    write_file,
+)
 
 if TYPE_CHECKING:
     from advisor.model.design import Design
@@ -33,7 +38,7 @@ class OriginalFileText(NamedTuple):
 
 def describe_origin(data: bytes, name: str) -> dict[str, str]:
     """Return the ``file`` and ``sha256`` of the ``origin`` for ``data``, read from ``name``."""
-    digest = hashlib.sha256(data).hexdigest()
+    digest = compute_digest(data)
     return {
         "file": f"{FOLDER}/{slugify_design_name(name)}-{digest[:_DIGITS]}.yaml",
         "sha256": digest,
@@ -84,7 +89,7 @@ def load_original_file(
         except AdvisorError as error:
             problem = error.message.rstrip(".")
         else:
-            if hashlib.sha256(data).hexdigest() == origin.sha256:
+            if compute_digest(data) == origin.sha256:
                 return OriginalFileText(data.decode("utf-8", errors="surrogateescape"))
             problem = f"{format_path(path)} has changed since the import"
     return OriginalFileText(
