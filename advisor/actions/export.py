@@ -26,14 +26,12 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.rules import Finding
-from advisor.rules.rule import Refusal
+from advisor.rules.rule import PLACEHOLDER_RULES, Refusal
 from advisor.store.origins import OriginalFileText
 
 _AWS: Final = "aws"
 
 _PLACEHOLDER_TOKEN: Final = re.compile(r"\bYOUR-[A-Z]+(?:-[A-Z]+)*")
-_PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
-"""Rules that report a placeholder value, such as an example CIDR or bucket name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +124,7 @@ def export_and_check_design(
 
 def find_placeholder_findings(evaluation: Evaluation) -> tuple[Finding, ...]:
     """Return the findings about placeholders to replace before the export is applied."""
-    return tuple(each for each in evaluation.findings.fired if each.rule in _PLACEHOLDER_RULES)
+    return tuple(each for each in evaluation.findings.fired if each.rule in PLACEHOLDER_RULES)
 
 
 def find_placeholder_tokens(export: Export) -> tuple[str, ...]:

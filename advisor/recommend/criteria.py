@@ -13,10 +13,9 @@ from advisor.evaluate import Evaluation
 from advisor.recommend.cost_change import is_materially_cheaper
 from advisor.recommend.preferences import Preference, build_preference_facts
 from advisor.rules import Finding, Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
 
 BUDGET_RULE: Final = "GOAL-001"
-PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
-"""Rules that ask for the user's own CIDRs or bucket, and say nothing about the architecture."""
 
 
 class Criterion(StrEnum):

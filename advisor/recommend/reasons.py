@@ -6,9 +6,10 @@ from typing import Final
 
 from advisor.model.assumed_fields import is_assumed
 from advisor.recommend.cost_change import compute_cost_change, format_dollars
-from advisor.recommend.criteria import BUDGET_TEST, PLACEHOLDER_RULES, Candidate, Criterion, Test
+from advisor.recommend.criteria import BUDGET_TEST, Candidate, Criterion, Test
 from advisor.recommend.requirements import list_requirements
 from advisor.rules import Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.scenarios import Outcome, ScenarioResult
 
 _SAME_COST: Final = "cost the same"

@@ -5,7 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
+
+PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
+"""Rules that ask for the user's own CIDRs or bucket, and say nothing about the architecture."""
 
 
 class Severity(StrEnum):

@@ -9,11 +9,11 @@ from typing import Final, NamedTuple
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
-from advisor.recommend.criteria import PLACEHOLDER_RULES
 from advisor.report.scenarios import name_failure
 from advisor.report.summary.screen import format_dollars
 from advisor.report.text import format_count, join_words
 from advisor.rules import Finding, Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult, list_differences
 
 _MAX_NAMED: Final = 3

@@ -5,8 +5,9 @@ import pytest
 from advisor import presets
 from advisor.model import paths
 from advisor.model.vocabulary import LoadBalancerKind, NatMode, NodeAutoscaler, NodeSubnets
-from advisor.recommend.criteria import BUDGET_RULE, PLACEHOLDER_RULES
+from advisor.recommend.criteria import BUDGET_RULE
 from advisor.rules import Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.session import Session
 from tests.support import design_corpus
 from tests.unit.recommend.sessions import CURRENT_PRESETS, get_context
