@@ -13,7 +13,7 @@ from collections import deque
 from collections.abc import Mapping
 from functools import partial
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import Final, TypeVar
 
 from textual import events
 from textual.app import App
@@ -21,9 +21,6 @@ from textual.dom import DOMNode
 from textual.message import Message
 from textual.timer import Timer
 from textual.worker import WorkerFailed
-
-if TYPE_CHECKING:
-    pass
 
 R = TypeVar("R")
 

@@ -14,16 +14,13 @@ if TYPE_CHECKING:
 
 
 MIN_COLUMNS: Final = 60
-
 MIN_ROWS: Final = 16
 
 TOO_NARROW: Final = "-tiny"
-
 TOO_FLAT: Final = "-flat"
 """CSS classes that hide a screen's content when the terminal is too small."""
 
 _QUIT_ACTIONS: Final = frozenset({"leave", "quit", "interrupt"})
-
 _HELP_ACTIONS: Final = frozenset({"keys", "explain"})
 
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from advisor import presets
 from advisor.compare import DecisionDifferenceRow, find_decision_differences
@@ -14,10 +13,6 @@ from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.store.designs import DesignListEntry, DesignStore
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
-
-if TYPE_CHECKING:
-    pass
-
 
 _MINUTE = 60
 _HOUR = 60 * _MINUTE

@@ -11,9 +11,7 @@ from advisor.model.document import write_design
 from advisor.store.designs import ConflictError, NameTaken
 from advisor.store.files import is_path, validate_design_name
 from advisor.tui.screens.dialogs import Ask, AskLine, DialogChoice, show_error_dialog
-from advisor.tui.screens.file_picker import (
-    FilePicker,
-)
+from advisor.tui.screens.file_picker import FilePicker
 
 if TYPE_CHECKING:
     from textual.app import App

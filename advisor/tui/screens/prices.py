@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import ClassVar, Final
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -13,10 +13,6 @@ from textual.widgets import Static
 
 from advisor.report.text import RemainingTimeEstimator
 from advisor.tui.price_refresh import Asked, Ended, PriceRefresh, RegionRead
-
-if TYPE_CHECKING:
-    pass
-
 
 _BAR: Final = 40
 _MUTED: Final = "$foreground-muted"

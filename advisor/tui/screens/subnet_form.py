@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -18,9 +18,6 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import zones_in_use
 from advisor.tui.widgets.key_hints import KeyHints
-
-if TYPE_CHECKING:
-    pass
 
 
 class SubnetForm(ModalScreen[str | None]):

@@ -12,9 +12,7 @@ from advisor import decisions
 from advisor.decisions import Decision
 from advisor.errors import AdvisorError
 from advisor.tui import messages
-from advisor.tui.answers import (
-    describe_rejection,
-)
+from advisor.tui.answers import describe_rejection
 from advisor.tui.navigation import DECIDE
 
 if TYPE_CHECKING:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import ClassVar, Final
 
 from pydantic import ValidationError
 from textual.app import ComposeResult
@@ -18,10 +18,6 @@ from advisor.model.design import Waiver
 from advisor.model.validation_errors import explain_validation_error
 from advisor.rules import Finding
 from advisor.tui.widgets.key_hints import KeyHints
-
-if TYPE_CHECKING:
-    pass
-
 
 _MUTED: Final = "$foreground-muted"
 

@@ -59,7 +59,7 @@ def _iter_finding_rows(findings: Findings, waivers: Sequence[Waiver]) -> Iterato
 
 
 def _build_finding_row(finding: Finding) -> DetailRow:
-    glyph, style = get_finding_symbol(finding)
+    glyph, style = _get_finding_symbol(finding)
     settled = finding.path and not finding.about_file
     step = _STEP_TITLES[decisions.find_step_for_path(finding.path)] if settled else ""
 
@@ -76,7 +76,7 @@ def _build_finding_row(finding: Finding) -> DetailRow:
     return DetailRow(row_id(finding), draw, path=finding.path if settled else "")
 
 
-def get_finding_symbol(finding: Finding) -> tuple[str, str]:
+def _get_finding_symbol(finding: Finding) -> tuple[str, str]:
     """Return the symbol and style for the state and severity of a finding."""
     if finding.state is State.NOT_EVALUATED:
         return "?", _MUTED

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from textual import events
 from textual.content import Content
 from textual.widgets import Static
-
-if TYPE_CHECKING:
-    pass
-
 
 _GAP: Final = "   "
 
