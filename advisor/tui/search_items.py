@@ -11,10 +11,11 @@ from textual.app import SystemCommand
 from textual.content import Content
 
 from advisor import decisions
-from advisor.decisions import STEPS, Decision
+from advisor.decisions import Decision
 from advisor.rules.search import build_search_entry
 from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.questions import WizardQuestion, build_question
+from advisor.tui.step_questions import STEP_TITLES
 from advisor.tui.widgets.cost_rows import build_cost_rows
 from advisor.tui.widgets.detail_list import DetailRow, pad_or_truncate
 from advisor.tui.widgets.finding_rows import build_finding_rows, row_id
@@ -25,7 +26,6 @@ if TYPE_CHECKING:
     from advisor.model.design import Design
     from advisor.rules import Rule, RuleBook
 
-_STEP_TITLES: Final = {info.step: info.title for info in STEPS}
 _QUESTION_WEIGHT: Final = 1.3
 """In the wizard, a question that can be answered ranks above a rule on the same topic."""
 _COST_WEIGHT: Final = 0.7
@@ -79,7 +79,7 @@ def build_search_index(
 def _index_question(
     decision: Decision, design: Design, catalog: Catalog
 ) -> SearchEntry[SearchItem]:
-    step = _STEP_TITLES[decision.step]
+    step = STEP_TITLES[decision.step]
     labels = [option.label for option in decision.options]
     if not decisions.is_offered(decision, design):
         draw = partial(_draw_row, decision.title, f"does not apply   {step}")

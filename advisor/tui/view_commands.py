@@ -9,11 +9,10 @@ from textual.binding import Binding
 from textual.widget import Widget
 
 from advisor.tui.base_app import BaseApp
+from advisor.tui.navigation import DECIDE
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.screens.views import KINDS
 from advisor.tui.widgets.frame import VIEWS
-
-_DECIDE = "decide"
 
 
 def list_inactive_view_commands(screen: DesignScreen) -> Iterator[SystemCommand]:
@@ -21,9 +20,9 @@ def list_inactive_view_commands(screen: DesignScreen) -> Iterator[SystemCommand]
     for view, kind in KINDS.items():
         if view != screen.look.view:
             yield from _list_view_commands(screen, view, kind)
-    if screen.look.view != _DECIDE:
+    if screen.look.view != DECIDE:
         yield from _list_view_commands(
-            screen, _DECIDE, DesignScreen, left_out=set(screen.active_bindings)
+            screen, DECIDE, DesignScreen, left_out=set(screen.active_bindings)
         )
 
 
@@ -32,7 +31,7 @@ def _list_view_commands(
 ) -> Iterator[SystemCommand]:
     def act(action: str) -> None:
         def there() -> None:
-            node = screen if view == _DECIDE else screen.query_one(f"#{view}")
+            node = screen if view == DECIDE else screen.query_one(f"#{view}")
             screen.app.run_worker(screen.app.run_action(action, node))
 
         screen.action_view(view)

@@ -27,6 +27,7 @@ from advisor.session import compute_effect
 from advisor.tui.background import BackgroundSearch
 from advisor.tui.placeholders import list_placeholders
 from advisor.tui.screens.export_writing import write_export, write_report
+from advisor.tui.theme import MUTED
 from advisor.tui.timers import call_after
 from advisor.tui.widgets.export import (
     ExportListItem,
@@ -46,7 +47,6 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 
-_MUTED: Final = "$foreground-muted"
 _REST_SECONDS: Final = 0.02
 _PLACEHOLDERS: Final = "Placeholders to fill in"
 _FILES: Final = "Export targets"
@@ -144,7 +144,7 @@ class ExportController:
         return ExportPreview(
             target,
             (),
-            Content.assemble((target, "bold"), (f"  {said}", _MUTED)),
+            Content.assemble((target, "bold"), (f"  {said}", MUTED)),
             text,
             language,
             first=tuple(self._list_blocking_notes(ready)),
@@ -195,7 +195,7 @@ class ExportController:
 
     def _build_report_preview(self) -> ExportPreview:
         about = f"  {_PAGES[self._product]}, text preview"
-        head = Content.assemble(("Report", "bold"), (about, _MUTED))
+        head = Content.assemble(("Report", "bold"), (about, MUTED))
         if self._record is None:
             self._start_report_generation()
             return ExportPreview(
@@ -248,7 +248,7 @@ def _list_coverage_notes(ready: ExportResult, remark: str) -> Iterator[ExportNot
         yield ExportNote("Your file", "origin", remark, remark)
     for state, title, mark, style in (
         (State.NOT_EXPRESSIBLE, "Manual steps", "▲", "$text-warning"),
-        (State.APPROXIMATED, "Approximated settings", "◆", _MUTED),
+        (State.APPROXIMATED, "Approximated settings", "◆", MUTED),
     ):
         for each in ready.export.coverage:
             if each.state is state:

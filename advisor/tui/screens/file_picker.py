@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -22,13 +22,11 @@ from advisor.tui.path_completion import (
     has_unsupported_extension,
     list_path_completions,
 )
+from advisor.tui.theme import MUTED
 from advisor.tui.widgets.key_hints import KeyHints
 
 if TYPE_CHECKING:
     from advisor.inputs import LoadedDesign
-
-
-_MUTED: Final = "$foreground-muted"
 
 
 class FilePicker(ModalScreen["LoadedDesign | None"]):
@@ -76,7 +74,7 @@ class FilePicker(ModalScreen["LoadedDesign | None"]):
     def _fill(self, text: str) -> None:
         self._found = list_path_completions(text)
         folder = Path(os.path.split(text)[0] or ".").expanduser().absolute()
-        self.query_one(".dialog-text", Static).update(Content.styled(f"In {folder}", _MUTED))
+        self.query_one(".dialog-text", Static).update(Content.styled(f"In {folder}", MUTED))
         self._show_error("")
         listed = self.query_one(OptionList)
         listed.set_options(
@@ -84,9 +82,7 @@ class FilePicker(ModalScreen["LoadedDesign | None"]):
                 Option(Content.styled(f"{each.name}{os.sep}", "$text-primary"))
                 if each.folder
                 else Option(
-                    Content.styled(
-                        each.name, _MUTED if has_unsupported_extension(each.name) else ""
-                    )
+                    Content.styled(each.name, MUTED if has_unsupported_extension(each.name) else "")
                 )
                 for each in self._found
             ]

@@ -15,9 +15,8 @@ from advisor.tui.decision.consequences import list_consequences
 from advisor.tui.decision.state import DecisionState, Previews
 from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.screens.dialogs import Reading
-from advisor.tui.theme import RECOMMENDED, SUCCESS
+from advisor.tui.theme import MUTED, RECOMMENDED, SUCCESS
 
-_MUTED = "$foreground-muted"
 _PALETTE = "app.commands"
 
 
@@ -48,21 +47,21 @@ def render_question_help(question: WizardQuestion, previews: Previews) -> Conten
     if previews.advice is not None and (recommendation := previews.advice.recommendation):
         parts += ["\n", (f"{RECOMMENDED} Recommended: {recommendation.label}\n", f"bold {SUCCESS}")]
         parts += [f"{recommendation.reason} {recommendation.runner_up}".strip(), "\n"]
-        parts += [(f"Source: {recommendation.source}\n" if recommendation.source else "", _MUTED)]
+        parts += [(f"Source: {recommendation.source}\n" if recommendation.source else "", MUTED)]
     if question.one_way:
         parts += ["\n", ("⊘ Irreversible. ", "bold $text-warning"), question.one_way, "\n"]
     if question.kind is not QuestionKind.LIST:
         for position, choice in enumerate(question.choices):
             parts += ["\n", _render_option_help(choice, previews.rows.get(position)), "\n"]
     if question.range:
-        parts += ["\n", ("Allowed values: ", _MUTED), question.range, "\n"]
-    parts += ["\n", ("Current value: ", _MUTED), question.answer]
+        parts += ["\n", ("Allowed values: ", MUTED), question.range, "\n"]
+    parts += ["\n", ("Current value: ", MUTED), question.answer]
     if question.decision is not None:
         path = question.decision.path
         if path == "kubernetes.version":
-            parts += ["\n", ("Running cluster: ", _MUTED), "press U for an upgrade plan"]
-        parts += ["\n", ("Field: ", _MUTED), path.replace("[]", f"[{question.pool}]")]
-        parts += ["\n", ("Source: ", _MUTED), question.source]
+            parts += ["\n", ("Running cluster: ", MUTED), "press U for an upgrade plan"]
+        parts += ["\n", ("Field: ", MUTED), path.replace("[]", f"[{question.pool}]")]
+        parts += ["\n", ("Source: ", MUTED), question.source]
     return Content.assemble(*parts)
 
 
@@ -71,7 +70,7 @@ def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Conten
     if row is not None:
         lines += list_consequences(row)
         lines += (
-            Content.styled(f"  {change.title}: {change.before} → {change.after}", _MUTED)
+            Content.styled(f"  {change.title}: {change.before} → {change.after}", MUTED)
             for change in row.dependent_changes
         )
     return Content("\n").join(line for line in lines if line)

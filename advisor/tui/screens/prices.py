@@ -13,9 +13,9 @@ from textual.widgets import Static
 
 from advisor.report.text import RemainingTimeEstimator
 from advisor.tui.price_refresh import Asked, Ended, PriceRefresh, RegionRead
+from advisor.tui.theme import MUTED
 
 _BAR: Final = 40
-_MUTED: Final = "$foreground-muted"
 _ABOUT: Final = (
     "Downloads current list prices from AWS using your local AWS credentials. The cost estimate "
     "uses the existing prices until the download finishes."
@@ -104,7 +104,7 @@ class RefreshDialog(ModalScreen[bool]):
             self._work.cancel()
 
     def _show_key_hints(self, text: str) -> None:
-        self.query_one("#refresh-keys", Static).update(Content.styled(text, _MUTED))
+        self.query_one("#refresh-keys", Static).update(Content.styled(text, MUTED))
 
     def _describe_result(self) -> str:
         read = f"Prices loaded: {self._prices:,}. The cost estimate now uses them."
@@ -123,5 +123,5 @@ def _render_progress_bar(done: int, total: int) -> Content:
     full = _BAR * done // max(total, 1)
     percent = 100 * done // max(total, 1)
     return Content.assemble(
-        ("█" * full, "$text-primary"), ("░" * (_BAR - full), _MUTED), f" {percent:3}%"
+        ("█" * full, "$text-primary"), ("░" * (_BAR - full), MUTED), f" {percent:3}%"
     )

@@ -32,6 +32,7 @@ from advisor.tui.start_items import (
     list_start_items,
     summarize_unsaved_work,
 )
+from advisor.tui.theme import MUTED
 from advisor.tui.timers import call_after
 from advisor.tui.widgets.footer import Footer
 
@@ -49,7 +50,6 @@ class StartChosen(Message):
 _PREVIEW_SECONDS: Final = 0.08
 _PRICE_SECONDS: Final = 0.02
 _NAME_WIDTH: Final = 22
-_MUTED: Final = "$foreground-muted"
 
 
 class StartList(OptionList):
@@ -88,7 +88,7 @@ class StartScreen(Screen[None]):
             Content.assemble(
                 (" k8s-advisor", "bold $text-primary"),
                 (f" {__version__}", "$foreground-disabled"),
-                ("   Architecture advisor for Kubernetes on AWS", _MUTED),
+                ("   Architecture advisor for Kubernetes on AWS", MUTED),
             ),
             id="banner",
         )
@@ -236,7 +236,7 @@ def _build_list_options(
 
 def _render_item_line(start: StartItem, price: str) -> Content:
     name = start.name if len(start.name) <= _NAME_WIDTH else f"{start.name[: _NAME_WIDTH - 1]}…"
-    style = "$text-error" if start.is_broken else _MUTED
+    style = "$text-error" if start.is_broken else MUTED
     mark = "● " if start.recovery else "  "
     column = "" if start.is_broken else f"{price:>9} "
     return Content.assemble(

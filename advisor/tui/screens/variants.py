@@ -25,7 +25,7 @@ from advisor.tui.background import BackgroundSearch, Finished, Progressed, Resul
 from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.picker import Picker, PickerItem
 from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
-from advisor.tui.theme import SUCCESS, WARNING, render_finding_counts
+from advisor.tui.theme import MUTED, SUCCESS, WARNING, render_finding_counts
 from advisor.tui.widgets.detail_list import (
     Detailed,
     DetailRow,
@@ -40,7 +40,6 @@ if TYPE_CHECKING:
     from advisor.explore import SearchContext
     from advisor.rules import RuleBook
 
-_MUTED: Final = "$foreground-muted"
 _COST_WIDTH: Final = 8
 _BUDGET_WIDTH: Final = 12
 _COMPONENTS_WIDTH: Final = 12
@@ -96,7 +95,7 @@ class VariantsScreen(Screen[SearchResult | None]):
             (" k8s-advisor ", "bold $text-primary"),
             ("│ ", "$foreground-disabled"),
             (f"Variants of {self._now.design.name}", "bold"),
-            (f"   also varying: {self._free.title}" if self._free else "", _MUTED),
+            (f"   also varying: {self._free.title}" if self._free else "", MUTED),
         )
         yield Static(title, id="banner")
         yield VariantList(id="comparison")
@@ -169,7 +168,7 @@ class VariantsScreen(Screen[SearchResult | None]):
         return Content.assemble(
             (truncate_text(current, width), "bold"),
             "\n",
-            (truncate_text(state, width), WARNING if budget.startswith("No ") else _MUTED),
+            (truncate_text(state, width), WARNING if budget.startswith("No ") else MUTED),
             "\n",
             self._align_columns([*headings], width),
         )
@@ -185,7 +184,7 @@ class VariantsScreen(Screen[SearchResult | None]):
             _render_budget_fit(variant, now.design.goals.monthly_budget_usd),
             Content.styled(describe_scenario_changes(now, variant), WARNING if worse else ""),
             Content(str(len(variant.own_work))),
-            Content.styled(words, _MUTED),
+            Content.styled(words, MUTED),
         ]
         lines = [
             ", ".join(list_price_caveats(variant.bill)),

@@ -17,9 +17,8 @@ from textual.widgets import Input, Static
 from advisor.model.design import Waiver
 from advisor.model.validation_errors import explain_validation_error
 from advisor.rules import Finding
+from advisor.tui.theme import MUTED
 from advisor.tui.widgets.key_hints import KeyHints
-
-_MUTED: Final = "$foreground-muted"
 
 _FIELDS: Final = {
     "reason": ("Reason", "why this finding is acceptable"),
@@ -51,7 +50,7 @@ class WaiveDialog(ModalScreen[Waiver | None]):
             title = f"Waive {self._finding.rule}: {self._finding.title}"
             yield Static(Content.styled(title, "bold"), classes="dialog-title")
             yield Static(
-                Content.styled(self._describe_waiver_effect(), _MUTED), classes="dialog-text"
+                Content.styled(self._describe_waiver_effect(), MUTED), classes="dialog-text"
             )
             for name, (label, hint) in _FIELDS.items():
                 with Vertical(classes="waive-field"):

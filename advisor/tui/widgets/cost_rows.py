@@ -23,7 +23,7 @@ from advisor.report.totals import (
     format_total,
     format_without_commitment,
 )
-from advisor.tui.theme import BAR
+from advisor.tui.theme import BAR, MUTED
 from advisor.tui.widgets.detail_list import (
     DetailRow,
     build_heading_row,
@@ -31,7 +31,6 @@ from advisor.tui.widgets.detail_list import (
     truncate_text,
 )
 
-_MUTED = "$foreground-muted"
 _BAR_CELLS = 20
 """The bar length for a category that makes up 100% of the cost."""
 
@@ -79,7 +78,7 @@ def make_cost_header_renderer(bill: Bill, today: date) -> Callable[[int], Conten
     """Return a renderer for the total and its price caveats, dropping parts that do not fit."""
     missing, old = len(bill.unpriced), count_stale_lines(bill, today)
     total = Content.styled(f"{capitalize_first(format_total(bill))}/month", "bold")
-    kind = Content.styled(f"  {describe_price_basis(bill)}", _MUTED)
+    kind = Content.styled(f"  {describe_price_basis(bill)}", MUTED)
     unpriced = f"; {missing} unpriced (not in the total)" if missing else ""
     aged = f"; {old} of {len(bill.lines)} prices outdated" if old else ""
 
@@ -92,14 +91,14 @@ def make_cost_header_renderer(bill: Bill, today: date) -> Callable[[int], Conten
         room = width - 2  # the margin of the head is wider
         head = next((line for line in lines if line.cell_length <= room), lines[-1])
         without = format_without_commitment(bill)
-        return Content.assemble(head, (f"\n{without}", _MUTED)) if without else head
+        return Content.assemble(head, (f"\n{without}", MUTED)) if without else head
 
     return draw
 
 
 def build_undersized_warning_row(said: str) -> DetailRow:
     """Build the warning row for undersized nodes. Enter opens the node count question."""
-    detail = Content.assemble(f"{said}\n", ("Enter: change the node count", _MUTED))
+    detail = Content.assemble(f"{said}\n", ("Enter: change the node count", MUTED))
     return DetailRow(
         "too-small",
         lambda width: Content.styled(truncate_text(f"▲ {said}", width), "$text-warning"),
@@ -117,7 +116,7 @@ def build_price_caveat_rows(bill: Bill) -> list[DetailRow]:
 
     def draw(width: int) -> Content:
         return Content.styled(
-            truncate_text(notes[0], width), "$text-warning" if bill.unpriced else _MUTED
+            truncate_text(notes[0], width), "$text-warning" if bill.unpriced else MUTED
         )
 
     return [DetailRow("caveats", draw, Content("\n".join(notes)))]
@@ -154,7 +153,7 @@ def _build_line_item_row(
             f"  {pad_or_truncate(name, room - len(tag))}",
             (tag, "$text-warning"),
             " ",
-            (formula, _MUTED),
+            (formula, MUTED),
             (f" {amount:>10}", "$text-warning" if bundle.amount is None else ""),
         )
 
@@ -190,9 +189,9 @@ def _render_line_item_detail(bundle: LineItemGroup, today: date) -> Content:
         known = (
             f"{label_price_kind(origin.kind)}, {origin.as_of or 'undated'}, {origin.layer.value}"
         )
-        parts += [("Price: ", _MUTED), known]
+        parts += [("Price: ", MUTED), known]
         if is_stale(origin, today):
             parts.append((f", older than {max_age_days(origin.kind)} days", "$text-warning"))
-        parts.append((f"\n{origin.source}", _MUTED))
-    parts.append(("\nEnter: go to the related question   v: find cheaper variants", _MUTED))
+        parts.append((f"\n{origin.source}", MUTED))
+    parts.append(("\nEnter: go to the related question   v: find cheaper variants", MUTED))
     return Content.assemble(*parts)

@@ -17,11 +17,11 @@ from textual.widgets.option_list import Option
 
 from advisor.report.text import format_count
 from advisor.tui.messages import FillWanted, JumpWanted, ProductShown, WriteWanted
+from advisor.tui.theme import MUTED
 from advisor.tui.widgets.detail_list import ReadingList, pad_or_truncate, truncate_text
 from advisor.tui.widgets.key_hints import KeyHints
 from advisor.tui.widgets.source_view import SourceView
 
-_MUTED: Final = "$foreground-muted"
 _NOTHING: Final = Content("")
 _TITLE_WIDTH: Final = 14
 """The minimum width of the title column."""
@@ -196,13 +196,13 @@ class ExportView(Vertical, can_focus=False):
             said = "\n".join(filter(None, (done.status, *done.notes, warning)))
         self._note.set_class(done is not None, "-done")  # wrap paths instead of truncating them
         self._note.set_class(isinstance(row, ExportNote), "-wrapped")
-        self._note.set_text(said or f"{fill}\n{preview.action}".strip(), "" if done else _MUTED)
+        self._note.set_text(said or f"{fill}\n{preview.action}".strip(), "" if done else MUTED)
         self._show_commands(done)
 
     def _show_commands(self, done: WriteOutcome | None) -> None:
         self._commands.display = bool(done and done.commands)
         if done is not None:
-            lines = (Content.assemble(("$ ", _MUTED), command) for command in done.commands)
+            lines = (Content.assemble(("$ ", MUTED), command) for command in done.commands)
             self._commands.update(Content("\n").join(lines))
             self._commands.border_title = "Next commands"
             self._commands.border_subtitle = Content(f"y: copy them   In full: {done.guide}")
@@ -292,9 +292,9 @@ def _get_row_id(row: ExportListItem | ExportNote) -> str:
 def _render_row(row: ExportListItem | ExportNote, width: int) -> Content:
     if isinstance(row, ExportNote):
         return Content.assemble(
-            (f"{row.mark} ", row.style), (truncate_text(row.text, width - 2), _MUTED)
+            (f"{row.mark} ", row.style), (truncate_text(row.text, width - 2), MUTED)
         )
     title = pad_or_truncate(row.title, max(_TITLE_WIDTH, len(row.title)))
     style = "" if row.possible else "$foreground-disabled"
     about = truncate_text(row.about, max(0, width - len(title) - 3))
-    return Content.assemble((f"  {title} ", style), (about, _MUTED if row.possible else style))
+    return Content.assemble((f"  {title} ", style), (about, MUTED if row.possible else style))

@@ -7,17 +7,15 @@ from collections.abc import Iterator, Sequence
 from textual.content import Content
 
 from advisor import decisions
-from advisor.decisions import STEPS
 from advisor.model.design import Waiver
 from advisor.rules import Finding, Findings, Severity, State
-from advisor.tui.theme import SEVERITY_SYMBOLS, WAIVED
+from advisor.tui.step_questions import STEP_TITLES
+from advisor.tui.theme import MUTED, SEVERITY_SYMBOLS, WAIVED
 from advisor.tui.widgets.detail_list import (
     DetailRow,
     build_heading_row,
     pad_or_truncate,
 )
-
-_MUTED = "$foreground-muted"
 
 _TITLES = {
     Severity.ERROR: "Errors: rejected by AWS or the tool, or a requirement is not met",
@@ -25,7 +23,6 @@ _TITLES = {
     Severity.ADVICE: "Advice: trade-offs to consider",
 }
 
-_STEP_TITLES = {info.step: info.title for info in STEPS}
 
 UNUSED_WAIVER_PREFIX = "idle-"
 
@@ -61,16 +58,16 @@ def _iter_finding_rows(findings: Findings, waivers: Sequence[Waiver]) -> Iterato
 def _build_finding_row(finding: Finding) -> DetailRow:
     glyph, style = _get_finding_symbol(finding)
     settled = finding.path and not finding.about_file
-    step = _STEP_TITLES[decisions.find_step_for_path(finding.path)] if settled else ""
+    step = STEP_TITLES[decisions.find_step_for_path(finding.path)] if settled else ""
 
     def draw(width: int) -> Content:
         right = _get_step_or_waiver_label(finding, step) if width >= 70 else ""
         room = width - 3 - max(8, len(finding.rule)) - len(right) - 1
         return Content.assemble(
             (f"{glyph} ", style),
-            (f"{finding.rule:<8} ", _MUTED),
+            (f"{finding.rule:<8} ", MUTED),
             f"{pad_or_truncate(finding.title, room)} ",
-            (right, _MUTED),
+            (right, MUTED),
         )
 
     return DetailRow(row_id(finding), draw, path=finding.path if settled else "")
@@ -79,8 +76,8 @@ def _build_finding_row(finding: Finding) -> DetailRow:
 def _get_finding_symbol(finding: Finding) -> tuple[str, str]:
     """Return the symbol and style for the state and severity of a finding."""
     if finding.state is State.NOT_EVALUATED:
-        return "?", _MUTED
-    return (WAIVED, _MUTED) if finding.state is State.WAIVED else SEVERITY_SYMBOLS[finding.severity]
+        return "?", MUTED
+    return (WAIVED, MUTED) if finding.state is State.WAIVED else SEVERITY_SYMBOLS[finding.severity]
 
 
 def _get_step_or_waiver_label(finding: Finding, step: str) -> str:
@@ -97,14 +94,14 @@ def _build_unused_waiver_row(waiver: Waiver) -> DetailRow:
         right = f"until {waiver.until}" if width >= 70 else ""
         room = width - 3 - max(8, len(waiver.rule)) - len(right) - 1
         return Content.assemble(
-            (f"{WAIVED} {waiver.rule:<8} ", _MUTED),
+            (f"{WAIVED} {waiver.rule:<8} ", MUTED),
             f"{pad_or_truncate(waiver.reason, room)} ",
-            (right, _MUTED),
+            (right, MUTED),
         )
 
     detail = Content.assemble(
         (f"The waiver for {waiver.rule} matches no finding", "bold"),
         f"\nUntil {waiver.until}, by {waiver.who}: {waiver.reason}",
-        ("\nPress w to remove the waiver.", _MUTED),
+        ("\nPress w to remove the waiver.", MUTED),
     )
     return DetailRow(f"{UNUSED_WAIVER_PREFIX}{waiver.rule}", draw, detail)

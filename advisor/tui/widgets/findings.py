@@ -12,6 +12,7 @@ from textual.content import Content
 from advisor.model.design import Waiver
 from advisor.rules import Finding, Findings, State
 from advisor.tui.messages import FindingOpened, FindingShown, FixWanted, WaiverWanted
+from advisor.tui.theme import MUTED
 from advisor.tui.widgets.detail_list import (
     Detailed,
     DetailRow,
@@ -22,8 +23,6 @@ from advisor.tui.widgets.finding_rows import (
     build_finding_rows,
     row_id,
 )
-
-_MUTED = "$foreground-muted"
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,10 +153,10 @@ def make_findings_header_renderer(findings: Findings, note: str = "") -> Callabl
     keys = ("   Enter: question", "   J K: scroll details")
 
     def draw(width: int) -> Content:
-        line = Content.assemble(first, waived, (rest, _MUTED))
+        line = Content.assemble(first, waived, (rest, MUTED))
         for each in keys:
             if line.cell_length + len(each) <= width - 2:  # the margin of the head is wider
-                line = Content.assemble(line, (each, _MUTED))
+                line = Content.assemble(line, (each, MUTED))
         return Content.assemble(line, "\n", truncate_text(note, width - 2))
 
     return draw
@@ -167,7 +166,7 @@ def _render_finding_summary(finding: Finding) -> Content:
     """Render a finding's title, message and waiver status."""
     parts: list[Content | str | tuple[str, str]] = [(finding.title, "bold"), "\n"]
     if finding.state is State.NOT_EVALUATED:
-        parts += [("Not set: ", _MUTED), finding.missing, "\n"]
+        parts += [("Not set: ", MUTED), finding.missing, "\n"]
     else:
         parts += [finding.message, "\n"]
     waiver = finding.waiver
@@ -175,18 +174,18 @@ def _render_finding_summary(finding: Finding) -> Content:
         said = f"by {waiver.who}: {waiver.reason}"
         if finding.state is State.WAIVED:
             parts += [("Waived  ", "$text-primary"), f"until {waiver.until} {said}"]
-            parts += [("  w: remove waiver", _MUTED), "\n"]
+            parts += [("  w: remove waiver", MUTED), "\n"]
         else:
             parts += [("Waiver expired  ", "$text-warning")]
             parts += [f"on {waiver.until}, granted {said}"]
-            parts += [("  w: renew waiver", _MUTED), "\n"]
+            parts += [("  w: renew waiver", MUTED), "\n"]
     return Content.assemble(*parts)
 
 
 def _render_automatic_fix(remedy: FixDisplay | None, finding: Finding) -> Content:
     label = ("Auto-fix  ", "$text-success")
     if remedy is None:
-        return Content.assemble(label, ("…", _MUTED), "\n")
+        return Content.assemble(label, ("…", MUTED), "\n")
     if remedy.reason:
         # A missed requirement depends on many settings, so point to the variant search.
         search = (
@@ -194,7 +193,7 @@ def _render_automatic_fix(remedy: FixDisplay | None, finding: Finding) -> Conten
             if finding.path.startswith("goals.")
             else ""
         )
-        return Content.assemble(label, (f"not available: {remedy.reason}{search}", _MUTED), "\n")
+        return Content.assemble(label, (f"not available: {remedy.reason}{search}", MUTED), "\n")
     lines: list[Content | str | tuple[str, str]] = [label, (remedy.effect, "bold"), "\n"]
     if remedy.patch:
         lines += [part for line in remedy.patch for part in (_style_diff_line(line), "\n")]
@@ -205,7 +204,7 @@ def _render_automatic_fix(remedy: FixDisplay | None, finding: Finding) -> Conten
 
 def _style_diff_line(line: str) -> tuple[str, str]:
     """Return an indented diff line and its style."""
-    styles = {"+": "$text-success", "-": "$text-error", "@": _MUTED}
+    styles = {"+": "$text-success", "-": "$text-error", "@": MUTED}
     return f"     {line}", styles.get(line[:1], "")
 
 
@@ -223,5 +222,5 @@ def _render_finding_background(finding: Finding) -> Content:
         finding.path or "no single field",
         *(["; ".join(sources)] * bool(sources)),
     ]
-    parts.append((" · ".join(last), _MUTED))
+    parts.append((" · ".join(last), MUTED))
     return Content.assemble(*parts)

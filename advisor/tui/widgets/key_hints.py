@@ -8,9 +8,10 @@ from textual import events
 from textual.content import Content
 from textual.widgets import Static
 
+from advisor.tui.theme import MUTED
+
 _GAP: Final = "   "
 
-_MUTED: Final = "$foreground-muted"
 
 _KEYS: Final = {"Enter": "enter", "Esc": "escape", "Tab": "tab", "Space": "space"}
 
@@ -27,10 +28,10 @@ class KeyHints(Static):
         id: str | None = None,  # noqa: A002 - textual's name for it
         classes: str = "dialog-keys",
     ) -> None:
-        super().__init__(Content.styled(text, _MUTED), classes=classes, id=id)
+        super().__init__(Content.styled(text, MUTED), classes=classes, id=id)
         self._text = text
 
-    def set_text(self, text: str, style: str = _MUTED) -> None:
+    def set_text(self, text: str, style: str = MUTED) -> None:
         """Replace the text with other hints or a status message."""
         self._text = text
         self.update(Content.styled(text, style))

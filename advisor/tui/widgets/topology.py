@@ -16,11 +16,11 @@ from advisor.scenarios import Outcome, ScenarioId
 from advisor.tui.displayed import Evaluation
 from advisor.tui.messages import LossFixWanted, LossWanted
 from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
+from advisor.tui.theme import MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.detail_list import truncate_text
 from advisor.tui.widgets.fluid import Fluid
 
-_MUTED: Final = "$foreground-muted"
 _RESTORE: Final = "   Esc: reset"
 _SCENARIO_KEYS: Final = {
     "z": ScenarioId.ZONE,
@@ -53,13 +53,13 @@ def render_failure_impact(
             name = f" {name_failure(result.scenario):<25}"
             verdict = render_outcome(result).truncate(18, pad=True)
             line = Content.assemble(
-                (key, "bold $text-primary"), name, verdict, (result.cause, _MUTED)
+                (key, "bold $text-primary"), name, verdict, (result.cause, MUTED)
             )
             lines.append(line.truncate(width, ellipsis=True))
         keys = "Press a key to simulate the failure, again for the next one, or i for the API."
-        return Content("\n").join([*lines, Content.styled(truncate_text(keys, width), _MUTED)])
+        return Content("\n").join([*lines, Content.styled(truncate_text(keys, width), MUTED)])
     title = f"{truncate_text(loss.title, width - len(_RESTORE))}"
-    lines = [Content.assemble((title, "bold $text-warning"), (_RESTORE, _MUTED))]
+    lines = [Content.assemble((title, "bold $text-warning"), (_RESTORE, MUTED))]
     for name, outcome, said in loss.states:
         if outcome is not Outcome.UNAFFECTED:
             symbol, style = OUTCOME_SYMBOLS[outcome]
@@ -77,7 +77,7 @@ def render_failure_impact(
         fix = truncate_text(f"Fix (x): {loss.help}", width - 2)
         lines.append(Content.assemble(("+ ", "$text-primary"), fix))
     elif len(healthy) == len(loss.states):
-        lines.append(Content.styled("  The design tolerates this failure.", _MUTED))
+        lines.append(Content.styled("  The design tolerates this failure.", MUTED))
     return Content("\n").join(lines)
 
 
