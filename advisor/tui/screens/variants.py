@@ -11,7 +11,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.content import Content
 from textual.screen import Screen
-from textual.widgets import OptionList, Static
+from textual.widgets import OptionList
 
 from advisor.explore import Exploration, PlatformFront, SearchResult
 from advisor.explore.by_platform import list_distinct_points
@@ -26,6 +26,7 @@ from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.picker import Picker, PickerItem
 from advisor.tui.small_terminal import TooSmall, update_focus_after_resize
 from advisor.tui.theme import MUTED, SUCCESS, WARNING, render_finding_counts
+from advisor.tui.widgets.banner import build_banner
 from advisor.tui.widgets.detail_list import (
     Detailed,
     DetailRow,
@@ -91,13 +92,8 @@ class VariantsScreen(Screen[SearchResult | None]):
 
     def compose(self) -> ComposeResult:
         """Create the banner, list and footer."""
-        title = Content.assemble(
-            (" k8s-advisor ", "bold $text-primary"),
-            ("│ ", "$foreground-disabled"),
-            (f"Variants of {self._now.design.name}", "bold"),
-            (f"   also varying: {self._free.title}" if self._free else "", MUTED),
-        )
-        yield Static(title, id="banner")
+        about = f"also varying: {self._free.title}" if self._free else ""
+        yield build_banner(f"Variants of {self._now.design.name}", about)
         yield VariantList(id="comparison")
         yield Footer()
         yield TooSmall()
