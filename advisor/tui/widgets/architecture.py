@@ -14,8 +14,12 @@ from advisor.tui.widgets.lines import LinesWidget
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation
 
-MAX_NODE_GROUPS: Final = 4
-"""Further node groups share a row."""
+_MAX_NODE_GROUPS: Final = 4
+
+
+def describe_for_pane(evaluation: Evaluation) -> Architecture:
+    """Describe the architecture with only a few rows of node groups. Further ones share a row."""
+    return describe_architecture(evaluation, max_node_groups=_MAX_NODE_GROUPS)
 
 
 class ArchitecturePicture(LinesWidget):
@@ -31,12 +35,9 @@ class ArchitecturePicture(LinesWidget):
         super().__init__(id=id, classes=classes)
         self._picture: Picture | None = None
 
-    def show(self, evaluation: Evaluation, baseline: Evaluation | None = None) -> None:
-        """Draw a design, and mark what it adds to ``baseline`` or removes from it."""
-        self.show_architecture(
-            describe_architecture(evaluation, max_node_groups=MAX_NODE_GROUPS),
-            describe_architecture(baseline, max_node_groups=MAX_NODE_GROUPS) if baseline else None,
-        )
+    def show(self, evaluation: Evaluation) -> None:
+        """Draw a design."""
+        self.show_architecture(describe_for_pane(evaluation))
 
     def show_architecture(
         self, architecture: Architecture, baseline: Architecture | None = None, subject: str = ""

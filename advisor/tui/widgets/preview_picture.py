@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from advisor.decisions import Step
-from advisor.report.architecture import Architecture, describe_architecture, model
+from advisor.report.architecture import Architecture, model
 from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import ScenarioId
 from advisor.tui.theme import ERROR
-from advisor.tui.widgets.architecture import MAX_NODE_GROUPS, ArchitecturePicture
+from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation
@@ -67,9 +67,9 @@ class PreviewPicture(ArchitecturePicture):
         self._draw()
 
     def _draw(self) -> None:
-        baseline = self._baseline = self._baseline or _describe(self._current)
+        baseline = self._baseline = self._baseline or describe_for_pane(self._current)
         is_current = self._previewed is self._current
-        architecture = baseline if is_current else _describe(self._previewed)
+        architecture = baseline if is_current else describe_for_pane(self._previewed)
         title = Content("Architecture" if is_current else f"Preview: {self._option}")
         if self._failures:
             scenarios = self._previewed.scenarios
@@ -80,7 +80,3 @@ class PreviewPicture(ArchitecturePicture):
             title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
         self.border_title, self.border_subtitle = title, _HINTS[self.has_failure]
         self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
-
-
-def _describe(evaluation: Evaluation) -> Architecture:
-    return describe_architecture(evaluation, max_node_groups=MAX_NODE_GROUPS)
