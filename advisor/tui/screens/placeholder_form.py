@@ -20,7 +20,7 @@ from advisor.report.text import format_count
 from advisor.session import apply_changes
 from advisor.tui.answers import build_answer_changes, describe_rejection, parse_typed_answer
 from advisor.tui.questions import WizardQuestion, build_question
-from advisor.tui.screens.prompts import prompt_for_fields
+from advisor.tui.screens.prompts import prompt_for_subnets
 from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS
 from advisor.tui.widgets.key_hints import KeyHints
 
@@ -39,7 +39,7 @@ async def fill_placeholders(
     if one_line and not await app.push_screen_wait(PlaceholderForm(work, catalog, one_line)):
         return
     if _SUBNETS in paths:
-        await prompt_for_fields(app, work, catalog, [_SUBNETS])
+        await prompt_for_subnets(app, work, catalog)
 
 
 class PlaceholderForm(ModalScreen[bool]):

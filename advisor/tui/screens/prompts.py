@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any
 
 from textual.app import App
 
@@ -20,18 +19,9 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 
-_ASKED_TOGETHER: Final = {
-    "network.vpc_id": ("network.vpc_id", "network.vpc_cidr", "network.subnets"),
-    "network.subnets": ("network.vpc_cidr", "network.subnets"),
-}
-"""An existing VPC is described by its ID, its CIDR and its subnets."""
-
-
-async def prompt_for_fields(
-    app: App[Any], work: OpenDesign, catalog: Catalog, paths: Sequence[str]
-) -> None:
-    """Prompt for each field in turn, until the user cancels. Each must have a question."""
-    for path in (each for first in paths for each in _ASKED_TOGETHER.get(first, (first,))):
+async def prompt_for_subnets(app: App[Any], work: OpenDesign, catalog: Catalog) -> None:
+    """Prompt for the CIDR of an existing VPC and then for its subnets, until the user cancels."""
+    for path in ("network.vpc_cidr", "network.subnets"):
         decision = decisions.find_decision_by_path(path)
         assert decision is not None, path
         question = build_question(decision, work.design, catalog, None, None)
