@@ -21,6 +21,7 @@ from advisor.rules import Finding, Severity
 from advisor.tui.answers import describe_rejection
 from advisor.tui.field_lookup import find_finding_field
 from advisor.tui.placeholders import Placeholder, list_placeholders
+from advisor.tui.timers import call_after
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.review_list import ReviewContents, ReviewList
 from advisor.tui.widgets.summary import SummaryPane
@@ -69,7 +70,7 @@ class ReviewView(Horizontal):
         self._list.show_contents(contents)
         advice = self._work.session.recommender.iter_advice(self._work.design)
         start = partial(self._advise_next, evaluation, contents, advice)
-        self.app.set_timer(_FIRST_PAINT_SECONDS, start)
+        call_after(self.app, _FIRST_PAINT_SECONDS, start)
 
     def _advise_next(
         self, evaluation: Evaluation, contents: ReviewContents, advice: Iterator[Advice]
@@ -78,9 +79,8 @@ class ReviewView(Horizontal):
         if not self.is_attached or evaluation is not self._work.evaluation:
             self._shown = None if self._shown is evaluation else self._shown
         elif next(advice, None) is not None:
-            self.app.set_timer(
-                _REST_SECONDS, partial(self._advise_next, evaluation, contents, advice)
-            )
+            resume = partial(self._advise_next, evaluation, contents, advice)
+            call_after(self.app, _REST_SECONDS, resume)
         else:
             departures = self._work.session.list_departures()
             self._list.show_contents(contents._replace(departures=departures))
