@@ -18,13 +18,15 @@ from advisor.model import paths
 from advisor.report.cost_estimate import count_stale_lines
 from advisor.rules import Findings, Severity
 from advisor.tui.answers import InvalidAnswerError, get_value_after_choice, parse_typed_answer
+from advisor.tui.decision.layout import DecisionLayout
+from advisor.tui.decision.state import DecisionState
 from advisor.tui.field_lookup import locate_question
 from advisor.tui.node_groups import (
     PoolAction,
     build_node_group_action_changes,
     find_unused_node_group_name,
 )
-from advisor.tui.questions import WizardQuestion, build_question
+from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
 from advisor.tui.start_items import format_relative_time
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.summary import render_price_basis, render_summary, render_summary_line
@@ -64,6 +66,24 @@ def test_the_head_of_the_bill_is_never_cut(preset: str, width: int) -> None:
     assert ("without Savings Plan" in drawn) == bool(bill.commitments)
     assert f"${bill.total:,.2f}/month" in drawn
     assert ("outdated" in drawn) == (count_stale_lines(bill, today) > 0)
+
+
+@pytest.mark.parametrize("preset", presets.names())
+def test_no_line_of_a_question_is_wider_than_its_pane(preset: str) -> None:
+    state = DecisionState(problem="too much " * 9)
+    for question in every_question(preset):
+        for width in (56, 96):
+            lines = DecisionLayout(question, state, width, 12).draw(state)
+            assert max(line.text.cell_length for line in lines) <= width, question.key
+
+
+@pytest.mark.parametrize("preset", presets.names())
+def test_every_choice_can_be_reached_with_the_mouse(preset: str) -> None:
+    state = DecisionState()
+    for question in every_question(preset):
+        if question.kind in (QuestionKind.ONE, QuestionKind.MANY, QuestionKind.POOLS):
+            options = {line.option for line in DecisionLayout(question, state, 60, 24).draw(state)}
+            assert set(range(len(question.choices))) <= options, question.key
 
 
 @pytest.mark.parametrize("preset", presets.names())

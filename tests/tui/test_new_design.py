@@ -190,3 +190,41 @@ async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeyp
         may_finish.set()
         await user.wait_for("Before you export")
         assert app.work.design.workload.pods == 60
+
+
+async def test_a_search_shows_its_progress_and_stops_with_the_screen(app, monkeypatch):
+    may_go_on, threads, steps = threading.Event(), [], []
+
+    def suggest(_, search_context):
+        threads.append(threading.current_thread())
+        for done in range(3):
+            search_context.progress(done, 3)
+            steps.append(done)
+            may_go_on.wait(120 * done)
+
+    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter", then="platform 2 of 3, about 1 s left")
+        await user.press("escape", then="Answer five questions")
+        may_go_on.set()
+        threads[0].join()
+    assert steps == [0, 1]
+
+
+async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
+    async with app.run_test(size=(120, 40)) as pilot:
+        user = User(pilot)
+        await user.press("enter", then="What do you need?")
+        await user.press("ctrl+o", then="Largest pod")
+        allowlist = app.screen.query_one("#field-api_allowlist", Input)
+        allowlist.value = "8.8.4"
+        await user.wait_for("✖ API allowlist: '8.8.4' does not appear")
+        await user.wait_for("Correct the marked answer")
+        allowlist.value = "8.8.4.0/24, 9.9.9.9"
+        await user.wait_for("Designs", without="Correct the marked answer")
+        screen = await user.wait_for("★ Recommended", without="Searching")
+        y, line = next(row for row in enumerate(screen.splitlines()) if "★ Recommended" in row[1])
+        await pilot.click(offset=(line.index("★"), y))
+        await user.wait_for("not saved")
+        assert app.work.design.control_plane.endpoint.public_cidrs == ("8.8.4.0/24", "9.9.9.9/32")

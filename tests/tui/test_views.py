@@ -140,6 +140,10 @@ async def test_the_availability_view_leads_with_scenarios(wizard: Wizard) -> Non
         assert text.index("An AZ is down (required)") < text.index("Workload downtime")
         assert "from assumed failure rates" in text
         assert not re.search(r"99\.\d+%|[Tt]arget", text)
+        await pilot.press(*["down"] * len(list(app.work.evaluation.scenarios)))
+        text = await settled(pilot)
+        assert "Region outage" in text
+        assert "Evidence: assumed" in text
 
 
 async def test_the_topology_puts_zones_side_by_side(wizard: Wizard) -> None:
@@ -373,7 +377,7 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         await pilot.resize_terminal(120, 70)
         text = await settled(pilot)
         assert "Changing a running cluster from ha-kops to 2018-kops" in text
-        assert "ONE-002" in text
+        assert re.search("✖ .* ONE-002", text)
         assert "restore a backup" in row.detail.plain
         await pilot.press("enter")
         await pilot.pause()
