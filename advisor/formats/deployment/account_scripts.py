@@ -13,6 +13,7 @@ from advisor.formats.deployment_model.buckets import Bucket, get_replica_name
 from advisor.formats.deployment_model.description import Deployment
 from advisor.formats.deployment_model.placeholders import get_domain, mark_missing_answers
 from advisor.formats.deployment_model.secrets_key import KEY_STACK_FILE
+from advisor.formats.eks.features import get_kubernetes_minor
 from advisor.formats.eks.iam_policies import build_policy_document, get_aws_partition
 from advisor.formats.export_draft import has_dns_zone
 from advisor.formats.export_result import ExportFile
@@ -61,7 +62,7 @@ def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
         if addon.unsupported:
             yield format_command("problem", f"kubernetes.version: {addon.unsupported}")
     yield "stop_on_problems\n"
-    yield format_command("check_kubectl_skew", ".".join(design.kubernetes.version.split(".")[:2]))
+    yield format_command("check_kubectl_skew", get_kubernetes_minor(design))
     yield 'check_account "${EXPECTED_ACCOUNT_ID:-}"'
     yield format_command("check_zones", *design.placement.zones)
     if design.network.vpc_id:
