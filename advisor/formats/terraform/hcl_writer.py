@@ -42,7 +42,6 @@ class TopLevelBlock:
     """A top-level block, such as a resource. ``why`` is the comment above it."""
 
     kind: str
-    """The block type. If it is empty, only the comment is written."""
     labels: tuple[str, ...]
     body: Mapping[str, Any]
     why: str = ""
@@ -114,9 +113,6 @@ def render_file(blocks: Iterable[TopLevelBlock], header: Sequence[str] = ()) -> 
 
 
 def _render_top_level_block(block: TopLevelBlock) -> Iterator[str]:
-    if not block.kind:  # a standalone comment
-        yield from (f"# {line}".rstrip() for line in block.why.splitlines())
-        return
     yield from _wrap_comment(block.why)
     labels = "".join(f" {quote_string(label)}" for label in block.labels)
     body = _align_lines(_render_block_body(block.body, 1))
