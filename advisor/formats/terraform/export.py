@@ -227,9 +227,7 @@ def _build_marked_blocks(draft: ExportDraft) -> dict[str, list[TopLevelBlock]]:
     tags = f"merge({{ Cluster = var.{NAME_VARIABLE} }}, var.tags)"
     found: dict[str, list[TopLevelBlock]] = {
         "terraform.tf": [
-            *build_settings_blocks(
-                draft, PROVIDER, region=design.placement.region, tags=HclExpression("local.tags")
-            ),
+            *build_settings_blocks(draft, PROVIDER, tags=HclExpression("local.tags")),
             TopLevelBlock("locals", (), {"tags": HclExpression(tags)}),
         ],
         "variables.tf": [

@@ -52,7 +52,7 @@ VARIABLES_TEMPLATE: Final = ExportFile(
 
 
 def build_settings_blocks(
-    draft: ExportDraft, provider: str, *, region: str, tags: HclExpression | None = None
+    draft: ExportDraft, provider: str, *, tags: HclExpression | None = None
 ) -> Iterator[TopLevelBlock]:
     """Yield the required versions and the provider. ``provider`` is its version constraint."""
     major = "Major provider versions can rename arguments."
@@ -69,7 +69,7 @@ def build_settings_blocks(
         "provider",
         ("aws",),
         {
-            "region": draft.with_comment(region, "placement.region", ""),
+            "region": draft.with_comment(draft.design.placement.region, "placement.region", ""),
             "default_tags": NestedBlock(tags=tags) if tags else None,
         },
     )

@@ -136,8 +136,7 @@ class Takeover:
         self, resources: Sequence[AddressedResource]
     ) -> dict[str, list[TopLevelBlock]]:
         files = build_blocks_by_file(resources, ignore_all=not has_recorded_settings(self._design))
-        region = self._design.placement.region
-        files["terraform.tf"] = list(build_settings_blocks(self._draft, _PROVIDER, region=region))
+        files["terraform.tf"] = list(build_settings_blocks(self._draft, _PROVIDER))
         files["outputs.tf"] = [
             TopLevelBlock("output", (name,), {"value": HclExpression(f"aws_eks_cluster.this.{to}")})
             for name, to in _OUTPUTS.items()
