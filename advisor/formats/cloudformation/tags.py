@@ -1,4 +1,4 @@
-"""Resource tags that the exporter writes and the reader recognizes."""
+"""Resource tags and names that the exporter writes and the reader recognizes."""
 
 from __future__ import annotations
 
@@ -6,3 +6,7 @@ from typing import Final
 
 MEMBER_TAG: Final = "k8s-advisor/member"
 """The tag that links a member's instance, volume and ENI."""
+ALARM_TOPIC: Final = "AlarmTopic"
+"""The logical ID of a self-managed stack's SNS topic, and the name of its output."""
+METRIC_NAMESPACE: Final = "k8s-advisor"
+"""The CloudWatch namespace of the metrics that the nodes publish."""

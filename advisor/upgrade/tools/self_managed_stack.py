@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC
+from advisor.formats.cloudformation.tags import ALARM_TOPIC
 from advisor.formats.stack_template import to_stack_name
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import EtcdTopology

@@ -41,7 +41,7 @@ from advisor.formats.cloudformation.reading.template import (
     TemplateResource,
     find_tag_value,
 )
-from advisor.formats.cloudformation.tags import MEMBER_TAG
+from advisor.formats.cloudformation.tags import ALARM_TOPIC, MEMBER_TAG, METRIC_NAMESPACE
 from advisor.formats.import_result import LocatedDocumentError, Place, ValueOrigin
 from advisor.formats.imported_node_groups import ImportedNodeGroup
 from advisor.formats.kubeadm import settings
@@ -550,10 +550,10 @@ def read_self_managed_cluster(case: TemplateImport) -> None:
     for each in case.templates.find_by_type(*_RULES):
         case.templates.mark_resource_read(each)  # rules between nodes follow from the other fields
     for topic in case.templates.find_by_type("AWS::SNS::Topic"):
-        if topic.name == "AlarmTopic":
+        if topic.name == ALARM_TOPIC:
             case.templates.mark_resource_read(topic)
     for alarm in case.templates.find_by_type("AWS::CloudWatch::Alarm"):
-        if alarm.get("Namespace").word() == "k8s-advisor":  # every export has these
+        if alarm.get("Namespace").word() == METRIC_NAMESPACE:  # every export has these
             case.templates.mark_resource_read(alarm)
     record_subnets(case)
 

@@ -8,7 +8,6 @@ from dataclasses import replace
 from advisor.formats import export_header
 from advisor.formats.cloudformation.network import GATEWAY_PARAMETER, VPC_PARAMETER
 from advisor.formats.cloudformation.self_managed.access import GRANTED_ADDONS
-from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     CONTROL_PLANE,
     KEY_NAME,
@@ -21,7 +20,7 @@ from advisor.formats.cloudformation.self_managed.resource_selection import (
     uses_ssh_key,
 )
 from advisor.formats.cloudformation.self_managed.restore_script import RESTORE_SCRIPT
-from advisor.formats.cloudformation.tags import MEMBER_TAG
+from advisor.formats.cloudformation.tags import ALARM_TOPIC, MEMBER_TAG
 from advisor.formats.deployment.readme import TargetInstructions, build_instructions
 from advisor.formats.deployment_model.description import (
     CONTROL_PLANE_ROLES,

@@ -11,14 +11,13 @@ from math import ceil
 from typing import Any, Final
 
 from advisor.formats.cloudformation.self_managed.resource_selection import has_etcd_backups
+from advisor.formats.cloudformation.tags import ALARM_TOPIC, METRIC_NAMESPACE
 from advisor.formats.eks.iam_policies import build_allow_statement
 from advisor.formats.eks.intrinsics import Value, build_cfn_resource, ref
 from advisor.model.design import Design
 
-ALARM_TOPIC: Final = "AlarmTopic"
 CERTIFICATE_ALARM_DAYS: Final = 30
 
-_NAMESPACE: Final = "k8s-advisor"
 _MINUTES_PER_DAY: Final = 1440
 _MAX_WINDOW_MINUTES: Final = 7 * _MINUTES_PER_DAY
 """CloudWatch evaluates up to seven days with periods of an hour or more, and otherwise one day."""
@@ -28,7 +27,7 @@ _BACKUP_DURATION_MINUTES: Final = 5
 def build_metric_statement() -> dict[str, Any]:
     """Build the IAM statement that lets a node publish the metrics."""
     return build_allow_statement(
-        ["cloudwatch:PutMetricData"], "*", StringEquals={"cloudwatch:namespace": _NAMESPACE}
+        ["cloudwatch:PutMetricData"], "*", StringEquals={"cloudwatch:namespace": METRIC_NAMESPACE}
     )
 
 
@@ -38,7 +37,7 @@ def build_alarms(design: Design, groups: Sequence[str]) -> dict[str, Value]:
     if has_etcd_backups(design):
         alarms["BackupAlarm"] = _describe_backup_alarm(design)
     common = {
-        "Namespace": _NAMESPACE,
+        "Namespace": METRIC_NAMESPACE,
         "Dimensions": [{"Name": "Stack", "Value": ref("AWS::StackName")}],
         "ComparisonOperator": "LessThanThreshold",
         "AlarmActions": [ref(ALARM_TOPIC)],

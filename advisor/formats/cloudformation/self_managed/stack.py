@@ -23,7 +23,7 @@ from advisor.formats.cloudformation.self_managed.launch_templates import (
     build_ami_parameters,
     build_script_mappings,
 )
-from advisor.formats.cloudformation.self_managed.monitoring import ALARM_TOPIC, build_alarms
+from advisor.formats.cloudformation.self_managed.monitoring import build_alarms
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     API,
     BUCKET,
@@ -41,6 +41,7 @@ from advisor.formats.cloudformation.self_managed.resource_selection import (
     needs_log_group,
     uses_ssh_key,
 )
+from advisor.formats.cloudformation.tags import ALARM_TOPIC
 from advisor.formats.eks.features import round_up_log_retention
 from advisor.formats.eks.intrinsics import Value, build_cfn_resource, get_att, ref
 from advisor.formats.export_draft import has_api_load_balancer, has_dns_zone
