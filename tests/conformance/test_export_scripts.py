@@ -47,6 +47,12 @@ EVERYTHING = {
     "identity.irsa": True,
 }
 CILIUM = {"network.cni": "cilium", "network.kube_proxy": "off"}
+VERSION_CHECKS = [
+    "kops version --short",
+    "kubectl version --client",
+    "helm version --short",
+    "aws --version",
+]
 READS = re.compile(r"\S+ (--)?version|kubectl config |aws \S+ (describe|get|list|head)-")
 
 
@@ -222,7 +228,8 @@ def test_placeholders_stop_the_scripts_until_they_are_replaced(tmp_path: Path) -
     for script in ("preflight.sh", "prepare.sh", INSTALL):
         run = folder.run(script)
         assert run.code == 1
-        assert all("version" in call for call in run.calls)
+        version_checks = VERSION_CHECKS if script == "preflight.sh" else []
+        assert run.calls == version_checks
         assert all(f"{each.field}:" in run.output for each in placeholders)
     for file in (each for each in folder.path.rglob("*") if each.is_file()):
         text = file.read_text()

@@ -628,7 +628,8 @@ def test_machines_without_a_way_out_wait_for_the_endpoint_of_their_credentials()
     steps = commands("eks-private")
     assert steps[1] == "eksctl create cluster -f eks-private.yaml --without-nodegroup"
     endpoints = next(i for i, step in enumerate(steps) if "eks-private-endpoints.yaml" in step)
-    assert steps.index("eksctl create nodegroup -f eks-private.yaml") > endpoints
+    assert steps[endpoints + 1].startswith("aws eks update-kubeconfig ")
+    assert steps[endpoints + 2] == "eksctl create nodegroup -f eks-private.yaml"
     by_machine = commands("eks-private", {"identity.pod_identity": False})
     assert by_machine[1] == "eksctl create cluster -f eks-private.yaml"
 
