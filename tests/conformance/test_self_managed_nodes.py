@@ -141,6 +141,34 @@ def test_deployment_ignores_the_parameters_of_a_failed_one(account):
     assert read_secret(account) == "value"
 
 
+@on_all_clusters
+def test_control_plane_nodes_have_the_same_private_encryption_key(account):
+    key = account.folder / "parameters/k8s/ha-kops" / account.stack_id / "encryption-key"
+    for node in account.list_nodes("ControlPlane"):
+        providers = node.root / "etc/kubernetes/encryption/providers.yaml"
+        assert f"secret: {key.read_text()}" in providers.read_text().replace('"', "")
+        assert providers.stat().st_mode & 0o077 == 0
+
+
+@on_all_clusters
+def test_every_variable_in_the_kubeadm_files_is_filled_in(account):
+    for node in account.list_nodes("ControlPlane|Etcd"):
+        files = (node.root / "etc/k8s-machine").glob("*.yaml")
+        documents = [list(yaml.safe_load_all(path.read_text())) for path in files]
+        assert node.address in str(documents)
+        assert "${" not in str(documents)
+
+
+@on_one_cluster_by_default
+def test_a_second_start_leaves_a_configured_node_running(account):
+    for node in (get_api_node(account), list_etcd_nodes(account)[0]):
+        list_containers = "crictl ps --name 'etcd|kube-apiserver'"
+        running, expiry_dates = sorted(node.run(list_containers).split()), read_expiry_dates(node)
+        node.run("systemctl start k8s-machine.service")
+        assert sorted(node.run(list_containers).split()) == running != []
+        assert read_expiry_dates(node) == expiry_dates
+
+
 @on_one_cluster_by_default
 def test_etcd_has_the_minor_version_that_kubeadm_installs(account):
     node = list_etcd_nodes(account)[0]
