@@ -11,7 +11,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import Environment
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
-from advisor.plan.node_pools import apply_launched_counts
+from advisor.plan.node_pools import apply_launched_counts, list_node_pools
 from advisor.plan.required_sizes import (
     add_placeholder_pods,
     compute_required_sizes,
@@ -85,9 +85,11 @@ def _choose_smallest_sizes(
     """Return the node groups that follow the workload, each with the fewest nodes it may have.
 
     Tainted, accelerated and empty groups, and fixed-size groups beside a scaling one, serve a
-    purpose that the workload totals do not show.
+    purpose that the workload totals do not show. So does a system group beside a NodePool.
     """
     general = [pool for pool in capacity.open_pools if not pool.accelerated and pool.most]
+    node_pools = {pool.name for pool in list_node_pools(design)}
+    general = [pool for pool in general if pool.name in node_pools] or general
     general = [pool for pool in general if pool.desired] or general
     general = [pool for pool in general if pool.maximum > pool.minimum] or general
     production = design.goals.environment == Environment.PRODUCTION

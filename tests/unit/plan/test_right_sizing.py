@@ -58,3 +58,12 @@ def test_nothing_changes_if_no_number_of_nodes_fits():
 def test_a_resized_design_fits_its_workload(design):
     if compute_resize_changes(design, bundled()):
         assert not compute_size_increases(resize_node_groups(design, bundled()), bundled())
+
+
+@pytest.mark.parametrize("vcpus", [5, 14, 80])
+def test_the_node_pool_takes_the_workload_even_if_the_system_group_can_scale(vcpus):
+    changes = {"workload.cpu_requests_vcpus": vcpus}
+    _, beside_fixed_group = resize(changes, "spot-saver")
+    system, workers = resize(changes | {"nodes.pools[0].max": 6}, "spot-saver")
+    assert system == (3, 3, 6)
+    assert workers[:2] == beside_fixed_group[:2]
