@@ -156,7 +156,7 @@ def capture_screenshot(picture: ScreenshotSpec, target: Path) -> None:
 def write_diagram(target: Path) -> None:
     """Write the architecture diagram of a preset to ``target``."""
     cluster = api.load("ha-kops", context=api.Context.create(at=TODAY))
-    architecture = build_architecture(cluster.evaluation, cluster.context.catalog)
+    architecture = build_architecture(cluster.evaluation)
     target.write_text(render_diagram(architecture, "svg"), encoding="utf-8")
 
 

@@ -49,10 +49,7 @@ def simulate_failure(
     cluster: Cluster, parts: Sequence[str], incident: str | None = None
 ) -> FailureResult:
     """Fail ``parts``, such as ``zone:a``, and whatever a published ``incident`` affected."""
-    context = cluster.context
-    impact = whatif.simulate_failure(
-        cluster.design_evaluation, context.catalog, context.parameters, parts, incident
-    )
+    impact = whatif.simulate_failure(cluster.design_evaluation, parts, incident)
     return FailureResult(cluster, impact)
 
 

@@ -54,7 +54,7 @@ def diagram(
     output_format = output_format or _get_format_from_extension(output)
     cluster = common.load(design)
     failure = simulate_failure(cluster, fail).impact if fail else None
-    architecture = build_architecture(cluster.design_evaluation, cluster.context.catalog, failure)
+    architecture = build_architecture(cluster.design_evaluation, failure)
     write_text(render_diagram(architecture, output_format), output)
 
 

@@ -6,11 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
-from advisor.availability import MINUTES_PER_YEAR, Parameters
-from advisor.catalog import Catalog
+from advisor.availability import MINUTES_PER_YEAR
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.scenarios import Impact, Outcome, ScenarioId, ScenarioResult, evaluate_scenarios
+from advisor.scenarios import Impact, Outcome, ScenarioId, ScenarioResult
 from advisor.scenarios.assessment import Assessment, assess_failure
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.outcomes import ServiceHealth, choose_leading_impact
@@ -123,19 +122,14 @@ class FailureSimulation:
 
 
 def simulate_failure(
-    evaluation: Evaluation,
-    catalog: Catalog,
-    parameters: Parameters,
-    fail: Sequence[str],
-    incident: str | None = None,
+    evaluation: Evaluation, fail: Sequence[str], incident: str | None = None
 ) -> FailureSimulation:
     """Simulate the failure of the components in ``fail`` and those of ``incident``.
 
     Raises:
         AdvisorError: A component or incident is unknown, or no failure is specified.
     """
-    design = evaluation.design
-    cluster = evaluate_scenarios(design, catalog, parameters).cluster
+    design, cluster = evaluation.design, evaluation.scenarios.cluster
     known = get_incident(incident) if incident else None
     words = [*fail, *(list_incident_failures(known, design) if known else ())]
     if not words:

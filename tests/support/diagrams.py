@@ -7,7 +7,6 @@ from functools import cache
 from typing import Any
 
 from advisor import presets
-from advisor.availability import Parameters
 from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.model import paths
@@ -143,5 +142,5 @@ def get_evaluation(name: str) -> Evaluation:
 
 def get_architecture(name: str, *fail: str) -> Architecture:
     evaluation = get_evaluation(name)
-    failure = simulate_failure(evaluation, bundled(), Parameters.bundled(), fail) if fail else None
-    return build_architecture(evaluation, bundled(), failure)
+    failure = simulate_failure(evaluation, fail) if fail else None
+    return build_architecture(evaluation, failure)

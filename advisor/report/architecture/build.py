@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
 from advisor.plan import has_known_instances
 from advisor.report.architecture.describe import describe_architecture
@@ -15,13 +14,12 @@ from advisor.report.import_report import format_assumed_values
 from advisor.report.scenarios import describe_result
 from advisor.report.totals import describe_total, format_monthly_total, format_total
 from advisor.scenarios import ScenarioId
-from advisor.topology import failure_graph
+from advisor.topology.build import build_graph
 from advisor.whatif import FailureSimulation
 
 
 def build_architecture(
     evaluation: Evaluation,
-    catalog: Catalog,
     failure: FailureSimulation | None = None,
     *,
     max_node_groups: int | None = None,
@@ -36,7 +34,7 @@ def build_architecture(
         return mark_failure(architecture, failure)
     if not has_known_instances(evaluation.design):
         return architecture
-    return mark_single_points_of_failure(architecture, failure_graph(evaluation.design, catalog))
+    return mark_single_points_of_failure(architecture, build_graph(evaluation.scenarios.cluster))
 
 
 def _summarize_evaluation(evaluation: Evaluation) -> str:

@@ -74,7 +74,7 @@ def build_zone_failures(evaluation: Evaluation, context: RecordContext) -> Itera
     """Describe an AZ failure once for each group of AZs with the same outcome, worst first."""
     alike: dict[tuple[bool, ...], tuple[list[str], FailureSimulation]] = {}
     for zone in deduplicate(evaluation.design.placement.zones):
-        found = simulate_failure(evaluation, context.catalog, context.parameters, [f"zone:{zone}"])
+        found = simulate_failure(evaluation, [f"zone:{zone}"])
         alike.setdefault(tuple(state.works for state in found.states), ([], found))[0].append(zone)
     for outcome in sorted(alike, key=sum):
         (zone, *others), found = alike[outcome]

@@ -69,7 +69,7 @@ def _iter_main_sections(
     evaluation: Evaluation, context: RecordContext, session: Session, against: Evaluation | None
 ) -> Iterator[tuple[str, Iterable[Block], int]]:
     """Yield each section's title, its blocks and the printed lines that its tables may fill."""
-    architecture = build_architecture(evaluation, context.catalog, max_node_groups=_MAX_NODE_GROUPS)
+    architecture = build_architecture(evaluation, max_node_groups=_MAX_NODE_GROUPS)
     yield "Summary", build_summary(evaluation, architecture, session.list_departures()), 0
     yield "Architecture", [DiagramBlock(architecture)], 0
     yield "Findings", build_findings(evaluation, session, context.rules), 50

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.availability import Parameters, describe_minutes
+from advisor.availability import describe_minutes
 from advisor.errors import AdvisorError
 from advisor.report.architecture import build_architecture
 from advisor.report.text import capitalize_first
@@ -70,9 +70,8 @@ class FailureSimulation:
         from advisor.whatif import find_mitigations, simulate_failure
 
         catalog = self._opening.catalog
-        parameters = self._opening.parameters or Parameters.bundled()
         try:
-            found = simulate_failure(evaluation, catalog, parameters, lost)
+            found = simulate_failure(evaluation, lost)
         except AdvisorError:  # an edit removed the failed component
             self._lost.clear()
             return FailureImpactDisplay()
@@ -86,5 +85,5 @@ class FailureSimulation:
             ),
             states=tuple((state.label, state.impact.outcome, state.said) for state in found.states),
             help=format_mitigation(helping[0]) if helping else "",
-            architecture=replace(build_architecture(evaluation, catalog, found), outcomes=()),
+            architecture=replace(build_architecture(evaluation, found), outcomes=()),
         )

@@ -9,7 +9,6 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 
-from advisor.catalog import bundled
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import (
     Architecture,
@@ -68,7 +67,7 @@ def test_displayed_costs_add_up_to_the_estimate(name):
 
 def test_merged_node_groups_keep_their_nodes_and_cost():
     evaluation = get_evaluation("thirty-node-groups")
-    merged = build_architecture(evaluation, bundled(), max_node_groups=5)
+    merged = build_architecture(evaluation, max_node_groups=5)
     groups = [part for part in merged.parts if part.node_groups]
     assert [part.title for part in groups[3:]] == ["team-3-batch", "26 more node groups"]
     assert sum(member.count for part in groups for member in part.members) == 90
