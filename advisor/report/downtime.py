@@ -81,16 +81,15 @@ def format_api_downtime(availability: Availability) -> str:
     return f"{API_LABEL}: {format_with_percent(availability.api.estimate.base)}"
 
 
-def format_change(minutes: float, subject: str = "downtime") -> str:
+def format_change(minutes: float, subject: str) -> str:
     """Word a difference (after minus before): `0.8 min/yr more downtime`.
 
-    The result has no sign, because `+0.8` next to an availability label reads as a gain. Pass
-    `subject=""` for a table cell whose column heading names the subject.
+    The result has no sign, because `+0.8` next to an availability label reads as a gain.
     """
     if abs(minutes) < SMALLEST_SHOWN:
-        return f"no change in {subject}" if subject else "no change"
+        return f"no change in {subject}"
     direction = "more" if minutes > 0 else "less"
-    return f"{format_downtime(abs(minutes))} {direction} {subject}".rstrip()
+    return f"{format_downtime(abs(minutes))} {direction} {subject}"
 
 
 def list_changes(before: Availability, after: Availability) -> list[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from advisor import decisions
 from advisor.evaluate import Evaluation
@@ -16,9 +16,6 @@ from advisor.report.architecture.connections import build_clients, build_connect
 from advisor.report.architecture.grouping import group_resources
 from advisor.report.architecture.model import Architecture, Part, Zone
 from advisor.report.architecture.network_parts import mark_if_assumed
-
-if TYPE_CHECKING:
-    pass
 
 _SOFTWARE_FIELDS: Final = ("network.cni", "load_balancing.ingress", "autoscaling.engine")
 

@@ -148,10 +148,5 @@ def format_dollars(amount: Decimal) -> str:
     return f"{sign}${size.quantize(Decimal(1), ROUND_HALF_UP):,}"
 
 
-def choose_change_style(change: float | Decimal) -> Style:
-    """Return the style for a change in a figure for which lower is better."""
-    return Style.BAD if change > 0 else Style.GOOD if change < 0 else Style.PLAIN
-
-
 def _as_cell(cell: str | Cell) -> Cell:
     return cell if isinstance(cell, Cell) else Cell(cell)
