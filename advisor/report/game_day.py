@@ -18,6 +18,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import ApplicationVolume
 from advisor.report.summary.markdown import escape_text
 from advisor.scenarios import Outcome
+from advisor.scenarios.outcomes import CAPACITY
 from advisor.topology import ClusterComponent
 from advisor.whatif import FailureSimulation
 
@@ -177,7 +178,7 @@ def _build_drain_steps(
         "any other node is cordoned.",
         (f"kubectl uncordon {nodes}",),
     )
-    room = next(escape_text(state.said) for state in found.states if state.name == "Room")
+    room = next(escape_text(state.said) for state in found.states if state.name == CAPACITY)
     see = [
         "Pods start on other nodes and become Ready within a minute. Users see no errors.",
         f"Predicted capacity: {room}",

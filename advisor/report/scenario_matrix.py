@@ -65,7 +65,7 @@ def describe_scenario_changes(before: Evaluation, after: Evaluation) -> str:
     """Return ``worse: EC2 launch outage; better: AZ degraded``, or ``same``."""
     required = list_required_scenarios(before.design)
     worse = list_regressions(before.scenarios, after.scenarios)
-    better = [c for c in list_differences(before.scenarios, after.scenarios) if not c.worse]
+    better = [c for c in list_differences(before.scenarios, after.scenarios) if c.better]
     parts = [
         f"{label}: "
         + ", ".join(

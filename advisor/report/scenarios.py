@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from advisor.model.text import printable
-from advisor.report.text import capitalize_first, join_words
+from advisor.report.text import capitalize_first, join_words, lowercase_first
 from advisor.scenarios import (
     Impact,
     Outcome,
@@ -52,7 +52,7 @@ def describe_result(result: ScenarioResult) -> str:
     """Describe the worse impact, and say so if it concerns only the API."""
     text = describe_impact(result.impact)
     api_only = result.api.outcome.rank > result.workloads.outcome.rank
-    return f"API {text[0].lower()}{text[1:]}" if api_only else text
+    return f"API {lowercase_first(text)}" if api_only else text
 
 
 def describe_change(change: ScenarioChange) -> str:

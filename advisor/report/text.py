@@ -167,6 +167,11 @@ def capitalize_first(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
+def lowercase_first(text: str) -> str:
+    """Lowercase the first letter and leave the rest unchanged."""
+    return text[:1].lower() + text[1:]
+
+
 def _align_row(row: Sequence[str], widths: Sequence[int], right: Sequence[int], gap: str) -> str:
     cells = [
         cell.rjust(width) if i in right else cell.ljust(width)

@@ -15,6 +15,7 @@ from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.scenarios import describe_impact, name_failure
 from advisor.report.summary.screen import Cell, Style, format_dollars
 from advisor.report.summary.trade_offs import describe_cost_and_scenario_change, describe_outcome
+from advisor.report.text import lowercase_first
 from advisor.report.totals import format_monthly_total, format_total
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
@@ -180,4 +181,4 @@ def build_scenario_row(results: Sequence[ScenarioResult], *, is_required: bool) 
 
 def _describe_causes(result: ScenarioResult) -> str:
     impacts = {"Workloads": describe_impact(result.workloads), "API": describe_impact(result.api)}
-    return " ".join(f"{name} {text[0].lower()}{text[1:]}." for name, text in impacts.items())
+    return " ".join(f"{name} {lowercase_first(text)}." for name, text in impacts.items())

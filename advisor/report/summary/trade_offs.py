@@ -110,7 +110,7 @@ def describe_cost_and_scenario_change(before: Evaluation, after: Evaluation) -> 
     known = [change for change in changes if _is_known(change)]
     groups = {
         "does worse": [change for change in known if change.worse],
-        "does better": [change for change in known if not change.worse],
+        "does better": [change for change in known if change.better],
         "may differ": [change for change in changes if not _is_known(change)],
     }
     clauses = [f"{verb} in {_name_scenarios(group)}" for verb, group in groups.items() if group]

@@ -20,7 +20,7 @@ from advisor.report.scenarios import (
     format_duration,
 )
 from advisor.report.summary.screen import Cell, Row, Screen, Style, format_dollars, join_blocks
-from advisor.report.text import format_count
+from advisor.report.text import format_count, lowercase_first
 from advisor.report.whatif import format_mitigation
 from advisor.scenarios import Outcome, Scenario, ScenarioResult, ScenarioResults
 from advisor.scenarios.definitions import get_launch_outage_rate
@@ -61,7 +61,7 @@ def summarize_failure(result: FailureResult, screen: Screen) -> str:
     return join_blocks(
         screen.wrap(_describe_headline(impact, printable(cluster.name)), Style.BOLD)
         + screen.wrap_each(
-            f"{subject} {_lower_first(describe_impact(each))}."
+            f"{subject} {lowercase_first(describe_impact(each))}."
             for subject, each in verdicts
             if each.outcome is not Outcome.UNAFFECTED or each.failover_seconds
         )
@@ -154,7 +154,7 @@ def _describe_briefly(result: ScenarioResult) -> str:
         return "Unaffected" + (f" ({format_duration(seconds)} failover)" if seconds else "")
     text = describe_result(result)
     if Outcome.UNAFFECTED.rank < result.protectable.outcome.rank < result.workloads.outcome.rank:
-        text += f"; others {_lower_first(describe_impact(result.protectable))}"
+        text += f"; others {lowercase_first(describe_impact(result.protectable))}"
     if result.api.outcome.rank > result.workloads.outcome.rank:
         other, outcome = "workloads", result.workloads.outcome
     else:
@@ -199,7 +199,3 @@ def _format_fix(
 def _suggest_input(field: str) -> str:
     is_workload_size = field.startswith("workload.") and "[]" not in field
     return "add --load MANIFESTS" if is_workload_size else "set the field in a design"
-
-
-def _lower_first(text: str) -> str:
-    return text[:1].lower() + text[1:]
