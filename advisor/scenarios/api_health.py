@@ -24,9 +24,7 @@ def check_api(cluster: RunningCluster, failure: Failure) -> ServiceHealth:
 
 def _check_members(cluster: RunningCluster, failure: Failure) -> ServiceHealth:
     plane, names, zones = cluster.control_plane, failure.names, failure.zones
-    everything = REGION in names or (
-        SPOT in names and bool(plane.api_servers) and cluster.design.control_plane.spot
-    )
+    everything = REGION in names or (SPOT in names and cluster.has_spot_control_plane)
     servers = [s for s in plane.api_servers if s.zone not in zones and s.name not in names]
     members = sum(
         member.zone not in zones and member.host not in names and member.volume not in names

@@ -167,7 +167,7 @@ def _check_image_pulls(
     hosts_down = application.registries
     if REGISTRIES not in situation.failure.names:
         if application.name == CLUSTER_DNS:
-            if design.control_plane.managed or design.security.image_mirror:
+            if situation.cluster.has_system_images_in_ecr:
                 return None
         elif not hosts_down:
             return report_unknown("workload.applications[].registries")

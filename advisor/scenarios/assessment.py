@@ -123,8 +123,7 @@ def _can_shift_away(cluster: RunningCluster, failure: Failure) -> bool:
 
 def _lacks_system_images(cluster: RunningCluster, failure: Failure) -> bool:
     """Return whether a new node cannot pull the CNI and other DaemonSets. EKS has them in ECR."""
-    design = cluster.design
-    in_ecr = design.control_plane.managed or design.security.image_mirror
+    in_ecr = cluster.has_system_images_in_ecr
     return REGISTRIES in failure.names or (PUBLIC_REGISTRIES in failure.names and not in_ecr)
 
 

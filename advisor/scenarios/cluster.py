@@ -144,6 +144,16 @@ class RunningCluster:
                 return self.timings.provision_cluster_autoscaler_seconds
         return self.timings.provision_karpenter_seconds
 
+    @property
+    def has_spot_control_plane(self) -> bool:
+        """Whether self-managed API servers run on Spot Instances."""
+        return bool(self.control_plane.api_servers) and self.design.control_plane.spot
+
+    @property
+    def has_system_images_in_ecr(self) -> bool:
+        """Whether the CNI, CoreDNS and other system pods need no registry outside AWS."""
+        return bool(self.design.control_plane.managed or self.design.security.image_mirror)
+
     def find_unknown(self, *fields: str) -> str:
         """Return the first of ``fields`` that holds an import's placeholder, or ""."""
         assumed = self.design.origin.assumed

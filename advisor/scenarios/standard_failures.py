@@ -43,7 +43,7 @@ def list_standard_failures(scenario: ScenarioId, cluster: RunningCluster) -> lis
             zones = (zone for zone in _list_distinct_zones(cluster) if zone in used)
             return [Component(f"balancer-node:{zone}", zone) for zone in zones]
     has_spot = any(group.uses_spot for group in cluster.workers.groups)
-    if scenario == ScenarioId.SPOT and not (has_spot or _has_spot_control_plane(cluster)):
+    if scenario == ScenarioId.SPOT and not (has_spot or cluster.has_spot_control_plane):
         return []
     return [Component(_SERVICES[scenario], "")]
 
@@ -73,10 +73,6 @@ def explain_absence(scenario: ScenarioId, cluster: RunningCluster) -> Impact:
             field = cluster.workers.unknown_nodes or next(iter(unknown), "")
             cause = "the design uses no Spot Instances"
     return report_unknown(field) if field else Impact(Outcome.UNAFFECTED, cause)
-
-
-def _has_spot_control_plane(cluster: RunningCluster) -> bool:
-    return bool(cluster.control_plane.api_servers) and cluster.design.control_plane.spot
 
 
 def _list_first_nodes(cluster: RunningCluster) -> list[Component]:

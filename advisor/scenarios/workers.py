@@ -107,8 +107,9 @@ class Workers:
         if not isinstance(self.settled, SettledCluster):
             return None
         peak = settle_cluster(self._design, self._catalog, peak=True)
-        fits = isinstance(peak, SettledCluster) and peak.sizes == self.settled.sizes
-        return peak if fits and isinstance(peak, SettledCluster) else None
+        if isinstance(peak, SettledCluster) and peak.sizes == self.settled.sizes:
+            return peak
+        return None
 
     @cached_property
     def groups(self) -> tuple[RunningGroup, ...]:
@@ -144,7 +145,7 @@ class Workers:
 
     def compute_served_share(self, counts: Sequence[int], *, zone_lost: bool) -> float:
         """Return the share of peak demand that ``counts`` nodes of each group can hold."""
-        demands = self._demands_without_a_zone if zone_lost else self._demands
+        demands = self.list_demands(zone_lost=zone_lost)
         shares = (sum(map(mul, counts, demand.per_node)) / demand.amount for demand in demands)
         return min(shares, default=inf)
 
