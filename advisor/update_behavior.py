@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from enum import StrEnum
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog.kops_settings import find_missing_kops_setting
 from advisor.model import paths
@@ -59,7 +59,29 @@ class UpdateBehavior(StrEnum):
     IN_PLACE = "in place"
     ROLLS = "rolls the machines"
     NEW_GROUP = "needs a new group of machines beside the old one"
+    UNKNOWN = "unknown"
+    MANUAL = "manual"
+    """The cluster can take the change, but no command of the tool makes it."""
     NEW_CLUSTER = "needs a new cluster"
+
+    @property
+    def replaces_nodes(self) -> bool:
+        """Whether applying the change is known to terminate running instances."""
+        return self in (UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP, UpdateBehavior.NEW_CLUSTER)
+
+    @property
+    def is_never_applied(self) -> bool:
+        """Whether the running cluster is known to stay as it is after the tool's commands."""
+        return self in (UpdateBehavior.MANUAL, UpdateBehavior.NEW_CLUSTER)
+
+
+class FieldUpdate(NamedTuple):
+    """How one changed field reaches a running cluster."""
+
+    path: str
+    behavior: UpdateBehavior
+    instruction: str = ""
+    """What the change takes if the tool never applies it, in full sentences."""
 
 
 def get_update_behavior(before: Design, after: Design, path: str) -> UpdateBehavior:

@@ -15,7 +15,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import Cni, PoolKind
-from advisor.update_behavior import UpdateBehavior, get_update_behavior
+from advisor.update_behavior import FieldUpdate, UpdateBehavior, get_update_behavior
 
 _NOT_DEPLOYED: Final = frozenset({"origin", "workload", "goals", "assumptions", "nodes.pools"})
 """These describe a cluster and configure nothing. Node groups are compared separately."""
@@ -72,6 +72,29 @@ class Transition:
         """The node groups of ``before`` that change or whose nodes are replaced."""
         changes = (self._compare_groups(old, new) for old, new in self._pair_groups())
         return tuple(group for group in changes if group.fields or group.replaces_nodes)
+
+    @cached_property
+    def updates(self) -> tuple[FieldUpdate, ...]:
+        """How each changed field is applied, without the fields that deploy nothing."""
+        paths = set(self.fields)
+        for group in self.groups:
+            paths.update(f"nodes.pools[{group.name}].{name}" for name in group.fields)
+        before, after = self.before, self.after
+        return tuple(
+            FieldUpdate(path, get_update_behavior(before, after, path)) for path in sorted(paths)
+        )
+
+    @property
+    def unapplied(self) -> tuple[FieldUpdate, ...]:
+        """The ``updates`` that the tool never makes to a running cluster."""
+        return tuple(update for update in self.updates if update.behavior.is_never_applied)
+
+    @property
+    def replaces_nodes(self) -> bool:
+        """Whether any worker, control plane or etcd instance is replaced."""
+        return any(group.replaces_nodes for group in self.groups) or any(
+            update.behavior.replaces_nodes for update in self.updates
+        )
 
     @cached_property
     def behavior(self) -> UpdateBehavior:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.changes import EditFacts
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic, ImportedField, ImportResult, Place
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -279,6 +280,12 @@ class Format:
         return compute_three_way_edits(
             list(parsed.documents), change.exported_before, change.exported_after
         )
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        """Return the commands that apply an edit to a running cluster. The default has none."""
+        from advisor.formats.editing.rollout import Rollout
+
+        return Rollout()
 
     def split_export(self, changed: Export, before: Export) -> Export:
         """Split a merged file into the separate files that the tool needs."""

@@ -13,7 +13,9 @@ from functools import cached_property
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.finding_fix import select_rollout_losses
-from advisor.changes import EditFacts, Loss, list_losses, merge_edit_facts
+from advisor.changes import EditFacts, Loss, merge_edit_facts
+from advisor.changes.guards import build_transition, run_guards
+from advisor.changes.transition import Transition
 from advisor.errors import NotFoundError
 from advisor.formats.base import FieldEdit
 from advisor.formats.editing.node_group_replacement import (
@@ -78,13 +80,18 @@ class VerifiedEdit:
         return merge_edit_facts((self.before.facts, *own))
 
     @cached_property
+    def transition(self) -> Transition:
+        """What differs in the edited files, and how that reaches a running cluster."""
+        before, after = self.before, self.after
+        running = before.imported is not None
+        return build_transition(
+            before.design, after.design, before.catalog, self.facts, running=running
+        )
+
+    @cached_property
     def losses(self) -> tuple[Loss, ...]:
         """What the guards find on the way to the edited files, most serious first."""
-        before, after = self.before, self.after
-        if before is after:
-            return ()
-        running = before.imported is not None
-        return list_losses(before.design, after.design, before.catalog, self.facts, running=running)
+        return () if self.before is self.after else run_guards(self.transition)
 
     @property
     def rollout_losses(self) -> tuple[Loss, ...]:

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits
 from advisor.actions.editing.shared_edits import SharedEdit
-from advisor.actions.fix.eksctl_commands import Rollout
 from advisor.actions.loading.load import Cluster
 from advisor.actions.repair import (
     RepairOutcome,
@@ -18,6 +17,7 @@ from advisor.errors import (
 )
 from advisor.formats.base import FieldEdit
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
+from advisor.formats.editing.rollout import Rollout
 from advisor.formats.import_result import FileFinding, ImportResult
 from advisor.formats.writing import ExportFile
 from advisor.model.gaps import Gap

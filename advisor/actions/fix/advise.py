@@ -9,11 +9,11 @@ from pathlib import Path
 from advisor.actions.editing.cluster_files import ClusterFiles, encode_text
 from advisor.actions.editing.file_edits import list_file_edits, save_file_edits
 from advisor.actions.editing.rewrite import open_original_file
+from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.actions.finding_fix import find_fix
 from advisor.actions.fix.advice_result import AdviceResult
-from advisor.actions.fix.eksctl_commands import plan_eksctl_rollout
 from advisor.actions.fix.misspelled_keys import correct_misspelled_keys
 from advisor.actions.fix.verified_fixes import VerifiedFixes, write_minimal_fixes
 from advisor.actions.loading.load import Cluster, add_manifests, read_cluster
@@ -200,7 +200,7 @@ def advise_edit(cluster: Cluster, edit: VerifiedEdit, intended: Design) -> Advic
             cluster.design, context.evaluate(intended), context.rules
         )
         risks = list_edit_risks(result.imported.source, old, new)
-        rollout = plan_eksctl_rollout(edit, result.edits[0].file.name)
+        rollout = plan_rollout(edit, result.edits[0].file.name)
         return replace(result, transition_findings=transition.fired, risks=risks, rollout=rollout)
     shared_edits = tuple(verify_shared_edits(edit.before, result.files))
     breaks_others = any(_is_error(f) for shared in shared_edits for f in shared.added_findings)
@@ -343,7 +343,7 @@ def _add_rollout_notes(result: AdviceResult, fixes: VerifiedFixes) -> AdviceResu
         extra_files=before.original_file.list_additional_files(after.design),
         lost_settings=lost_settings,
         risks=list_edit_risks(source, old, new),
-        rollout=plan_eksctl_rollout(fixes.edit, result.edits[0].file.name),
+        rollout=plan_rollout(fixes.edit, result.edits[0].file.name),
     )
 
 

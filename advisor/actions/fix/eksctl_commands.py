@@ -9,10 +9,11 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.changes import LossKind
+from advisor.formats.editing.rollout import Rollout
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.import_result import ImportResult
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
@@ -32,17 +33,6 @@ _SUSPENDED: Final = "asgSuspendProcesses"
 _EKS_API_FIELDS: Final = ("labels", "taints", "updateConfig", "nodeRepairConfig")
 _LOGGING: Final = ("cloudWatch", "clusterLogging")
 _OPEN_TO_ALL: Final = ("0.0.0.0/0",)
-
-
-class Rollout(NamedTuple):
-    """How an edit reaches the running cluster."""
-
-    commands: tuple[str, ...] = ()
-    """Shell commands, in the order in which to run them."""
-    obstacle: str = ""
-    """Why there are no commands, if the edit needs some."""
-    groups_with_data: tuple[str, ...] = ()
-    """The replaced node groups that have local disks, and so get no delete command."""
 
 
 def plan_eksctl_rollout(edit: VerifiedEdit, file: str) -> Rollout:

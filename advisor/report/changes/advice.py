@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Any, Final
 from advisor.actions.check.cluster import check
 from advisor.actions.editing.shared_edits import SharedEdit
 from advisor.actions.fix.advice_result import AdviceResult
-from advisor.actions.fix.eksctl_commands import Rollout
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.actions.fix.migrate import MigrationResult
 from advisor.decisions.field_titles import generalize_path
 from advisor.formats.base import FieldEdit
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
+from advisor.formats.editing.rollout import Rollout
 from advisor.formats.input_files import Role
 from advisor.formats.registry import get_reader
 from advisor.model import paths

@@ -26,6 +26,8 @@ _ROLLOUT_LABELS: Final = {
     UpdateBehavior.IN_PLACE: "updates in place",
     UpdateBehavior.ROLLS: "replaces instances in a rolling update",
     UpdateBehavior.NEW_GROUP: "requires a replacement node group",
+    UpdateBehavior.UNKNOWN: "has an unknown effect",
+    UpdateBehavior.MANUAL: "requires manual steps",
     UpdateBehavior.NEW_CLUSTER: "requires a new cluster",
 }
 _MARGIN: Final = "  "

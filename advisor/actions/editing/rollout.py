@@ -1,0 +1,23 @@
+"""Ask the planner of a cluster's tool for the commands that apply an edit."""
+
+from __future__ import annotations
+
+from advisor.actions.editing.verified_edit import VerifiedEdit
+from advisor.actions.fix.eksctl_commands import plan_eksctl_rollout
+from advisor.formats.editing.rollout import EditedFiles, Rollout
+from advisor.formats.registry import get_reader
+from advisor.model.vocabulary import Tool
+
+
+def plan_rollout(edit: VerifiedEdit, file: str = "") -> Rollout:
+    """Return how ``edit`` is applied. ``file`` is the path under which a single file is saved."""
+    imported = edit.after.imported
+    if imported is None or not edit.texts:
+        return Rollout()
+    before, after = edit.before.texts, edit.after.texts
+    if file and len(after) == 1:
+        before, after = {file: edit.before.text}, {file: edit.after.text}
+    if imported.source == Tool.EKSCTL:
+        return plan_eksctl_rollout(edit, file or next(iter(edit.texts)))
+    files = EditedFiles(edit.transition, before, after, imported, edit.replaced_groups)
+    return get_reader(imported.source).plan_rollout(files)
