@@ -1,15 +1,61 @@
-"""Shell commands that are safe to repeat, because they first look up their subject."""
+"""Compound shell commands that fail if any part fails, in bash and zsh without options."""
 
 from __future__ import annotations
 
+from typing import Final
+
 from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.shell import quote_shell_word
+
+_NOT_FOUND: Final = {
+    "aws cloudformation": "Stack with id",  # a missing SSO token "does not exist" too
+    "aws iam": "NoSuchEntity",
+    "aws": "NotFound",
+    "eksctl": "ResourceNotFoundException",
+    "helm": "release: not found",
+    "kops get instancegroup": "instancegroup not found",
+    "kops get secrets": "no secrets found",
+    "kops get sshpublickeys": "no SSH public key found",
+    "kubectl": "(NotFound)",
+}
+"""What a lookup prints for a missing subject, and not for expired credentials or a missing tool.
+
+From kops 1.37.0 (cmd/kops/get_*.go) and eksctl 0.215.0 (pkg/actions/nodegroup/get.go).
+"""
+_REPORT_FAILURE: Final = 'echo "$answer" >&2; false'
 
 
-def run_if_present(lookup: str, command: str) -> Command:
-    """Return ``command``, which is skipped if the command ``lookup`` fails."""
-    return Command(f"if {lookup} >/dev/null 2>&1; then {command}; fi")
+def run_if_present(lookup: str, command: str, *, not_found: str = "") -> Command:
+    """Return ``command``, which is skipped if ``lookup`` reports that its subject is missing.
+
+    Any other failure of ``lookup`` is an error. ``not_found`` replaces the tool's usual message.
+    ``command`` can read the output of ``lookup`` as ``$answer``.
+    """
+    return Command(
+        f"if answer=$({lookup} 2>&1); then {command}; "
+        f"elif [[ $answer != {_format_pattern(lookup, not_found)} ]]; then {_REPORT_FAILURE}; fi"
+    )
 
 
-def run_if_missing(lookup: str, command: str) -> Command:
-    """Return ``command``, which is skipped if the command ``lookup`` succeeds."""
-    return Command(f"{lookup} >/dev/null 2>&1 || {command}")
+def run_if_missing(lookup: str, command: str, *, not_found: str = "") -> Command:
+    """Return ``command``, which runs only if ``lookup`` reports that its subject is missing."""
+    return Command(
+        f"if answer=$({lookup} 2>&1); then true; "
+        f"elif [[ $answer == {_format_pattern(lookup, not_found)} ]]; then {command}; "
+        f"else {_REPORT_FAILURE}; fi"
+    )
+
+
+def undo_on_failure(command: str, undo: str) -> Command:
+    """Return ``command``. If it fails, ``undo`` runs, and the block still stops."""
+    return Command(f"{command} || {{ {undo}; false; }}")
+
+
+def pipe_on_success(source: str, command: str, variable: str = "config") -> Command:
+    """Return ``source | command``, except that ``command`` starts only if ``source`` succeeded."""
+    return Command(f"{variable}=$({source}) && printf '%s\\n' \"${variable}\" | {command}")
+
+
+def _format_pattern(lookup: str, not_found: str) -> str:
+    known = [text for start, text in _NOT_FOUND.items() if lookup.startswith(start)]
+    return f"*{quote_shell_word(not_found or known[0])}*"

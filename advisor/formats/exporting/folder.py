@@ -8,6 +8,7 @@ from typing import Final
 
 from advisor.formats.coverage import Coverage, State
 from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting.command_blocks import format_block, separate_blocks
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.network_limits import describe_network_limits
@@ -121,7 +122,7 @@ def _describe_changing(export: Export) -> Iterator[str]:
             "and adds any further commands here. They also work if you skipped an earlier export. "
             "For a new Kubernetes version, follow k8s-advisor upgrade first."
         )
-        yield from steps
+        yield from separate_blocks(steps)
 
 
 def _render_coverage(export: Export) -> str:
@@ -140,7 +141,7 @@ def _render_header_markdown(lines: Iterable[str]) -> Iterator[str]:
     """Render header lines as Markdown: commands as code blocks and details as lists."""
     for kind, group in groupby(lines, key=type):
         if kind is Command:
-            yield format_code_block(list(group), "sh")
+            yield format_code_block(format_block(group), "sh")
         elif kind is Detail:
             yield "\n".join(f"- {escape_literal(line.strip())}" for line in group)
         elif kind is Heading:

@@ -17,6 +17,7 @@ from advisor.decisions.field_titles import generalize_path
 from advisor.formats.base import FieldEdit
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
 from advisor.formats.editing.rollout import Rollout
+from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.input_files import Role
 from advisor.formats.registry import get_reader
 from advisor.model import paths
@@ -317,7 +318,7 @@ def _format_rollout(rollout: Rollout, screen: Screen) -> Iterator[str]:
         yield from screen.wrap(f"No commands are listed, because {rollout.obstacle}.")
     elif rollout.commands:
         yield "After the edit, apply it to the cluster:"
-        yield from (f"  {command}" for command in rollout.commands)
+        yield from format_block(rollout.commands, "  ")
 
 
 def migration_result_text(result: MigrationResult, screen: Screen) -> str:

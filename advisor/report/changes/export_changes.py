@@ -6,8 +6,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
 from advisor.actions.export.changes import describe_new_cluster
+from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import README
-from advisor.formats.exporting.result import Command, Detail
+from advisor.formats.exporting.result import Detail
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER
@@ -63,5 +64,4 @@ def format_apply_steps(update: FolderUpdate, screen: Screen) -> Iterator[str]:
         yield from screen.wrap(
             "To apply this to a running cluster, run these commands in the folder:", Style.BOLD
         )
-    for line in steps:
-        yield from [f"  {line}"] if isinstance(line, Command) else screen.wrap(line)
+    yield from format_steps(steps, screen.wrap)
