@@ -1,0 +1,97 @@
+"""The wait for replacement nodes, run in a shell against a kubectl that prints fixed nodes."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from collections.abc import Sequence
+
+import pytest
+
+from advisor.catalog import bundled
+from advisor.formats.exporting.node_capacity import (
+    NEEDED_NODES,
+    Successor,
+    define_capacity_functions,
+    wait_for_capacity,
+)
+
+XLARGE, MEMORY_XLARGE = "4   16069020Ki", "4   31600Mi"
+TOOLS = """
+sleep() { :; }
+seq() { echo 1 2; }
+kubectl() {
+  [ "$6" != "$FAILING" ] || return 1
+  case $6 in old) printf %s "$OLD" ;; *) printf %s "$NEW" ;; esac
+}
+"""
+
+
+@pytest.fixture(params=[name for name in ("bash", "zsh") if shutil.which(name)])
+def shell(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
+def group(instance_type: str, max_size: int = 50) -> Successor:
+    return Successor("new", max_size, [instance_type], f"echo scale {NEEDED_NODES}")
+
+
+def run(
+    shell: str,
+    old: Sequence[str],
+    successors: Sequence[Successor],
+    statuses: Sequence[str],
+    failing: str = "",
+) -> subprocess.CompletedProcess[str]:
+    commands = [
+        *define_capacity_functions("kubectl --context shop"),
+        *wait_for_capacity("old", successors, bundled(), others="others"),
+    ]
+    new = "\n".join(f"node {status} <none> 1m v1.36.0" for status in statuses)
+    variables = {"OLD": "\n".join(old), "NEW": new, "FAILING": failing, "PATH": "/usr/bin:/bin"}
+    script = TOOLS + " &&\n".join(commands)
+    return subprocess.run(
+        [shell, "-c", script], env=variables, capture_output=True, text=True, check=False
+    )
+
+
+@pytest.mark.parametrize(
+    ("old", "successors", "needed"),
+    [
+        pytest.param([XLARGE] * 12, [group("m7a.xlarge")], [12], id="same size"),
+        pytest.param([XLARGE] * 3, [group("m7a.large")], [6], id="smaller"),
+        pytest.param([XLARGE] * 3, [group("m7a.2xlarge")], [2], id="larger"),
+        pytest.param([MEMORY_XLARGE] * 3, [group("m7a.xlarge")], [6], id="less memory"),
+        pytest.param([XLARGE] * 12, [group("m7a.xlarge", 9)], [9], id="at its maximum"),
+        pytest.param([XLARGE] * 7, [group("m7a.xlarge", 4)] * 3, [3, 3, 3], id="one per AZ"),
+        pytest.param([XLARGE] * 4, [group("g5.2xlarge")], [4], id="GPUs"),
+        pytest.param([XLARGE] * 4, [group("zz9.huge")], [4], id="unknown type"),
+    ],
+)
+def test_successors_need_the_current_capacity(shell, old, successors, needed):
+    done = run(shell, old, successors, ["Ready"] * max(needed))
+    assert done.returncode == 0, done.stderr
+    assert [int(line[6:]) for line in done.stdout.splitlines() if "scale" in line] == needed
+    assert run(shell, old, successors, ["Ready"] * (max(needed) - 1)).returncode == 1
+
+
+@pytest.mark.parametrize("statuses", [[], ["NotReady"], ["Ready,SchedulingDisabled"]])
+@pytest.mark.parametrize("successors", [[group("m7a.xlarge")], []])
+def test_only_ready_and_schedulable_nodes_count(shell, statuses, successors):
+    done = run(shell, [XLARGE], successors, statuses)
+    assert done.returncode == 1
+    assert "the old node group is kept" in done.stderr
+
+
+def test_an_empty_group_needs_no_wait(shell):
+    assert run(shell, [], [group("m7a.xlarge")], [], failing="new").returncode == 0
+
+
+@pytest.mark.parametrize("failing", ["old", "new"])
+def test_a_failed_lookup_is_a_failure(shell, failing):
+    assert run(shell, [XLARGE], [group("m7a.xlarge")], ["Ready"], failing).returncode == 1
+
+
+def test_the_current_context_is_not_trusted():
+    with pytest.raises(ValueError, match="current context"):
+        define_capacity_functions("kubectl")
