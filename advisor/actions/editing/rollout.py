@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import PurePath
+
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.actions.fix.eksctl_commands import plan_eksctl_rollout
 from advisor.formats.editing.rollout import EditedFiles, Rollout
@@ -19,5 +21,9 @@ def plan_rollout(edit: VerifiedEdit, file: str = "") -> Rollout:
         before, after = {file: edit.before.text}, {file: edit.after.text}
     if imported.source == Tool.EKSCTL:
         return plan_eksctl_rollout(edit, file or next(iter(edit.texts)))
-    files = EditedFiles(edit.transition, before, after, imported, edit.replaced_groups)
+    source = edit.before.input
+    folder = source.name if source.is_folder else str(PurePath(source.name).parent)
+    files = EditedFiles(
+        edit.transition, before, after, imported, edit.replaced_groups, source.files, folder
+    )
     return get_reader(imported.source).plan_rollout(files)

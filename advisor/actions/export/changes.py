@@ -78,7 +78,11 @@ def plan_export_update(
         return ExportUpdate(export, None, ExportChanges())
     is_same_cluster = earlier is not None and not _compare_identity(earlier, export, export.design)
     unknown = None if is_first or earlier else ()
-    history = History(earlier.history if earlier and is_same_cluster else unknown)
+    history = (
+        History(earlier.history, earlier.design)
+        if earlier and is_same_cluster
+        else History(unknown)
+    )
     plan = export.plan_change(get_own_files(export), history) if export.plan_change else None
     changes = (
         _compare(earlier, export, export.design, plan, catalog) if earlier else ExportChanges()

@@ -12,6 +12,9 @@ import re
 from collections.abc import Iterable
 from typing import Any, Final, NamedTuple
 
+from advisor.model import paths
+from advisor.model.design import Design
+
 NODE_GROUP: Final = "node group"
 _SUFFIX_LENGTH: Final = 5
 _MAX_NAME_LENGTH: Final = 63
@@ -32,8 +35,11 @@ class HistoryEntry(NamedTuple):
 class History:
     """Compares the resources of one export with those of the earlier ones, and collects them."""
 
-    def __init__(self, earlier: Iterable[HistoryEntry] | None = None) -> None:
-        """``earlier`` is None for the first export of a cluster."""
+    def __init__(
+        self, earlier: Iterable[HistoryEntry] | None = None, previous: Design | None = None
+    ) -> None:
+        """``earlier`` is None for the first export. ``previous`` is the latest one's design."""
+        self.previous = previous
         self._is_first = earlier is None
         self._earlier = {(entry.kind, entry.name): entry for entry in earlier or ()}
         self._current: dict[tuple[str, str], HistoryEntry] = {}
@@ -55,6 +61,28 @@ class History:
         has_changed = not (self._is_first or is_unchanged)
         self._current[kind, name] = HistoryEntry(kind, name, digest, has_changed, True)
         return has_changed
+
+    def track_field(self, design: Design, path: str) -> bool:
+        """Like ``track``, for a field that the records of earlier releases have no entry for."""
+        if self.previous is not None:
+            digest = _compute_digest(paths.get_plain(self.previous, path))
+            entry = HistoryEntry("field", path, digest, has_changed=False, is_current=True)
+            self._earlier.setdefault(("field", path), entry)
+        return self.track("field", path, paths.get_plain(design, path))
+
+    def track_successors(self, *kinds: str) -> list[str]:
+        """Return the resources that came with an export that retired others. Record them first."""
+        latest = {key for key, each in self._earlier.items() if key[0] in kinds and each.is_current}
+        current = [key for key in self._current if key[0] in kinds]
+        retires = not latest.issubset(current)
+        successors = [
+            name
+            for kind, name in current
+            if (retires and (kind, name) not in latest) or self.was_exported("successor", name)
+        ]
+        for name in successors:
+            self.track("successor", name)
+        return successors
 
     def choose_name(self, kind: str, name: str, settings: Any, *, is_numbered: bool = False) -> str:
         """Record a resource whose ``settings`` cannot be updated, and return its name.
