@@ -130,14 +130,15 @@ def _plan_write_back(
 
 def _save_write_back(cluster: api.Cluster, write_back: WriteBack) -> int:
     from advisor.actions.export.file import save_export_write_back
+    from advisor.formats.exporting.command_blocks import format_steps
     from advisor.report.changes.write_back import describe_write_back
     from advisor.store.designs import DesignStore
     from advisor.store.files import format_path
 
     notes = list(describe_write_back(write_back))  # before the files change
     saved = save_export_write_back(cluster, write_back, DesignStore())
-    for note in notes:
-        print_status("\n".join(detect_screen(stderr=True).wrap(note, hanging="  ")))
+    if notes:
+        print_status("\n".join(format_steps(notes, detect_screen(stderr=True).wrap)) + "\n")
     for file in saved:
         print_status(f"Wrote your changes to {format_path(file.path)}. {describe_undo(file.name)}")
     if not saved:

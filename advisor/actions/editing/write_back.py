@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.design_source import DesignSource, WrittenState
+from advisor.actions.editing.edit_effects import EditEffects, find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits, list_file_edits
 from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
@@ -27,7 +28,6 @@ from advisor.formats.editing.concurrent_edits import (
     merge_concurrent_edits,
     revert_fields,
 )
-from advisor.formats.editing.risks import list_edit_risks
 from advisor.formats.exporting.folder import is_set_in_target_files
 from advisor.formats.registry import get_reader
 from advisor.formats.writing import coverage_of
@@ -39,6 +39,7 @@ from advisor.model.changes import apply_changes
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
 from advisor.model.text import printable
+from advisor.rules import Finding, Severity
 
 _NO_SETTING: Final = "the file has no setting for it"
 
@@ -106,11 +107,23 @@ class WriteBack:
                 yield UnwrittenChange(change, f"{_NO_SETTING} ({note})" if note else _NO_SETTING)
 
     @cached_property
-    def risks(self) -> tuple[str, ...]:
-        """Effects on a running cluster that neither the diff nor ``edit.losses`` show."""
-        if not get_reader(self.source.format).merges_exports:
-            return ()
-        return list_edit_risks(self.source.format, self.edit.before.text, self.edit.after.text)
+    def effects(self) -> EditEffects:
+        """What the edits do to the running cluster, and the commands that apply them."""
+        if not self.edits:
+            return EditEffects()
+        effects = find_edit_effects(self.edit, self.edits[0].file.name)
+        return effects._replace(added_findings=self._list_added_problems())
+
+    def _list_added_problems(self) -> tuple[Finding, ...]:
+        """Answers that no file holds, such as the environment, decide which rules apply."""
+        edit, after = self.edit, self.read_with_answers()
+        added = list(edit.added_findings)
+        if after.design != edit.after.design:
+            design = merge_designs(edit.after.design, edit.before.design, after.design)
+            answered = VerifiedEdit(replace(edit.before, design=design), after)
+            rules = {finding.rule for finding in added}
+            added += (finding for finding in answered.added_findings if finding.rule not in rules)
+        return tuple(finding for finding in added if finding.severity is not Severity.ADVICE)
 
     @cached_property
     def shared_edits(self) -> tuple[SharedEdit, ...]:

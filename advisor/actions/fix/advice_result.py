@@ -12,6 +12,7 @@ from advisor.actions.repair import (
     RepairOutcome,
 )
 from advisor.changes import Loss
+from advisor.changes.transition import Transition
 from advisor.errors import (
     AdvisorError,
 )
@@ -66,7 +67,9 @@ class AdviceResult:
     remaining: tuple[Finding, ...] = ()
     """The findings that ``check`` reports after the edits."""
     rollout: Rollout = field(default_factory=Rollout)
-    """The commands that apply the edits, for a tool that cannot apply a whole file."""
+    """The commands that apply the edits."""
+    transition: Transition | None = field(default=None, repr=False)
+    """How each edited field reaches a running cluster."""
 
     @property
     def gaps(self) -> tuple[Gap, ...]:

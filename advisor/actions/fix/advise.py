@@ -7,9 +7,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from advisor.actions.editing.cluster_files import ClusterFiles, encode_text
+from advisor.actions.editing.edit_effects import find_edit_effects
 from advisor.actions.editing.file_edits import list_file_edits, save_file_edits
 from advisor.actions.editing.rewrite import open_original_file
-from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.actions.finding_fix import find_fix
@@ -31,7 +31,6 @@ from advisor.errors import (
     AdvisorError,
 )
 from advisor.evaluate import Evaluation, check_design_transition
-from advisor.formats.editing.risks import list_edit_risks
 from advisor.formats.import_result import FileFinding, ImportResult
 from advisor.formats.importer import import_file
 from advisor.formats.registry import get_reader
@@ -120,6 +119,7 @@ def propose_edits(
         losses=fixes.edit.rollout_losses,
         remaining=remaining,
     )
+    result = _add_effects(result, fixes.edit)
     if _merges_exports(original):
         return _add_rollout_notes(result, fixes)
     shared_edits = tuple(verify_shared_edits(edit.before, result.files))
@@ -193,15 +193,13 @@ def advise_edit(cluster: Cluster, edit: VerifiedEdit, intended: Design) -> Advic
     )
     if not result.edits:
         return result
+    result = _add_effects(result, edit)
     if _merges_exports(edit.before):
-        old, new = edit.before.text, edit.after.text
         context = cluster.context
         transition = check_design_transition(
             cluster.design, context.evaluate(intended), context.rules
         )
-        risks = list_edit_risks(result.imported.source, old, new)
-        rollout = plan_rollout(edit, result.edits[0].file.name)
-        return replace(result, transition_findings=transition.fired, risks=risks, rollout=rollout)
+        return replace(result, transition_findings=transition.fired)
     shared_edits = tuple(verify_shared_edits(edit.before, result.files))
     breaks_others = any(_is_error(f) for shared in shared_edits for f in shared.added_findings)
     return replace(result, complete=not breaks_others, shared_edits=shared_edits)
@@ -324,6 +322,15 @@ def _list_remaining_file_findings(
     )
 
 
+def _add_effects(result: AdviceResult, edit: VerifiedEdit) -> AdviceResult:
+    if not result.edits:
+        return result
+    effects = find_edit_effects(edit, result.edits[0].file.name)
+    return replace(
+        result, transition=effects.transition, risks=effects.risks, rollout=effects.rollout
+    )
+
+
 def _add_rollout_notes(result: AdviceResult, fixes: VerifiedFixes) -> AdviceResult:
     """Add what applying the edited YAML files to a running cluster involves."""
     complete = result.complete and result.edit_error is None
@@ -342,8 +349,6 @@ def _add_rollout_notes(result: AdviceResult, fixes: VerifiedFixes) -> AdviceResu
         ).fired,
         extra_files=before.original_file.list_additional_files(after.design),
         lost_settings=lost_settings,
-        risks=list_edit_risks(source, old, new),
-        rollout=plan_rollout(fixes.edit, result.edits[0].file.name),
     )
 
 

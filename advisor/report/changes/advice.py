@@ -9,21 +9,19 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.actions.check.cluster import check
+from advisor.actions.editing.edit_effects import EditEffects
 from advisor.actions.editing.shared_edits import SharedEdit
 from advisor.actions.fix.advice_result import AdviceResult
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.actions.fix.migrate import MigrationResult
 from advisor.decisions.field_titles import generalize_path
 from advisor.formats.base import FieldEdit
-from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
-from advisor.formats.editing.rollout import Rollout
-from advisor.formats.exporting.command_blocks import format_block
+from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.input_files import Role
 from advisor.formats.registry import get_reader
 from advisor.model import paths
 from advisor.model.text import printable
-from advisor.report.export import format_edit_risks
-from advisor.report.layout.lists import format_list
+from advisor.report.changes.edit_effects import describe_edit_effects
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
 from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.wording.fields import name_setting
@@ -148,9 +146,7 @@ def _add_title(title: str, lines: list[str], screen: Screen) -> list[str]:
 
 
 def format_side_effects(advice: AdviceResult, screen: Screen) -> Iterator[list[str]]:
-    """Yield the findings that the edits add, their risks, and the other deployments they change."""
-    added = map(format_added_finding, advice.added_findings)
-    yield format_list("Findings that these changes add:", added, screen)
+    """Yield the risks of the edits, and the other deployments that they change."""
     risks = [
         line
         for finding in advice.transition_findings
@@ -225,12 +221,6 @@ def format_manual_steps(advice: AdviceResult, screen: Screen, *, in_place: bool)
     yield from _format_field_edits(
         advice.field_edits, "Changed" if in_place else "Would change", screen
     )
-    yield from format_edit_risks(advice.risks, screen)
-    if advice.upgrade is not None:
-        yield from _format_upgrade_step(advice.upgrade, screen)
-    for group in advice.replaced_groups:
-        yield from _format_node_group_replacement(advice, group, screen)
-    yield from _format_rollout(advice.rollout, screen)
     for file in advice.extra_files:
         yield (
             f"\nBefore you apply the changes, create this file at the path that the diff refers "
@@ -247,8 +237,19 @@ def format_manual_steps(advice: AdviceResult, screen: Screen, *, in_place: bool)
             'patch rejects paths that contain "..". Use --in-place, or run fix in a directory '
             "that contains both the root module and the modules that it calls."
         )
+    effects = EditEffects(
+        advice.transition,
+        advice.replaced_groups,
+        advice.risks,
+        advice.added_findings,
+        advice.rollout,
+    )
+    yield from format_steps(describe_edit_effects(effects), screen.wrap)
+    if advice.upgrade is not None:
+        yield from _format_upgrade_step(advice.upgrade, screen)
     reader, files = get_reader(advice.imported.source), advice.cluster.input.files
-    if advice.edits and advice.upgrade is None and (command := reader.review_command):
+    has_commands = advice.upgrade is not None or bool(advice.rollout.commands)
+    if advice.edits and not has_commands and (command := reader.review_command):
         if files[0].role is Role.TERRAGRUNT:
             command = command.replace("terraform ", "terragrunt ")
         yield f"Review the effect before you apply the changes: {command}"
@@ -297,28 +298,6 @@ def _format_steps_for_generated_input(advice: AdviceResult, screen: Screen) -> I
         f"{advice.cluster.input.name} is a generated file. To get a diff, pass the directory that "
         f"contains its source files."
     )
-
-
-def _format_node_group_replacement(
-    advice: AdviceResult, group: NodeGroupReplacement, screen: Screen
-) -> Iterator[str]:
-    then = (
-        "move the data off the old nodes, one at a time, and only then delete the old group"
-        if group.old in advice.rollout.groups_with_data
-        else "then drain and delete the old one"
-    )
-    yield from screen.wrap(
-        f'Node group "{group.old}" cannot be updated in place and is replaced by "{group.new}". '
-        f"Create the new node group first, {then}."
-    )
-
-
-def _format_rollout(rollout: Rollout, screen: Screen) -> Iterator[str]:
-    if rollout.obstacle:
-        yield from screen.wrap(f"No commands are listed, because {rollout.obstacle}.")
-    elif rollout.commands:
-        yield "After the edit, apply it to the cluster:"
-        yield from format_block(rollout.commands, "  ")
 
 
 def migration_result_text(result: MigrationResult, screen: Screen) -> str:

@@ -6,15 +6,14 @@ from collections.abc import Iterator
 
 from advisor.actions.editing.write_back import UnwrittenChange, WriteBack
 from advisor.model.text import printable
-from advisor.report.wording.repairs import describe_loss, format_added_finding, value_text
+from advisor.report.changes.edit_effects import describe_cluster_effects, describe_edit_effects
+from advisor.report.wording.repairs import describe_loss, value_text
 
 
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
-    """Yield a sentence for each loss, unwritten change, new error and other deployment."""
-    yield from describe_rollout_effects(write_back)
+    """Yield all warnings, and then the commands, as prose and ``Command`` for ``format_steps``."""
+    yield from map(describe_loss, write_back.edit.rollout_losses)
     yield from map(describe_unwritten_change, write_back.unwritten)
-    for finding in write_back.edit.added_errors:
-        yield f"The edited files have a new finding. {format_added_finding(finding)}"
     for shared in write_back.shared_edits:
         name = printable(shared.name, 300)
         if shared.changes:
@@ -22,17 +21,13 @@ def describe_write_back(write_back: WriteBack) -> Iterator[str]:
             yield f"The edit also changes {printable(fields, 300)} of {name}."
         else:
             yield f"{name} also reads the edited files. Review its plan."
+    yield from describe_edit_effects(write_back.effects)
 
 
 def describe_rollout_effects(write_back: WriteBack) -> Iterator[str]:
     """Yield what applying the edited files does to the running cluster."""
     yield from map(describe_loss, write_back.edit.rollout_losses)
-    yield from (f"On a running cluster: {risk}" for risk in write_back.risks)
-    for group in write_back.edit.replaced_groups:
-        yield (
-            f'Node group "{printable(group.old)}" cannot be updated in place and is replaced by '
-            f'"{printable(group.new)}". Create the new node group first.'
-        )
+    yield from describe_cluster_effects(write_back.effects)
 
 
 def describe_unwritten_change(unwritten: UnwrittenChange) -> str:

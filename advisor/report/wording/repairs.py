@@ -12,11 +12,11 @@ from advisor.changes import Loss, LossKind
 from advisor.model.text import format_yaml_scalar, printable
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
-from advisor.report.layout.text import format_count
+from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.effects import describe_effect
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.losses import loss_data
-from advisor.update_behavior import UpdateBehavior
+from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.formats.kube_aws.migration import MigrationPlan
@@ -44,6 +44,20 @@ def describe_loss(loss: Loss) -> str:
     heading = "Data loss" if loss.kind is LossKind.DATA else "On a running cluster"
     confirm = f" Confirm first: {loss.confirm}" if loss.confirm else ""
     return printable(f"{heading}: {loss.message}.{confirm}", 1_000)
+
+
+def describe_unapplied(updates: Iterable[FieldUpdate]) -> Iterator[str]:
+    """Name the changes that the tool never makes to a running cluster, and what they take."""
+    settings: dict[tuple[UpdateBehavior, str], dict[str, None]] = {}
+    for update in updates:
+        alike = settings.setdefault((update.behavior, update.instruction), {})
+        alike[f'"{name_setting(update.path)}"'] = None
+    for (behavior, instruction), names in settings.items():
+        yield join_sentences(
+            f"Not applied to a running cluster: a change of {join_words(list(names))} "
+            f"{describe_rollout(behavior)}.",
+            printable(instruction, 1_000),
+        )
 
 
 class RepairView(NamedTuple):

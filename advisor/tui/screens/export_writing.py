@@ -18,6 +18,7 @@ from advisor.actions.export.design import (
 from advisor.actions.export.folder import FolderUpdate, NewClusterError, update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError, StorageError
+from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.result import Command
 from advisor.model.text import printable
@@ -138,7 +139,7 @@ async def _confirm_write_back(
     answers.append(CANCEL)
     source = printable(write_back.edit.before.input.name, 200)
     title = f"Apply this change to {names}?" if names else f"There is nothing to write to {source}."
-    notes = Content("\n".join(describe_write_back(write_back)))
+    notes = Content("\n".join(format_steps(describe_write_back(write_back), lambda line: [line])))
     text = Content("\n\n").join(filter(None, (notes, render_diff(write_back.diff, context=0))))
     return await app.push_screen_wait(Ask(title, text, answers))
 
@@ -146,7 +147,7 @@ async def _confirm_write_back(
 def _save_write_back(work: OpenDesign, write_back: WriteBack) -> WriteOutcome:
     from advisor.report.changes.write_back import describe_write_back
 
-    notes = tuple(describe_write_back(write_back))
+    notes = tuple(format_steps(describe_write_back(write_back), lambda line: [line]))
     saved = work.save_write_back(write_back)
     return WriteOutcome(f"✓ Written: {', '.join(str(f.path.absolute()) for f in saved)}", notes)
 

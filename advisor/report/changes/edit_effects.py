@@ -1,0 +1,68 @@
+"""Describe what applying edited files does, in the same words for every command that writes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from advisor.actions.editing.edit_effects import EditEffects
+from advisor.actions.partial_fixes import get_node_group
+from advisor.changes.transition import Transition
+from advisor.formats.exporting.result import Command
+from advisor.formats.reader_context import slugify_name
+from advisor.model.text import printable
+from advisor.report.layout.text import join_words
+from advisor.report.wording.fields import name_setting
+from advisor.report.wording.repairs import describe_unapplied, format_added_finding
+from advisor.update_behavior import UpdateBehavior
+
+
+def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
+    """Yield the warnings, and then the commands, as prose and ``Command`` for ``format_steps``."""
+    yield from describe_cluster_effects(effects)
+    for finding in effects.added_findings:
+        yield f"The edit adds {format_added_finding(finding)}"
+    rollout = effects.rollout
+    yield from rollout.notes
+    if rollout.obstacle:
+        yield f"No commands are listed, because {rollout.obstacle}."
+    elif rollout.commands:
+        is_partial = effects.transition is not None and bool(effects.transition.unapplied)
+        yield f"After the edit, apply {'the rest' if is_partial else 'it'} to the cluster:"
+        yield from map(Command, rollout.commands)
+
+
+def describe_cluster_effects(effects: EditEffects) -> Iterator[str]:
+    """Yield what is never applied, which nodes are replaced, and the other risks."""
+    if transition := effects.transition:
+        yield from describe_unapplied(transition.unapplied)
+        renamed = {slugify_name(group.old) for group in effects.replaced_groups}
+        yield from _describe_replaced_nodes(transition, renamed)
+    for group in effects.replaced_groups:
+        then = (
+            "move the data off the old nodes, one at a time, and only then delete the old group"
+            if group.old in effects.rollout.groups_with_data
+            else "then drain and delete the old one"
+        )
+        yield (
+            f'Node group "{printable(group.old)}" cannot be updated in place and is replaced by '
+            f'"{printable(group.new)}". Create the new node group first, {then}.'
+        )
+    yield from (f"On a running cluster: {risk}" for risk in effects.risks)
+
+
+def _describe_replaced_nodes(transition: Transition, renamed: set[str]) -> Iterator[str]:
+    replacing = [
+        update.path
+        for update in transition.updates
+        if update.behavior in (UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP)
+    ]
+    groups = [g for g in transition.groups if g.replaces_nodes and g.name not in renamed]
+    if transition.behavior is UpdateBehavior.NEW_CLUSTER:  # which has new nodes in every group
+        groups = [group for group in groups if group.name in map(get_node_group, replacing)]
+    for verb, is_removed in (("replaces", False), ("removes", True)):
+        if names := [f'"{printable(g.name)}"' for g in groups if (g.new is None) == is_removed]:
+            subject = f"node group{'s' * (len(names) > 1)} {join_words(names)}"
+            yield f"Applying the edit {verb} every node of {subject}."
+    settings = [f'"{name_setting(path)}"' for path in replacing if not get_node_group(path)]
+    if settings and not (transition.before.control_plane.managed and (groups or renamed)):
+        yield f"Applying the change of {join_words(list(dict.fromkeys(settings)))} replaces nodes."
