@@ -31,7 +31,7 @@ jobs:
       - name: Prepare the runner
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -y -qq --no-install-recommends gettext-base iproute2 jq tmux
+          sudo apt-get install -y -qq --no-install-recommends gettext-base iproute2 jq tmux zsh
           # Some tests run in a user namespace, which Ubuntu restricts by default.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run

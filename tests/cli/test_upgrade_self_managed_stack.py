@@ -8,6 +8,7 @@ import pytest
 
 from advisor.model.document import read_design
 from tests.support.exported_folders import ExportedFolder
+from tests.support.pasting import join_block
 
 DESIGN = """\
 schema_version: 1
@@ -63,7 +64,7 @@ def test_instances_are_replaced_after_the_stack_update(run, tmp_path, topology):
     commands = [line for _, lines in stages[4:] for line in lines if not line.startswith("k8s-")]
     commands += stages[0][1]
     variables = {"FOLDER": str(folder.path), "BUCKET": "b", "NODE": "n", "INSTANCE": "i-0456"}
-    result = folder.run_shell("\n".join(commands), **variables)
+    result = folder.run_shell(join_block(commands), **variables)
     assert result.code == 0, result.output
     assert result.find("deploy --stack-name k8s-2shop")
     assert result.find("--instance-id i-0123")

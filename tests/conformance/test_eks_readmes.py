@@ -14,6 +14,7 @@ from tests.support.fake_tools.call import Call, ToolError
 from tests.support.fake_tools.eks_account import FakeEksAccount
 from tests.support.fake_tools.eksctl import FakeEksctl
 from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS, ScriptRun, Tool
+from tests.support.pasting import read_blocks
 
 pytestmark = pytest.mark.conformance
 
@@ -73,13 +74,12 @@ class Operator:
         )
 
     def follow(self, text: str) -> None:
-        """Run each command, and connect or disconnect the VPC where the text says so."""
+        """Run each block, and connect or disconnect the VPC where the text says so."""
         for prose, commands in re.findall(r"(.*?)```sh\n(.*?)```", text, re.DOTALL):
             if change := re.findall(r"(Connect|Remove) your", prose):
                 self.account.is_connected = change[-1] == "Connect"
-            for command in commands.splitlines():
-                run = self.run(command)
-                assert run.code == 0, f"{command}\n{run.output}"
+            run = self.run(commands)
+            assert run.code == 0, f"{commands}\n{run.output}"
 
 
 @pytest.mark.parametrize(("name", "target"), CASES)
@@ -109,11 +109,32 @@ def test_eksctl_opens_a_private_api_only_to_its_host_and_only_at_first(
 def test_a_rolled_back_stack_can_be_deployed_again(tmp_path: Path) -> None:
     operator = Operator(tmp_path, "eks-standard", "cloudformation")
     deploy = re.search(r"aws cloudformation deploy --region.*", operator.setup)[0]
+    deploy = deploy.removesuffix(" &&")
     assert "VcpuLimitExceeded" in operator.run(deploy, FAKE_QUOTA="VcpuLimitExceeded").output
     assert "can not be updated" in operator.run(deploy).output
     operator.follow(operator.teardown.replace("./teardown.sh\n", ""))
     assert operator.run(deploy).code == 0
     assert "If the first deployment fails" in operator.setup
+
+
+@pytest.mark.parametrize("failure", ["create-vpc-endpoint", "enable-secrets-encryption"])
+def test_a_partly_created_cluster_is_deleted(tmp_path: Path, failure: str) -> None:
+    operator = Operator(tmp_path, "eks-standard", "eksctl")
+    creation = read_blocks(operator.setup.partition("## Step 2")[2])[0]
+    assert operator.run(f"./prepare.sh && {creation}", FAKE_FAILURE=failure).code != 0
+    assert not operator.account.cluster.is_protected
+    operator.follow(operator.teardown.replace("./teardown.sh\n", ""))
+    assert operator.account.cluster is None
+
+
+def test_the_api_is_closed_after_a_failed_creation(tmp_path: Path) -> None:
+    operator = Operator(tmp_path, "private-karpenter", "eksctl")
+    creation = read_blocks(operator.setup.partition("## Step 2")[2])[0]
+    run = operator.run(creation, CREATOR_CIDR="192.88.98.0/24")
+    assert run.code != 0
+    assert "timed out waiting for the control plane" in run.output
+    assert not operator.account.cluster.is_public
+    assert not operator.run(creation).find("eksctl"), "an existing cluster is left alone"
 
 
 def test_preflight_stops_before_a_private_cluster_that_would_admit_no_one(tmp_path: Path) -> None:

@@ -10,6 +10,7 @@ import yaml
 
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.call import Call, ToolError
+from tests.support.pasting import read_blocks
 
 pytestmark = pytest.mark.conformance
 
@@ -32,8 +33,8 @@ def export_kops(tmp_path: Path, changes: dict) -> ExportedFolder:
 def test_the_readme_runs_and_leaves_no_key_in_the_folder(tmp_path: Path, changes: dict) -> None:
     folder = export_kops(tmp_path, changes)
     before = set(folder.path.iterdir())
-    blocks = re.findall(r"```sh\n(.*?)```", (folder.path / "README.md").read_text(), re.DOTALL)
-    run = folder.run_shell("".join(blocks).replace(" && ", "\n"), typed="ha-kops\n")
+    blocks = read_blocks((folder.path / "README.md").read_text())
+    run = folder.run_shell(" &&\n".join(blocks), typed="ha-kops\n")
     assert run.code == 0, run.output
     assert run.find("kops delete cluster") == [len(run.calls) - 1]
     assert re.search(r"secret: [\w+/]{43}=", run.input)
@@ -52,7 +53,7 @@ def test_the_gateway_crds_are_applied_as_soon_as_the_api_answers(tmp_path: Path)
 
     folder.toolbox.tools["kubectl"] = start_slowly
     readme = (folder.path / "README.md").read_text()
-    run = folder.run_shell(re.search(r".*gateway-api-crds\nkops validate.*", readme)[0])
+    run = folder.run_shell(re.search(r".*gateway-api-crds &&\nkops validate.*", readme)[0])
     assert run.code == 0, run.output
     assert run.find("v1.3.0/experimental-install.yaml")[0] < run.find("kops validate")[0]
 

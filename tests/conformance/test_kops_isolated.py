@@ -20,6 +20,7 @@ from advisor.plan.endpoints import add_required_endpoints, endpoint_facts
 from tests.support import oracles
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.oracles import cfn_lint
+from tests.support.pasting import read_blocks
 
 pytestmark = pytest.mark.conformance
 
@@ -36,12 +37,12 @@ def design() -> Design:
 
 def test_the_readme_prepares_what_nodes_download(tmp_path: Path, design: Design) -> None:
     folder = ExportedFolder(tmp_path, "kops", design)
-    blocks = re.findall(r"```sh\n(.*?)```", (folder.path / "README.md").read_text(), re.DOTALL)
-    commands = "".join(blocks).splitlines()
+    blocks = read_blocks((folder.path / "README.md").read_text())
     steps = ("./prepare.sh", "kops create -f", "--copy", "--phase network", "aws/endpoints.yaml")
-    first = [next(line for line in commands if step in line) for step in (*steps, "--yes --admin")]
-    assert first == sorted(first, key=commands.index)
-    run = folder.run_shell("\n".join((*first, *commands[-3:])))
+    first = [next(block for block in blocks if step in block) for step in (*steps, "--yes --admin")]
+    positions = ["".join(blocks).index(step) for step in (*steps, "--yes --admin")]
+    assert positions == sorted(positions)
+    run = folder.run_shell(" &&\n".join((*dict.fromkeys(first), *blocks[-2:])))
     assert run.code == 0, run.output
     assert run.find("put-bucket-policy --bucket acme-state-assets")
     assert run.find("stack-delete-complete")[-1] < run.find("kops delete cluster")[0]

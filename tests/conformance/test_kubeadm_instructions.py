@@ -15,6 +15,7 @@ from advisor.formats.kubeadm.draft import get_api_dns_name
 from advisor.formats.writing import Command, export
 from advisor.model.paths import replace
 from tests.conformance.sample_sizes import FULL
+from tests.support.pasting import join_block
 from tests.support.stack_nodes.account import Account
 
 pytestmark = [
@@ -42,7 +43,7 @@ def read_commands(header, introduction):
             break
         commands += [line] if isinstance(line, Command) else []
     assert commands
-    return "\n".join(["set -eo pipefail", "cd /run/export", *commands])
+    return join_block(["cd /run/export", *commands])
 
 
 def copy_files(source, target, *names):
@@ -89,7 +90,7 @@ def test_the_commands_form_a_cluster_with_external_etcd(tmp_path):
 
         first.run(read_commands(header, "On the first control plane node"))
         show = "declare -p TOKEN CA_CERT_HASH CERTIFICATE_KEY"
-        credentials = first.run(f"{read_commands(header, 'create the join credentials')}\n{show}")
+        credentials = first.run(f"{read_commands(header, 'create the join credentials')} && {show}")
         copy_files(first, second, "etc/kubernetes/encryption/providers.yaml")
         second.run(credentials + read_commands(header, "On each additional control plane node"))
         worker.run(credentials + read_commands(header, "On each node of node group"))

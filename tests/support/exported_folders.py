@@ -112,6 +112,6 @@ class ExportedFolder:
         return self.toolbox.run(command, self.path.parent, self._settings | variables, typed)
 
     def run_shell(self, commands: str, typed: str = "", **variables: str) -> ScriptRun:
-        """Run commands, such as those of the README, in the folder until one fails."""
-        command = ["bash", "-e", "-o", "pipefail", "-c", commands]
+        """Run commands, such as those of the README, in the folder and in a plain shell."""
+        command = ["bash", "-c", commands]
         return self.toolbox.run(command, self.path, self._settings | variables, typed)

@@ -84,7 +84,8 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
         Heading("Tear down"),
         (
             "Delete the load balancers while their controller still runs. Otherwise they keep "
-            "costing money and block the deletion of the VPC."
+            "costing money and block the deletion of the VPC. Skip this script if the creation "
+            "failed before step 3."
         ),
         Command(f"./{TEARDOWN}"),
         "Once that has succeeded, delete the cluster.",
@@ -147,8 +148,9 @@ def _describe_preparation(deployment: Deployment) -> Iterator[str]:
         for tool, minimum in account_scripts.list_required_tools(deployment).items()
     ]
     yield (
-        f"You need {_join_words([*tools, 'curl'])}. Run all commands in one shell, in the "
-        f"exported folder (k8s-advisor export -o DIR)."
+        f"You need {_join_words([*tools, 'curl'])}. Run all commands in one bash or zsh, in the "
+        "exported folder. Each block stops at its first failure. Continue with the next block only "
+        "if it succeeded."
     )
     yield f"{account_scripts.PREFLIGHT} changes nothing.{creates}"
     if "CERTIFICATE_ARN" in deployment.installation.placeholders:

@@ -50,6 +50,13 @@ from advisor.formats.exporting.bundle_model.secrets_key import (
     format_key_arn_lookup,
     needs_prepared_key,
 )
+from advisor.formats.exporting.conditional_commands import (
+    RANDOM_KEY,
+    pipe_new_key,
+    pipe_on_success,
+    run_if_present,
+    split_variable,
+)
 from advisor.formats.exporting.draft import (
     has_private_nodes,
     uses_cluster_autoscaler,
@@ -104,13 +111,18 @@ def list_delete_steps(draft: CapaDraft, deployment: Deployment) -> Iterator[str]
         region = design.placement.region
         yield Command(format_endpoint_deletion(region, build_vpc_id_expression(draft)))
     if any(list_autoscaler_steps(draft, deployment)):
-        yield Command(format_command("helm", "uninstall", draft.name("autoscaler")))
+        release = quote_shell_word(draft.name("autoscaler"))
+        yield run_if_present(f"helm status {release}", f"helm uninstall {release}")
     yield Command(format_command("kubectl", "delete", "cluster", draft.cluster))
     if key_pair := get_ssh_key_name(draft):
+        yield "Once the cluster is gone, delete its SSH key pair:"
         delete = ("aws", "ec2", "delete-key-pair", "--region", design.placement.region)
         yield Command(format_command(*delete, "--key-name", key_pair))
     if design.security.secrets_encryption and not is_eks(design):
-        yield "Secrets in the etcd backups cannot be read without this key. To delete it, run:"
+        yield (
+            "Secrets in the etcd backups cannot be read without this key. To delete it once the "
+            "cluster is gone, run:"
+        )
         secret = self_managed.get_encryption_secret_name(draft)
         yield Command(format_command("kubectl", "delete", "secret", secret, "--ignore-not-found"))
 
@@ -122,7 +134,8 @@ _WORD: Final = re.compile(r"[a-z0-9][a-z0-9.-]*")
 CAPA_VERSION: Final = "v2.13.0"
 CLUSTER_API_VERSION: Final = "v1.13.6"
 _CREDENTIALS: Final = (
-    "export AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)"
+    "AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile) && "
+    "export AWS_B64ENCODED_CREDENTIALS"
 )
 
 
@@ -177,10 +190,9 @@ def _build_cluster_setup_commands(draft: CapaDraft) -> list[str]:
 def format_key_pair_creation(draft: CapaDraft) -> str:
     """Return the command that creates the SSH key pair and saves its private key."""
     name = quote_shell_word(get_ssh_key_name(draft))
-    return (
-        f"aws ec2 create-key-pair --key-name {name} --query KeyMaterial --output text "
-        f"> {name}.pem && chmod 600 {name}.pem"
-    )
+    create = f"aws ec2 create-key-pair --key-name {name} --query KeyMaterial --output text"
+    # A redirection would empty the file of an existing key pair.
+    return f"(umask 077 && key=$({create}) && printf '%s\\n' \"$key\" > {name}.pem)"
 
 
 def build_kms_alias_command(draft: CapaDraft) -> Iterator[str]:
@@ -211,10 +223,8 @@ def build_encryption_key_commands(secret: str, cluster: str) -> Iterator[str]:
         "[{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, "
         "{identity: {}}]}]}"
     )
-    yield (
-        f"printf '{text}' $(head -c 32 /dev/urandom | base64) | kubectl create secret generic "
-        f"{name} --from-file={self_managed.ENCRYPTION_KEY}=/dev/stdin"
-    )
+    source = f"--from-file={self_managed.ENCRYPTION_KEY}=/dev/stdin"
+    yield pipe_new_key(text, RANDOM_KEY, f"kubectl create secret generic {name} {source}")
     yield f"kubectl label secret {name} cluster.x-k8s.io/cluster-name={quote_shell_word(cluster)}"
 
 
@@ -235,9 +245,10 @@ def build_manifest_commands(draft: CapaDraft) -> Iterator[str]:
     # The exported file stays as it is, so that a later export can replace it.
     yield (
         f"versions=$(for addon in {' '.join(names)}; do "
-        f'echo "s/{ADDON_VERSION_PLACEHOLDER}$addon\\$/$({asked})/"; done)'
+        f"version=$({asked}) || exit; "  # ends only the substitution
+        f'echo "s/{ADDON_VERSION_PLACEHOLDER}$addon\\$/$version/"; done)'
     )
-    yield f'sed "$versions" {file} | kubectl apply -f -'
+    yield pipe_on_success(f'sed "$versions" {file}', "kubectl apply -f -", "manifest")
 
 
 def build_apply_commands(draft: CapaDraft) -> list[str]:
@@ -307,9 +318,10 @@ def build_node_access_entry_command(draft: CapaDraft) -> Iterator[str]:
     if own and draft.design.identity.eks_auth_mode != "CONFIG_MAP":
         account = "$(aws sts get-caller-identity --query Account --output text)"
         yield (
+            f"account={account} && "
             f"aws eks create-access-entry --cluster-name {quote_shell_word(draft.cluster)} --type "
             f"EC2_LINUX "
-            f"--principal-arn arn:aws:iam::{account}:role/{NODE_ROLE}"
+            f"--principal-arn arn:aws:iam::${{account}}:role/{NODE_ROLE}"
         )
 
 
@@ -328,12 +340,15 @@ def build_vpc_endpoint_commands(draft: CapaDraft) -> dict[str, str]:
         if not _WORD.fullmatch(service):
             continue
         base = (
-            f"aws ec2 create-vpc-endpoint --vpc-id {vpc} "
+            'aws ec2 create-vpc-endpoint --vpc-id "$vpc" '
             f"--service-name com.amazonaws.{quote_shell_word(region)}.{quote_shell_word(service)}"
         )
         if service in GATEWAY_ENDPOINTS:
             tables = of("route-tables", "RouteTables[].RouteTableId")
-            commands[service] = f"{base} --route-table-ids {tables}"
+            commands[service] = (
+                f"vpc={vpc} && tables={tables} && "
+                f"{base} --route-table-ids {split_variable('tables')}"
+            )
             continue
         side = "internal-elb" if has_private_nodes(draft.design) else "elb"
         within = of(
@@ -341,8 +356,9 @@ def build_vpc_endpoint_commands(draft: CapaDraft) -> dict[str, str]:
         )
         groups = of("security-groups", "SecurityGroups[].GroupId")
         commands[service] = (
-            f"{base} --vpc-endpoint-type Interface --subnet-ids {within} "
-            f"--security-group-ids {groups}"
+            f"vpc={vpc} && subnets={within} && groups={groups} && "
+            f"{base} --vpc-endpoint-type Interface --subnet-ids {split_variable('subnets')} "
+            f"--security-group-ids {split_variable('groups')}"
         )
     return commands
 

@@ -82,6 +82,11 @@ from advisor.formats.exporting.bundle_model.secrets_key import (
     needs_prepared_key,
 )
 from advisor.formats.exporting.comments import CommentedValue, Documents
+from advisor.formats.exporting.conditional_commands import (
+    run_if_present,
+    split_variable,
+    undo_on_failure,
+)
 from advisor.formats.exporting.draft import (
     drop_none_values,
 )
@@ -93,12 +98,16 @@ from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import NODE_POOL_KINDS, EksAuthMode, Interruption
 from advisor.plan.pod_subnets import list_vpc_cidrs
 
-_CREATOR_CIDR: Final = '"${CREATOR_CIDR:-$(curl -fsS https://checkip.amazonaws.com)/32}"'
+_FIND_CREATOR: Final = "cidr=${CREATOR_CIDR:-$(curl -fsS https://checkip.amazonaws.com)/32}"
 _ADMIT_CREATOR: Final = (
     '{ sub(/publicAccess: false/, "publicAccess: true"); print } '
     '/^vpc:/ { print "  publicAccessCIDRs: [" cidr "]" }'
 )
 """An awk program. The file stays private, so that no later command can reopen the endpoint."""
+_FORCE_DELETION: Final = (
+    "If the creation failed and left no API that you can reach, add --force to eksctl delete "
+    "cluster."
+)
 
 
 def build_extra_files(draft: EksctlExportContext) -> dict[str, Documents]:
@@ -231,7 +240,7 @@ def list_create_steps(draft: EksctlExportContext) -> list[str]:
     design, parts = draft.design, build_extra_files(draft)
     late = must_create_node_groups_after_endpoints(design)
     # These commands work before the VPC is connected.
-    first = [_format_creation(draft, " --without-nodegroup" if late else "")]
+    first = list(_list_creation_commands(draft, " --without-nodegroup" if late else ""))
     first += _build_endpoint_commands(draft)
     if "endpoints" in parts:
         first.append(format_endpoints_deployment(draft))
@@ -252,15 +261,29 @@ def list_create_steps(draft: EksctlExportContext) -> list[str]:
     return [*map(Command, first), *describe_private_endpoint(design), *map(Command, rest)]
 
 
-def _format_creation(draft: EksctlExportContext, options: str) -> str:
-    config = quote_shell_word(draft.file())
+def _list_creation_commands(draft: EksctlExportContext, options: str) -> Iterator[str]:
+    design, file = draft.design, quote_shell_word(draft.file())
+    create = format_config_command(design, "create cluster", draft.file()) + options
+    if not _starts_with_temporary_endpoint(design):
+        yield create
+        return
+    # Otherwise the creation would fail, and close the endpoint of the existing cluster.
+    yield _run_if_cluster_exists(draft, "echo 'The cluster already exists.' >&2; false")
     # An imported file keeps its own layout, which the awk program may not fit.
-    if not _starts_with_temporary_endpoint(draft.design) or is_imported(draft.design):
-        return format_config_command(draft.design, "create cluster", draft.file()) + options
-    awk = f"awk -v cidr={_CREATOR_CIDR} {quote_shell_word(_ADMIT_CREATOR)}"
-    is_rendered = needs_network_stack(draft.design)
-    edit = f"./{RENDER_SCRIPT} {config} | {awk}" if is_rendered else f"{awk} {config}"
-    return f"{edit} | eksctl create cluster -f -{options}"
+    if not is_imported(design):
+        yield _FIND_CREATOR
+        awk = f'awk -v cidr="$cidr" {quote_shell_word(_ADMIT_CREATOR)}'
+        if needs_network_stack(design):
+            yield f"config=$(set -o pipefail; ./{RENDER_SCRIPT} {file} | {awk})"
+        else:
+            yield f"config=$({awk} {file})"
+        create = f"printf '%s\\n' \"$config\" | eksctl create cluster -f -{options}"
+    yield undo_on_failure(create, format_endpoint_update(design))
+
+
+def _run_if_cluster_exists(draft: EksctlExportContext, command: str) -> str:
+    lookup = format_command("describe-cluster", "--name", draft.design.name)
+    return run_if_present(_format_aws_eks_command(draft, lookup), command)
 
 
 def format_endpoints_deployment(draft: EksctlExportContext) -> str:
@@ -289,7 +312,7 @@ def build_encryption_command(draft: EksctlExportContext) -> Iterator[str]:
             *("eksctl", "utils", "enable-secrets-encryption"),
             *("--cluster", design.name, "--region", region),
         )
-        yield f"{enable} --key-arn {format_key_arn_lookup(alias, region)}"
+        yield f'key={format_key_arn_lookup(alias, region)} && {enable} --key-arn "$key"'
 
 
 def resolve_eksctl_installation(draft: EksctlExportContext) -> Installation:
@@ -361,9 +384,8 @@ def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     if _needs_endpoints_stack(design):
         commands += list_stack_deletion_commands(get_endpoints_stack_name(design), region)
     for service in list_extra_gateway_endpoints(design):
-        commands.append(
-            format_endpoint_deletion(region, _format_vpc_id_lookup(draft), service=service)
-        )
+        deletion = format_endpoint_deletion(region, _format_vpc_id_lookup(draft), service=service)
+        commands.append(_run_if_cluster_exists(draft, deletion))
     # Without the flag, PodDisruptionBudgets block the draining of the last nodes.
     delete = format_config_command(
         design, "delete cluster", draft.file(), "--disable-nodegroup-eviction"
@@ -371,8 +393,8 @@ def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     if disconnect := describe_disconnection(design):
         # eksctl needs the connection to the API, which keeps its last stack from being deleted.
         retry = list_stack_deletion_commands(f"eksctl-{design.name}-cluster", region)
-        return [*map(Command, (*commands, delete)), *disconnect, *retry]
-    return list(map(Command, (*commands, f"{delete} --wait")))
+        return [_FORCE_DELETION, *map(Command, (*commands, delete)), *disconnect, *retry]
+    return [_FORCE_DELETION, *map(Command, (*commands, f"{delete} --wait"))]
 
 
 def _format_aws_eks_command(draft: EksctlExportContext, command: str) -> str:
@@ -424,11 +446,12 @@ def build_gateway_endpoint_commands(draft: EksctlExportContext) -> Iterator[str]
     stack = f"Name=tag:aws:cloudformation:stack-name,Values=eksctl-{name}-cluster"
     for service in list_extra_gateway_endpoints(draft.design):
         yield (
-            f"aws ec2 create-vpc-endpoint --region {region} --vpc-id "
-            f"{_format_vpc_id_lookup(draft)} "
-            f"--service-name com.amazonaws.{region}.{service} --route-table-ids "
-            f"$(aws ec2 describe-route-tables --region {region} --filters {stack} "
-            "--query 'RouteTables[].RouteTableId' --output text)"
+            f"vpc={_format_vpc_id_lookup(draft)} && "
+            f"tables=$(aws ec2 describe-route-tables --region {region} --filters {stack} "
+            "--query 'RouteTables[].RouteTableId' --output text) && "
+            f'aws ec2 create-vpc-endpoint --region {region} --vpc-id "$vpc" '
+            f"--service-name com.amazonaws.{region}.{service} "
+            f"--route-table-ids {split_variable('tables')}"
         )
 
 
@@ -445,9 +468,10 @@ def build_karpenter_access_command(draft: EksctlExportContext) -> Iterator[str]:
         account = "$(aws sts get-caller-identity --query Account --output text)"
         partition = get_aws_partition(design.placement.region)
         node_role = quote_shell_word(get_karpenter_node_role_name(design))
-        role = f"arn:{partition}:iam::{account}:role/{node_role}"
+        role = f"arn:{partition}:iam::${{account}}:role/{node_role}"
         entry = f"create-access-entry --cluster-name {name} --type EC2_LINUX"
-        yield _format_aws_eks_command(draft, f"{entry} --principal-arn {role}")
+        create = _format_aws_eks_command(draft, f"{entry} --principal-arn {role}")
+        yield f"account={account} && {create}"
 
 
 def build_header(draft: EksctlExportContext, deployment: Deployment) -> list[str]:
@@ -510,16 +534,15 @@ def _describe_api_access_during_creation(design: Design) -> Iterator[str]:
         return
     reason = "eksctl calls the API before you can connect to the new VPC"
     if not is_imported(design):
-        closer = "eksctl" if is_fully_private(design) else "The second command"
         yield (
             f"{reason}, so the cluster starts with a public endpoint that admits only this host. "
-            f"{closer} then disables that endpoint. If this host has several public addresses, "
-            "set CREATOR_CIDR to their CIDR first."
+            "The block then disables that endpoint, also if the creation fails. If this host has "
+            "several public addresses, set CREATOR_CIDR to their CIDR first."
         )
     elif not is_fully_private(design):
         yield (
-            f"{reason}. For the first command only, set vpc.clusterEndpoints.publicAccess to true "
-            "and vpc.publicAccessCIDRs to this host's address. The second command disables the "
+            f"{reason}. For this block only, set vpc.clusterEndpoints.publicAccess to true "
+            "and vpc.publicAccessCIDRs to this host's address. The block then disables the "
             "public endpoint."
         )
 

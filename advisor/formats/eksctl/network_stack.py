@@ -26,6 +26,7 @@ from advisor.formats.aws.writing.stack_network import (
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate
 from advisor.formats.eksctl.capabilities import needs_network_stack
 from advisor.formats.exporting.bundle_model.description import NetworkStep
+from advisor.formats.exporting.conditional_commands import pipe_on_success
 from advisor.formats.exporting.draft import ExportDraft, has_private_nodes
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -60,7 +61,8 @@ def format_config_command(design: Design, command: str, file: str, *options: str
     eksctl = ("eksctl", *command.split(), "-f")
     if not needs_network_stack(design):
         return format_command(*eksctl, file, *options)
-    return f"./{RENDER_SCRIPT} {quote_shell_word(file)} | {format_command(*eksctl, '-', *options)}"
+    render = f"./{RENDER_SCRIPT} {quote_shell_word(file)}"
+    return pipe_on_success(render, format_command(*eksctl, "-", *options))
 
 
 def build_network_step(draft: ExportDraft) -> NetworkStep | None:

@@ -12,8 +12,12 @@ from advisor.formats.exporting.result import Command, Export
 from advisor.formats.exporting.shell import quote_shell_word
 
 _NODE_POOL_FILES: Final = ("-karpenter.yaml", "-nodepools.yaml")
-_NODE_POOL_KINDS: Final = ("NodePool", "EC2NodeClass", "NodeClass")
-"""In the order of deletion. A node class is deleted only once it has no nodes."""
+_NODE_POOL_KINDS: Final = {
+    "NodePool": "nodepools.karpenter.sh",
+    "EC2NodeClass": "ec2nodeclasses.karpenter.k8s.aws",
+    "NodeClass": "nodeclasses.eks.amazonaws.com",
+}
+"""The CRDs, in the order of deletion. A node class is deleted only once it has no nodes."""
 _INGRESS_DOWNTIME: Final = (
     "Plan for downtime if the cluster has another ingress controller, or another type or scheme of "
     "load balancer. Its applications are unreachable from when the old load balancer is deleted "
@@ -81,4 +85,8 @@ def delete_retired_node_pools(
     for kind in _NODE_POOL_KINDS:
         for name in history.list_retired(kind):
             subject = quote_shell_word(f"{kind.lower()}/{name}")
-            yield run_if_present(f"{kubectl} get {subject}", f"{kubectl} delete {subject}")
+            # A cluster that skipped the export with this object may lack its kind too.
+            yield run_if_present(
+                f"{kubectl} get crd {_NODE_POOL_KINDS[kind]}",
+                f"{kubectl} delete {subject} --ignore-not-found",
+            )

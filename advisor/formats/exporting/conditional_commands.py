@@ -7,6 +7,8 @@ from typing import Final
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 
+RANDOM_KEY: Final = "head -c 32 /dev/urandom | base64"
+
 _NOT_FOUND: Final = {
     "aws cloudformation": "Stack with id",  # a missing SSO token "does not exist" too
     "aws iam": "NoSuchEntity",
@@ -56,6 +58,20 @@ def pipe_on_success(source: str, command: str, variable: str = "config") -> Comm
     return Command(f"{variable}=$({source}) && printf '%s\\n' \"${variable}\" | {command}")
 
 
+def split_variable(name: str) -> str:
+    """Return the words of a variable as separate arguments. zsh does not split ``$name``."""
+    return f'$(echo "${name}")'
+
+
+def pipe_new_key(template: str, generator: str, command: str) -> Command:
+    """Return ``command``, which reads ``template`` with the output of ``generator`` for ``%s``.
+
+    The key stays in neither a file nor the user's shell.
+    """
+    fill = f"printf '{template}' \"$key\""
+    return Command(f"(set -o pipefail; key=$({generator}) && {fill} | {command})")
+
+
 def _format_pattern(lookup: str, not_found: str) -> str:
-    known = [text for start, text in _NOT_FOUND.items() if lookup.startswith(start)]
+    known = [text for start, text in _NOT_FOUND.items() if f"$({start}" in f"$({lookup}"]
     return f"*{quote_shell_word(not_found or known[0])}*"

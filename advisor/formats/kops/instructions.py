@@ -14,6 +14,7 @@ from advisor.formats.exporting.bundle_model.description import (
     ContextGuard,
     Deployment,
 )
+from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_new_key
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Command, Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -25,19 +26,15 @@ from advisor.formats.kops.pod_network import needs_cilium_ipsec_secret
 from advisor.model.vocabulary import UserAuthentication
 
 _ENCRYPTION: Final = (
-    r"printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
+    r"apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
     r"resources: [{resources: [secrets], providers: "
-    r"[{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "
-    '"$(head -c 32 /dev/urandom | base64)"'
+    r"[{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n"
 )
-"""Command that prints a new key. It is piped to kops, so that no file with it gets committed."""
 
 _SSH_KEY: Final = "YOUR-KEY.pub"
 
-_IPSEC_KEYS: Final = (
-    r"printf 'keys: 3 rfc4106(gcm(aes)) %s 128\n' "
-    "\"$(head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \\n')\""
-)
+_IPSEC_KEYS: Final = r"keys: 3 rfc4106(gcm(aes)) %s 128\n"
+_RANDOM_IPSEC_KEY: Final = r"head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \n'"
 
 
 def describe_deployment(draft: KopsExportContext) -> Deployment:
@@ -138,12 +135,12 @@ def list_secret_commands(draft: KopsExportContext) -> dict[str, str]:
     name, security = quote_shell_word(draft.cluster), draft.design.security
     commands = {}
     if security.secrets_encryption:
-        commands["secrets encryptionconfig"] = (
-            f"{_ENCRYPTION} | kops create secret encryptionconfig -f - --name {name}"
+        commands["secrets encryptionconfig"] = pipe_new_key(
+            _ENCRYPTION, RANDOM_KEY, f"kops create secret encryptionconfig -f - --name {name}"
         )
     if needs_cilium_ipsec_secret(draft):
-        commands["secrets ciliumpassword"] = (
-            f"{_IPSEC_KEYS} | kops create secret ciliumpassword -f - --name {name}"
+        commands["secrets ciliumpassword"] = pipe_new_key(
+            _IPSEC_KEYS, _RANDOM_IPSEC_KEY, f"kops create secret ciliumpassword -f - --name {name}"
         )
     if security.ssh_cidrs:
         commands["sshpublickeys"] = f"kops create sshpublickey {name} -i {_SSH_KEY}"

@@ -181,10 +181,13 @@ def _format_deploy_command(draft: KopsExportContext) -> str:
     vpc = look_up("describe-vpcs", "Vpcs[0].VpcId", owned)
     private = "Name=tag:SubnetType,Values=Private"
     subnets = look_up("describe-subnets", 'join(`","`, Subnets[].SubnetId)', owned, private)
-    main = (f"Name=vpc-id,Values={vpc}", "Name=association.main,Values=true")
+    main = ('"Name=vpc-id,Values=$vpc"', "Name=association.main,Values=true")
     table = look_up("describe-route-tables", "RouteTables[0].RouteTableId", *main)
     deploy = format_command(
         *("aws", "cloudformation", "deploy", "--region", region, "--no-fail-on-empty-changeset"),
         *("--stack-name", _get_stack_name(draft), "--template-file", ENDPOINTS_FILE),
     )
-    return f"{deploy} --parameter-overrides VpcId={vpc} SubnetIds={subnets} RouteTableId={table}"
+    return (
+        f"vpc={vpc} && subnets={subnets} && table={table} && {deploy} "
+        '--parameter-overrides VpcId="$vpc" SubnetIds="$subnets" RouteTableId="$table"'
+    )

@@ -10,6 +10,7 @@ from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
+from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_on_success
 from advisor.formats.exporting.result import Command, Detail
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm import cluster as etcd
@@ -200,17 +201,15 @@ def build_etcd_config_command(draft: KubeadmDraft) -> Command:
     member = f"{quote_shell_word(draft.design.name)}-MEMBER.yaml"
     if all(node.address for node in list_etcd_nodes(draft.design)):
         return Command(f"cp {member} {NODE_CONFIG}")
-    address = "ADDRESS=$(hostname -I | cut -d' ' -f1)"
+    address = "addresses=$(hostname -I) && ADDRESS=${addresses%% *}"
     return Command(f"{address} envsubst '$ADDRESS' < {member} > {NODE_CONFIG}")
 
 
 def build_encryption_key_commands(draft: KubeadmDraft) -> Iterator[Command]:
     """Yield the commands that generate the key for Secrets and install it on a node."""
-    yield Command("export ENCRYPTION_KEY=$(head -c 32 /dev/urandom | base64)")
-    yield Command(
-        f"envsubst '$ENCRYPTION_KEY' < {quote_shell_word(draft.file('encryption'))} | "
-        f"install -D -m 0600 /dev/stdin {ENCRYPTION}"
-    )
+    fill = f"envsubst '$ENCRYPTION_KEY' < {quote_shell_word(draft.file('encryption'))}"
+    yield Command(f"ENCRYPTION_KEY=$(set -o pipefail; {RANDOM_KEY}) && export ENCRYPTION_KEY")
+    yield pipe_on_success(fill, f"install -D -m 0600 /dev/stdin {ENCRYPTION}")
 
 
 def prepare_main_config(draft: KubeadmDraft) -> tuple[list[Command], str]:
@@ -237,25 +236,26 @@ def _build_control_plane_join_steps(draft: KubeadmDraft) -> Iterator[str]:
         "On the same node, create the join credentials. Export the same three values on every "
         "node that joins. The token expires after 24 hours and the certificate key after 2 hours:"
     )
-    yield Command("export TOKEN=$(kubeadm token create)")
+    yield Command("TOKEN=$(kubeadm token create)")
     yield Command(
-        "export CA_CERT_HASH=sha256:$(openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | "
-        "openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)"
+        "CA_CERT_HASH=sha256:$(set -o pipefail; openssl x509 -pubkey -in "
+        "/etc/kubernetes/pki/ca.crt | openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)"
     )
     yield Command(
-        "export CERTIFICATE_KEY=$(kubeadm init phase upload-certs --upload-certs "
+        "CERTIFICATE_KEY=$(set -o pipefail; kubeadm init phase upload-certs --upload-certs "
         f"--config {quote_shell_word(draft.file())} | tail -1)"
     )
+    yield Command("export TOKEN CA_CERT_HASH CERTIFICATE_KEY")
     others = list_control_plane_nodes(draft.design)[1:]
     if not others:
         return
     names = ", ".join(each.name for each in others)
     yield f"On each additional control plane node, one at a time ({names}):"
-    yield from build_audit_policy_install_command(draft)
     if draft.design.security.secrets_encryption:
         yield Detail(
             f"Copy {ENCRYPTION} from the first control plane node. All nodes need the same key."
         )
+    yield from build_audit_policy_install_command(draft)
     yield Command(
         f"envsubst {_JOIN} < {quote_shell_word(draft.file('control-plane'))} > {NODE_CONFIG}"
     )

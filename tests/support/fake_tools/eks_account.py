@@ -68,8 +68,8 @@ class FakeEksAccount(FakeAws):
         return self.cluster
 
     def eks_describe_cluster(self, command: AwsCommand, call: Call) -> Response:
-        self._get_cluster(command)
-        return super().eks_describe_cluster(command, call)
+        protection = {"deletionProtection": self._get_cluster(command).is_protected}
+        return {"cluster": super().eks_describe_cluster(command, call)["cluster"] | protection}
 
     def eks_update_kubeconfig(self, command: AwsCommand, call: Call) -> None:
         self._get_cluster(command)

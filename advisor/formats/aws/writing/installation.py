@@ -19,6 +19,7 @@ from advisor.formats.exporting.bundle_model.description import (
     resolve_installation,
 )
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
+from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.exporting.shell import format_command
@@ -114,13 +115,17 @@ def format_kubeconfig_command(design: Design) -> str:
 
 
 def list_unprotect_commands(design: Design) -> list[str]:
-    """Return the commands that disable deletion protection, if the design enables it."""
+    """Return the commands that disable deletion protection, if the design enables it.
+
+    After a failed creation, the cluster may be missing or not yet protected.
+    """
     where = format_command("--region", design.placement.region, "--name", design.name)
-    commands = [
-        f"aws eks update-cluster-config {where} --no-deletion-protection",
-        f"aws eks wait cluster-active {where}",
-    ]
-    return commands if design.control_plane.deletion_protection else []
+    command = run_if_present(
+        f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text",
+        f"if [[ $answer == *True* ]]; then aws eks update-cluster-config {where} "
+        f"--no-deletion-protection && aws eks wait cluster-active {where}; fi",
+    )
+    return [command] if design.control_plane.deletion_protection else []
 
 
 def build_eks_guard(design: Design) -> ContextGuard:

@@ -41,14 +41,16 @@ def build_stack_step(
     title: str,
     template: CloudFormationTemplate,
     explanation: Sequence[str],
-    parameters: Sequence[str] = (),
+    lookups: Sequence[tuple[str, str]] = (),
 ) -> NetworkStep:
-    """Build the step that deploys ``template``. ``parameters`` are shell words."""
+    """Build the step that deploys ``template``. ``lookups`` has each parameter's command."""
     stack, region = get_network_stack_name(design), design.placement.region
     deploy = format_command(
         *("aws", "cloudformation", "deploy", "--region", region, "--stack-name", stack),
         *("--template-file", NETWORK_STACK_FILE, "--no-fail-on-empty-changeset"),
     )
+    assignments = "".join(f"{name}=$({lookup}) && " for name, lookup in lookups)
+    parameters = [f'{name}="${name}"' for name, _ in lookups]
     overrides = ("--parameter-overrides", *parameters) if parameters else ()
     about = f"{template.description} (CloudFormation, deployed before the cluster)"
     text = render_yaml_stream([template.tree()], [f"{about}."])
@@ -56,7 +58,7 @@ def build_stack_step(
         title,
         [ExportFile(NETWORK_STACK_FILE, text, about)],
         explanation,
-        [Command(" ".join((deploy, *overrides)))],
+        [Command(assignments + " ".join((deploy, *overrides)))],
         list_stack_deletion_commands(stack, region),
     )
 
@@ -108,10 +110,10 @@ def _build_additions_template(draft: ExportDraft) -> CloudFormationTemplate:
     return CloudFormationTemplate(description, resources, parameters, conditions, outputs)
 
 
-def _look_up_parameters(design: Design) -> Iterator[str]:
-    def look_up(parameter: str, *arguments: str) -> str:
+def _look_up_parameters(design: Design) -> Iterator[tuple[str, str]]:
+    def look_up(parameter: str, *arguments: str) -> tuple[str, str]:
         options = ("--region", design.placement.region, "--output", "text")
-        return f'{parameter}="$({format_command("aws", "ec2", *arguments, *options)})"'
+        return parameter, format_command("aws", "ec2", *arguments, *options)
 
     if design.network.vpc_id is None:
         first = next(subnet.id for subnet in design.network.subnets if subnet.id)

@@ -6,6 +6,7 @@ import re
 from typing import Any, Final
 
 from advisor.formats.aws.writing.iam_policies import build_allow_statement
+from advisor.formats.exporting.conditional_commands import split_variable
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
@@ -64,7 +65,9 @@ def format_endpoint_deletion(region: str, vpc: str, *, service: str = "*") -> st
     where = f"--region {quote_shell_word(region)}"
     name = quote_shell_word(f"Name=service-name,Values=com.amazonaws.{region}.{service}")
     return (
-        f"aws ec2 delete-vpc-endpoints {where} --vpc-endpoint-ids $(aws ec2 describe-vpc-endpoints "
-        f"{where} --filters Name=vpc-id,Values={vpc} {name} "
-        "--query 'VpcEndpoints[].VpcEndpointId' --output text)"
+        f"vpc={vpc} && endpoints=$(aws ec2 describe-vpc-endpoints {where} --filters "
+        f'"Name=vpc-id,Values=$vpc" {name} '
+        "--query 'VpcEndpoints[].VpcEndpointId' --output text) && "
+        f'if [ -n "$endpoints" ]; then aws ec2 delete-vpc-endpoints {where} '
+        f"--vpc-endpoint-ids {split_variable('endpoints')}; fi"
     )

@@ -117,7 +117,7 @@ def _check_missing_secrets(plane: DocumentView, known: set[str]) -> Iterator[Dia
             cluster = labels or name.removesuffix("-encryption")
             remedy = (
                 f"Create the Secret in the management cluster first: "
-                f"{'; '.join(build_encryption_key_commands(name, cluster))}"
+                f"{' && '.join(build_encryption_key_commands(name, cluster))}"
             )
         yield Diagnostic(
             "CAPA-003",

@@ -37,6 +37,7 @@ from advisor.formats.exporting.bundle_model.description import (
     WORKER_ROLES,
     Deployment,
 )
+from advisor.formats.exporting.conditional_commands import split_variable
 from advisor.formats.exporting.draft import has_api_load_balancer
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -107,10 +108,10 @@ def _list_kubeconfig_steps(draft: KubeadmDraft) -> Iterator[str]:
     group = f"$({_format_stack_output_lookup(draft, 'FirstMember')})"
     yield "Get the admin kubeconfig from the first control plane node with Session Manager:"
     yield Command(
-        f"aws ssm start-session --region {quote_shell_word(region)} --target $(aws autoscaling "
-        f"describe-auto-scaling-groups --region {quote_shell_word(region)} "
-        f"--auto-scaling-group-names {group} "
-        "--query 'AutoScalingGroups[0].Instances[0].InstanceId' --output text)"
+        f"group={group} && instance=$(aws autoscaling describe-auto-scaling-groups "
+        f'--region {quote_shell_word(region)} --auto-scaling-group-names "$group" '
+        "--query 'AutoScalingGroups[0].Instances[0].InstanceId' --output text) && "
+        f'aws ssm start-session --region {quote_shell_word(region)} --target "$instance"'
     )
     yield from describe_private_endpoint(draft.design)
     yield (
@@ -175,14 +176,16 @@ def list_delete_steps(design: Design) -> Iterator[str]:
     yield (
         f"Deleting the stack keeps{bucket} a snapshot of each etcd volume and the cluster's keys, "
         f"which are in Parameter Store under {path}. Encrypted Secrets in a backup cannot be read "
-        f"without the keys. To delete the keys, including those of failed deployments, run:"
+        f"without the keys. Once the stack is gone, this deletes the keys, including those of "
+        "failed deployments:"
     )
     listing = format_command(
         *("aws", "ssm", "get-parameters-by-path", "--region", region, "--path", path),
         *("--recursive", "--query", "Parameters[].Name", "--output", "text"),
     )
     deletion = format_command("aws", "ssm", "delete-parameter", "--region", region, "--name")
-    yield Command(f'for name in $({listing}); do {deletion} "$name"; done')
+    loop = f'for name in {split_variable("names")}; do {deletion} "$name" || exit; done'
+    yield Command(f"names=$({listing}) && ({loop})")
 
 
 def build_header(

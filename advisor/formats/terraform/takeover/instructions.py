@@ -63,9 +63,11 @@ def _describe_improvements(*, has_patch: bool) -> Iterator[str]:
     if has_patch:
         yield (
             f"After the import, apply your changes to the design as a separate step. {PATCH} has "
-            "those that AWS makes in place. Review the plan before you apply it:"
+            "those that AWS makes in place. Plan them:"
         )
-        yield from map(Command, (f"patch -p1 -i {PATCH}", *_PLAN_AND_CHECK, "tofu apply plan"))
+        yield from map(Command, (f"patch -p1 -i {PATCH}", *_PLAN_AND_CHECK))
+        yield "Apply it only if tofu plan succeeded, and shows what you expect:"
+        yield Command("tofu apply plan")
     yield (
         'For later improvements, run "k8s-advisor fix ." in this folder. To upgrade '
         'Kubernetes, run "k8s-advisor upgrade .".'

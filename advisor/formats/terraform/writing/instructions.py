@@ -56,7 +56,7 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> list[str]:
         Command("tofu init"),
         Command("tofu plan -out=plan"),
         Command("tofu show -json plan | k8s-advisor check -"),
-        "Then apply it:",
+        "If tofu plan succeeded, apply it:",
         Command("tofu apply plan"),
         *describe_private_endpoint(design),
         Command(format_kubeconfig_command(design)),

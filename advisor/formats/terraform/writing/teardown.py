@@ -6,10 +6,12 @@ from typing import Any, Final
 
 from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.resource_selection import creates_kms_key
+from advisor.formats.exporting.conditional_commands import undo_on_failure
 from advisor.formats.exporting.result import Command, ExportFile
 from advisor.formats.terraform.hcl.writer import NestedBlock, render_file, resource_block
 from advisor.model.design import Design
 
+_CLUSTER: Final = "aws_eks_cluster.this"
 _OVERRIDE: Final = "unprotect_override.tf"
 _INACTIVE_OVERRIDE: Final = f"{_OVERRIDE}.off"
 
@@ -32,10 +34,12 @@ def list_delete_steps(design: Design) -> list[str]:
     """Return the steps that delete the cluster."""
     commands = ["tofu destroy"]
     if design.control_plane.deletion_protection:
+        # After a failed creation, the targeted apply would create the cluster.
+        unprotect = f"if [[ $resources == *{_CLUSTER}* ]]; then tofu apply -target={_CLUSTER}; fi"
         commands = [
+            "resources=$(tofu state list)",
             f"cp {_INACTIVE_OVERRIDE} {_OVERRIDE}",
-            "tofu apply -target=aws_eks_cluster.this",
-            *commands,
+            undo_on_failure(f"{unprotect} && tofu destroy", f"rm {_OVERRIDE}"),
             f"rm {_OVERRIDE}",
         ]
     return [*describe_disconnection(design), *map(Command, commands)]

@@ -11,6 +11,7 @@ from tests.support.exported_folders import (
     read_install_script,
     read_values,
 )
+from tests.support.pasting import join_block
 
 
 @pytest.mark.parametrize(
@@ -47,7 +48,7 @@ def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path):
     exported = export_preset("eks-standard")
     manifest = (folder.path / exported.file).read_text()
     commands = [find_command(exported, text) for text in ("versions=$(", "kubectl apply")]
-    run = folder.run_shell("\n".join(["export AWS_REGION=eu-central-1", *commands]))
+    run = folder.run_shell(join_block(["export AWS_REGION=eu-central-1", *commands]))
     assert run.code == 0, run.output
     (plane,) = [o for o in folder.toolbox.kubectl.objects if o["kind"] == "AWSManagedControlPlane"]
     assert {addon["version"] for addon in plane["spec"]["addons"]} == {"v1.2.3-eksbuild.1"}
