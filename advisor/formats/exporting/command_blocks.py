@@ -23,10 +23,12 @@ def format_block(commands: Iterable[str], indent: str = "") -> list[str]:
     """Return the lines of one block."""
     lines: list[str] = []
     for command in commands:
-        for part in split_and_list(command):
+        is_function = "\n" in command  # only a definition comes with its own layout
+        for part in [command] if is_function else split_and_list(command):
             if lines:
                 lines[-1] += " &&"
-            lines += (indent + line for line in lay_out_compound(part))
+            own = part.split("\n") if is_function else lay_out_compound(part)
+            lines += (indent + line for line in own)
     return lines
 
 
