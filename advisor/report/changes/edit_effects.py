@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from advisor.actions.editing.edit_effects import EditEffects
 from advisor.actions.partial_fixes import get_node_group
 from advisor.changes.transition import Transition
-from advisor.formats.exporting.result import Command
 from advisor.formats.reader_context import slugify_name
 from advisor.model.text import printable
 from advisor.report.layout.text import join_words
@@ -28,7 +27,7 @@ def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
     elif rollout.commands:
         is_partial = effects.transition is not None and bool(effects.transition.unapplied)
         yield f"After the edit, apply {'the rest' if is_partial else 'it'} to the cluster:"
-        yield from map(Command, rollout.commands)
+        yield from rollout.steps
 
 
 def describe_cluster_effects(effects: EditEffects) -> Iterator[str]:
