@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from advisor import presets
 from advisor.actions.context import Context
-from advisor.actions.editing.design_source import forget_written_state
+from advisor.actions.editing.earlier_records import delete_earlier_record
 from advisor.actions.loading.load import Cluster, MultipleClustersError, read_cluster
 from advisor.errors import (
     AdvisorError,
@@ -22,10 +22,8 @@ from advisor.formats.import_result import (
     ImportResult,
     make_finding_locator,
 )
-from advisor.formats.registry import get_reader
 from advisor.inputs import InputKind, InputOptions, ResolvedInput, resolve, split_clusters
 from advisor.model.design import Design
-from advisor.model.vocabulary import Tool
 from advisor.rules import Severity
 from advisor.rules.order import sort_findings
 from advisor.store.designs import DesignStore
@@ -95,9 +93,7 @@ def archive_original(cluster: Cluster, destination: str, store: DesignStore) -> 
         return design
     folder = Path(destination).parent if is_path(destination) else store.folder
     origin: dict[str, Any] = {}
-    # As one text, joined eksctl configs would be a file of which eksctl reads only the first.
-    is_joined_config = imported.source == Tool.EKSCTL and len(cluster.input.files) > 1
-    if get_reader(imported.source).keeps_source and not is_joined_config:
+    if cluster.keeps_source:
         origin |= save_original_file(cluster.input.data, cluster.reference, folder, store.folder)
         origin["tool"] = design.provisioner.tool
     location = cluster.locate_source()
@@ -108,7 +104,7 @@ def archive_original(cluster: Cluster, destination: str, store: DesignStore) -> 
         is_elsewhere = is_path(destination)
         origin["location"] = make_relative(location, folder) if is_elsewhere else location
         design_file = Path(destination) if is_elsewhere else folder / f"{destination}.yaml"
-        forget_written_state(design_file, store)
+        delete_earlier_record(design_file, store)
     design = design.model_copy(update={"origin": design.origin.model_copy(update=origin)})
     return record_imported_values(design, imported.design)
 

@@ -55,7 +55,7 @@ def is_derived(design: Design, path: str) -> bool:
         return False
     value = _get_value(design, path)
     if path in design.origin.derived:
-        return design.origin.derived[path] == _digest(value)
+        return design.origin.derived[path] == digest_value(value)
     return has_derived_architecture(design) and bool(value == _list_defaults()[path])
 
 
@@ -64,7 +64,7 @@ def list_given_fields(design: Design) -> frozenset[str]:
     given = set(design.origin.given)
     given.update(path for path in _list_defaults() if not is_derived(design, path))
     derived, groups = design.origin.derived, dict(_iter_group_values(design))
-    given.update(path for path, value in groups.items() if derived.get(path) != _digest(value))
+    given.update(path for path, value in groups.items() if derived.get(path) != digest_value(value))
     if any(path.startswith(NODE_GROUPS) and path not in groups for path in derived):
         given.add(NODE_GROUPS)  # a group was removed or renamed
     return frozenset(given)
@@ -77,16 +77,18 @@ def record_given_fields(design: Design, given: Collection[str]) -> Design:
     for path, default in _list_defaults().items():
         value = _get_value(design, path)
         if path not in given and (path in stated or value != default):
-            derived[path] = _digest(value)
+            derived[path] = digest_value(value)
     groups = dict(_iter_group_values(design))
-    derived |= {path: _digest(value) for path, value in groups.items() if path not in given}
+    derived |= {path: digest_value(value) for path, value in groups.items() if path not in given}
     known = (*_list_defaults(), NODE_GROUPS, SPOT_SHARE, *groups)
     return _set_record(design, derived, tuple(path for path in known if path in given))
 
 
 def record_estimates(design: Design, estimates: Iterable[str]) -> Design:
     """Return ``design`` with a record in which only ``estimates`` are derived."""
-    return _set_record(design, {path: _digest(_get_value(design, path)) for path in estimates}, ())
+    return _set_record(
+        design, {path: digest_value(_get_value(design, path)) for path in estimates}, ()
+    )
 
 
 def remove_record(design: Design) -> Design:
@@ -128,7 +130,8 @@ def _set_record(design: Design, derived: dict[str, str], given: tuple[str, ...])
     return design.model_copy(update={"origin": origin})
 
 
-def _digest(value: Any) -> str:
+def digest_value(value: Any) -> str:
+    """Return the digest of a field's value."""
     # Without defaults, an optional field of a later release leaves the digest as it is.
     if isinstance(value, tuple):
         value = [_dump(item) if isinstance(item, BaseModel) else item for item in value]

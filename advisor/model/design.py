@@ -489,7 +489,7 @@ class Origin(Section):
     file: str = Field(default="", max_length=1024, pattern=r"^[^\x00-\x1f]*$")
     """Path of the stored copy of the imported file, relative to the design's directory."""
     sha256: str = Field(default="", pattern=r"^([0-9a-f]{64})?$")
-    """SHA-256 checksum of the file at the time of import."""
+    """SHA-256 checksum of the file at the time of the import or the last write-back."""
     location: SourceLocation | None = None
     """Where the imported files are, so that changes can be written back to them."""
     assumed: dict[str, Any] = Field(default_factory=dict, max_length=10_000)
@@ -518,8 +518,10 @@ class Origin(Section):
     that an export can adopt them. Keys include cluster, region, nodegroup/NAME and addon/NAME."""
     declared: Declarations = default_section(Declarations)
     baseline: str = Field(default="", max_length=1_000_000)
-    """The design as it was imported, compressed, so that an export can tell your later changes
-    from the imported settings. Do not edit it."""
+    """The design as it was imported or last written back, compressed, so that an export can tell
+    your later changes from the settings of the files. Do not edit it."""
+    written: dict[str, Digest] = Field(default_factory=dict, max_length=10_000)
+    """The fields that were written back, each with a digest of the value that it replaced."""
     from_objects: tuple[str, ...] = Field(default=(), max_length=10_000)
     """The fields that Kubernetes objects beside the imported file set, such as a NodePool."""
     resources: tuple[RunningResource, ...] = Field(default=(), max_length=10_000)

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Final
 
 from advisor.errors import AdvisorError, DocumentError, NotFoundError, StorageError
-from advisor.model.text import MAX_BYTES, printable, raise_file_too_large
+from advisor.model.text import MAX_BYTES, MAX_PLAN_BYTES, printable, raise_file_too_large
 
 _REASONS: Final = {
     errno.ENOSPC: ("the disk is full", "Free some space and try again."),
@@ -103,6 +103,35 @@ def write_file(
         )
     except (OSError, ValueError, RuntimeError) as error:
         raise create_storage_error(error, path, "write") from None
+
+
+def is_stream(path: Path) -> bool:
+    """Return whether ``path`` is a device, a pipe or an open descriptor, such as /dev/stdout."""
+    if str(path).startswith(("/dev/std", "/dev/fd/", "/proc/self/fd/")):
+        return True
+    try:
+        return stat.S_IFMT(path.stat().st_mode) not in (stat.S_IFREG, stat.S_IFDIR)
+    except (OSError, ValueError):
+        return False
+
+
+def read_destination(path: Path) -> bytes:
+    """Return the content that writing to ``path`` would replace; none for a new file or a stream.
+
+    Raises:
+        StorageError: The file is unreadable, or too large to keep a copy of.
+    """
+    try:
+        if is_stream(path) or not path.is_file():
+            return b""
+        if path.stat().st_size <= MAX_PLAN_BYTES:
+            return path.read_bytes()
+    except (OSError, ValueError) as error:
+        raise create_storage_error(error, path, "read") from None
+    raise StorageError(
+        f"Cannot replace {format_path(path)}: it is larger than {MAX_PLAN_BYTES // 2**20} MiB.",
+        hint="Nothing was written. Choose another path, or delete the file first.",
+    )
 
 
 def compute_digest(data: bytes) -> str:

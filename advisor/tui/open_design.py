@@ -6,6 +6,7 @@ All edits go through ``OpenDesign``, which notifies views through its ``changed`
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -276,8 +277,7 @@ class OpenDesign:
             if source.text is not None:
                 name = loaded.name if loaded else Path(self.design.origin.file).name
                 name = shorten_path(source.location.path) if source.location else name
-                text = source.written.text if source.written else source.text
-                return ClusterFiles.from_text(name, text, None, self._catalog, evaluate)
+                return ClusterFiles.from_text(name, source.text, None, self._catalog, evaluate)
             if source.is_located and not is_served_to_browser():
                 return self.read_files(source)
         return None
@@ -302,22 +302,26 @@ class OpenDesign:
 
     def save_write_back(self, write_back: WriteBack) -> list[SavedDesignFile]:
         """Write edits planned on a fresh reading of the files. Raises ``AdvisorError``."""
-        from advisor.actions.editing.file_edits import save_file_edits
+        from advisor.actions.editing.saving import save_write_back
+        from advisor.actions.editing.updated_design import update_design
         from advisor.formats.editing.concurrent_edits import differs_outside_files
 
-        saved = save_file_edits(write_back.edits, self._store)
-        self.source, self.files = write_back.build_saved_source(), write_back.edit.after
-        self._planned = None
-        if self.is_saved:
-            self._remember_written_state()
-        with suppress(AdvisorError):  # the design does not have a group that the file has gained
-            self.apply(write_back.renames, "Rename the replaced node groups")
         is_whole = not (write_back.unwritten or differs_outside_files(self.opened, self.design))
-        if is_whole and self._loaded is not None and not self.origin:  # it lives in its files
-            self._is_written = True
+        updated, path = update_design(write_back), self._design_file
+        own = SavedDesignFile(self.origin, path, self._digest or "") if path else None
+        saved = save_write_back(write_back, updated, own, self._store)
+        self.source, self.files, self._planned = updated.source, write_back.edit.after, None
+        self.session.amend(updated.design)
+        if self._loaded is not None:
+            self._loaded = replace(self._loaded, text=updated.source.text or "")
+        if saved.design_file is not None:
+            self._digest = saved.design_file.digest
             self.session.mark_saved()
-            self.changed.publish(self)
-        return saved
+        elif is_whole and self._loaded is not None and not self.origin:  # it lives in its files
+            self._is_written, self.opened = True, self.design
+            self.session.mark_saved()
+        self.changed.publish(self)
+        return saved.files
 
     @property
     def _design_file(self) -> Path | None:
@@ -337,12 +341,6 @@ class OpenDesign:
         if is_path(reference):
             return Path(reference).expanduser()
         return self._store.folder / f"{reference}.yaml"
-
-    def _remember_written_state(self) -> None:
-        if self.source is not None and self._design_file is not None:
-            from advisor.actions.editing.design_source import remember_written_state
-
-            remember_written_state(self.source, self.design, self._design_file, self._store)
 
     def _locate_source_from(self, design: Design, reference: str) -> Design:
         """Return ``design`` with the location of its files as seen from ``reference``."""
@@ -402,7 +400,6 @@ class OpenDesign:
         self.session.replace(design, "Rename the cluster")
         self.origin, self._digest = saved.name, saved.digest
         self.session.mark_saved()
-        self._remember_written_state()
         self.delete_recovery_file()
         self.changed.publish(self)
         return saved

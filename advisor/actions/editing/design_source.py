@@ -6,10 +6,12 @@ import os
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from enum import Enum, auto
 from pathlib import Path
-from typing import Final, NamedTuple
 
-from advisor.actions.editing.cluster_files import ClusterFiles, encode_text
+from advisor import presets
+from advisor.actions.editing.cluster_files import ClusterFiles
+from advisor.actions.editing.earlier_records import read_earlier_base
 from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.loading.load import MultipleClustersError
 from advisor.catalog import Catalog
@@ -17,27 +19,30 @@ from advisor.errors import AdvisorError
 from advisor.formats.registry import get_reader
 from advisor.inputs import InputOptions, resolve, split_clusters
 from advisor.inputs.clusters import match_clusters
+from advisor.model.assumed_fields import is_assumed
 from advisor.model.baseline import read_baseline
 from advisor.model.design import Design, is_imported
-from advisor.model.document import read_design, write_design
 from advisor.model.source_location import SourceLocation
 from advisor.model.text import printable
+from advisor.model.vocabulary import Tool
 from advisor.session import DesignEvaluator
 from advisor.store.designs import DesignStore
-from advisor.store.files import compute_digest
 from advisor.store.origins import make_absolute
-from advisor.store.user_files import read_record, write_record
-
-_RECORD: Final = "write-back"
 
 
-class WrittenState(NamedTuple):
-    """What the last write-back of a design left in its files."""
+class Relation(Enum):
+    """How files of the same cluster relate to those that a design records."""
 
-    design: Design
-    """The design, without the changes that could not be written."""
-    text: str
-    """The file's text; empty for a format of which no copy is kept."""
+    OWN = auto()
+    """The recorded files, where they were or after a move."""
+    CLONE = auto()
+    """Their counterpart in another clone, which may lack what the design has written."""
+    COPY = auto()
+    """Any other files, such as a preview. Writing to them leaves the design as it is."""
+
+
+class OtherClusterError(AdvisorError):
+    """The files define another cluster than the design."""
 
 
 @dataclass(frozen=True, repr=False)
@@ -46,15 +51,20 @@ class DesignSource:
 
     format: str
     text: str | None = None
-    """The file as it was imported; None if no copy is kept, as for Terraform."""
+    """The file as it was imported or last written; None if no copy is kept, as for Terraform."""
     location: SourceLocation | None = None
     """With absolute paths. None for standard input, or an import by an earlier release."""
-    written: WrittenState | None = None
+    relation: Relation = Relation.OWN
+    earlier_base: Design | None = None
+    """See ``earlier_records``."""
 
-    def at(self, path: Path) -> DesignSource:
-        """Return the source with its files at ``path``, where the user says they are."""
-        location = self.location or SourceLocation(format=self.format, path=".")
-        return replace(self, location=location.model_copy(update={"path": str(path.absolute())}))
+    def at(self, path: Path, relation: Relation = Relation.OWN) -> DesignSource:
+        """Return the source with its files at ``path``. Its variables files move with them."""
+        old = self.location or SourceLocation(format=self.format, path=".")
+        new = os.path.normpath(path.absolute())
+        var_files = tuple(_move_file(name, old.path, new) for name in old.var_files)
+        location = old.model_copy(update={"path": new, "var_files": var_files})
+        return replace(self, location=location, relation=relation)
 
     @property
     def is_located(self) -> bool:
@@ -73,7 +83,7 @@ class DesignSource:
         Raises:
             AdvisorError: They are missing or invalid, or do not define the cluster of ``design``.
         """
-        location, name = self.location, self._find_imported_name(design, catalog)
+        location, base = self.location, self._read_base(design, catalog)
         assert location is not None, "the caller asks where the files are"
         options = InputOptions(
             var_files=tuple(map(shorten_path, location.var_files)),
@@ -83,28 +93,57 @@ class DesignSource:
             environment=environment,
         )
         reference = shorten_path(location.path)
+        reference = f"./{reference}" if reference in presets.names() else reference
         parts = split_clusters(resolve(reference, options, one_cluster=True))
-        matching = parts if len(parts) == 1 else match_clusters(parts, name)
+        matching = parts if len(parts) == 1 else match_clusters(parts, base.name)
         if len(matching) != 1:
             raise MultipleClustersError(reference, [part.label for part in parts])
         (resolved,) = matching
         imported = resolved.read(catalog)
-        if imported.design.name != name:
-            raise AdvisorError(
-                f'{printable(reference, 300)} defines the cluster "{imported.design.name}", not '
-                f'"{name}".',
+        if other := describe_other_cluster(imported.design, base):
+            raise OtherClusterError(
+                f"{printable(reference, 300)} defines {other}.",
                 hint="Nothing was written. Choose another path, or import the files again.",
             )
         options = resolved.apply_to(options)
         return ClusterFiles(resolved, imported.design, imported, catalog, evaluator, "", options)
 
-    def _find_imported_name(self, design: Design, catalog: Catalog) -> str:
-        """Return the cluster's name in the files. The user may have renamed the design since."""
-        if self.written is not None:
-            return self.written.design.name
+    def _read_base(self, design: Design, catalog: Catalog) -> Design:
+        """Return the cluster as its files name it. The user may have renamed the design since."""
+        if self.earlier_base is not None:
+            return self.earlier_base
         if self.text is not None:
-            return open_original_file(self.text, self.format, catalog).design.name
-        return (read_baseline(design) or design).name
+            return open_original_file(self.text, self.format, catalog).design
+        return (read_baseline(design) or design).model_copy(update={"origin": design.origin})
+
+
+def describe_other_cluster(found: Design, wanted: Design) -> str:
+    """Say how ``found`` differs from ``wanted`` in its name or known Region, if it does."""
+    if found.name != wanted.name:
+        return f'the cluster "{found.name}", not "{wanted.name}"'
+    for get_part in (_get_known_region, _get_kops_domain):
+        actual, expected = get_part(found), get_part(wanted)
+        if actual and expected and actual != expected:
+            return (
+                f'the cluster "{found.name}" in {printable(actual)}, not in {printable(expected)}'
+            )
+    return ""
+
+
+def _get_known_region(design: Design) -> str | None:
+    is_unknown = is_assumed(design.origin.assumed, "placement.region")
+    return None if is_unknown else design.placement.region
+
+
+def _get_kops_domain(design: Design) -> str | None:
+    """The domain is a part of a kops cluster's name that the design's name lacks."""
+    return design.control_plane.dns_zone if design.provisioner.tool is Tool.KOPS else None
+
+
+def _move_file(name: str, old: str, new: str) -> str:
+    moved = Path(os.path.normpath(Path(new, os.path.relpath(name, old))))
+    # A file inside the old folder must not be edited for the new one, even if that lacks it.
+    return str(moved) if moved.exists() or Path(name).is_relative_to(old) else name
 
 
 def find_design_source(
@@ -117,50 +156,20 @@ def find_design_source(
     origin = design.origin
     source_format = origin.location.format if origin.location else origin.tool
     if source_format is None and is_imported(design) and not origin.running:
-        # An import of Terraform files names no tool, and an earlier one has no location.
-        source_format = design.provisioner.tool if design.provisioner.tool == "terraform" else None
+        # An earlier import of Terraform files or of joined eksctl configs records neither.
+        tool = design.provisioner.tool
+        source_format = tool if tool in (Tool.TERRAFORM, Tool.EKSCTL) else None
     if source_format is None:
         return None
     location = origin.location
     if location is not None:
         location = make_absolute(location, design_file.parent if design_file else Path())
-    source = DesignSource(str(source_format), text, location)
     try:
-        if text is None and get_reader(source.format).merges_exports:
-            return None  # without the copy, its changes cannot be told from those of the file
+        get_reader(source_format)
     except AdvisorError:  # a plug-in that is no longer installed
         return None
-    if design_file is None or store is None:
-        return source
-    record = read_record(store, _RECORD, design_file)
-    if record.get("import") == _identify_import(design):
-        with suppress(AdvisorError, KeyError):
-            written = WrittenState(read_design(record["design"], "the record"), record["text"])
-            return replace(source, written=written)
-    return source
-
-
-def remember_written_state(
-    source: DesignSource, design: Design, design_file: Path, store: DesignStore
-) -> None:
-    """Record what the design in ``design_file`` has written, so that it may change it again."""
-    record = {}
-    if source.written is not None:
-        record = {
-            "import": _identify_import(design),
-            "design": write_design(source.written.design),
-            "text": source.written.text,
-        }
-    write_record(store, _RECORD, design_file, record)
-
-
-def forget_written_state(design_file: Path, store: DesignStore) -> None:
-    """Delete the record of a design file that a new import replaces."""
-    write_record(store, _RECORD, design_file, {})
-
-
-def _identify_import(design: Design) -> str:
-    return compute_digest(encode_text(design.origin.sha256 + design.origin.baseline))
+    earlier = read_earlier_base(design, design_file, store) if design_file and store else None
+    return DesignSource(str(source_format), text, location, earlier_base=earlier)
 
 
 def shorten_path(path: str) -> str:

@@ -7,15 +7,15 @@ survives. A setting that was changed in both places is a conflict, and nothing i
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
-from advisor.actions.editing.design_source import DesignSource, WrittenState
+from advisor.actions.editing.design_source import DesignSource, Relation
 from advisor.actions.editing.edit_effects import EditEffects, find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits, list_file_edits
+from advisor.actions.editing.joined_files import is_joined, list_other_files_fields, write_main_file
 from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
 from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes, write_design_as_edit
@@ -35,7 +35,7 @@ from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.baseline import read_baseline
-from advisor.model.changes import apply_changes
+from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
 from advisor.model.text import printable
@@ -61,8 +61,14 @@ class WriteBack:
 
     edit: VerifiedEdit
     source: DesignSource
-    _base: Design
-    _own: Design
+    design: Design
+    """The design whose changes are written."""
+    merged: Design
+    """The files before the edits, with all changes to ``design``, including the unwritten ones."""
+    outside: tuple[ChangedValue, ...]
+    """The settings that only the files have changed, from the design's value to theirs."""
+    overwritten: tuple[ChangedValue, ...]
+    """The edits of the files that ``overwrite`` replaces."""
     _wanted: Design
     _withheld: tuple[UnwrittenChange, ...]
 
@@ -102,7 +108,8 @@ class WriteBack:
             is_expressed = entry is not None and is_set_in_target_files(entry)
             # A reader cannot confirm a field that it does not read.
             is_unread = is_assumed(edit.after.design.origin.assumed, change.path)
-            if not (is_expressed and is_unread and edit.texts):
+            is_written = bool(edit.texts) or change.path in self.design.origin.written
+            if not (is_expressed and is_unread and is_written):
                 note = entry.note.rstrip(".") if entry and not is_expressed else ""
                 yield UnwrittenChange(change, f"{_NO_SETTING} ({note})" if note else _NO_SETTING)
 
@@ -150,16 +157,6 @@ class WriteBack:
         own = revert_fields(self._wanted, before, undone)
         return replace(self.edit.after, design=merge_designs(before, after, own))
 
-    def build_saved_source(self) -> DesignSource:
-        """Return the source for the next write-back, once ``edits`` are saved."""
-        design = self._own
-        with suppress(AdvisorError):  # at worst, an unwritten change is not named again
-            design = revert_fields(design, self._base, [u.change.path for u in self.unwritten])
-        with suppress(AdvisorError):  # the design does not have a group that the file has gained
-            design = apply_changes(design, self.renames)
-        text = "" if self.source.text is None else self.edit.after.text
-        return replace(self.source, written=WrittenState(design, text))
-
 
 def _inherits_zones(written: Design, change: ChangedValue) -> bool:
     """An empty list of AZs stands for all of the cluster's, so a file can read back as either."""
@@ -179,8 +176,9 @@ def plan_write_back(
 ) -> WriteBack:
     """Make the changes to ``design`` in ``files``, a reading of ``source``. Writes nothing.
 
-    ``overwrite`` resolves conflicts in favor of the design. ``as_export`` edits a YAML file as its
-    export does, which renames no node group and sets any Kubernetes version.
+    ``overwrite`` resolves conflicts in favor of the design, and restores what it wrote earlier.
+    ``as_export`` edits a YAML file as its export does, which renames no node group and sets any
+    Kubernetes version.
 
     Raises:
         ConflictingEditsError: A setting has changed in both the design and the files.
@@ -190,7 +188,10 @@ def plan_write_back(
         raise NotMergedError(f"Cannot edit {files.input.name}: it is a generated file.")
     merges_exports = get_reader(source.format).merges_exports
     base, own, base_text = _find_own_changes(design, source, files, overwrite=overwrite)
-    wanted, conflicts = merge_concurrent_edits(base, own, files.design)
+    outdated, contested = _find_lost_writes(design, own, source, files, overwrite=overwrite)
+    merged, conflicts = merge_concurrent_edits(base, own, files.design)
+    wanted = merged = revert_fields(merged, own, [*outdated, *contested])
+    conflicts = tuple(p for p in dict.fromkeys((*conflicts, *contested)) if p not in outdated)
     keeps_version = not (as_export and merges_exports)
     withheld = tuple(
         _withhold_changes(design, files, wanted, merges_exports, keeps_version=keeps_version)
@@ -201,27 +202,60 @@ def plan_write_back(
     changes = list_changed_values(files.design, wanted)
     if not changes:
         edit = VerifiedEdit(files, files)
-    elif merges_exports:
-        edit = write_design_as_edit(files, wanted, renames_groups=not as_export)
-        overwritten = find_overwritten_keys(base_text, files.text, edit.after.text)
-        _reject_conflicts(overwritten, files, overwrite)
-    else:
+    elif not merges_exports:
         edit = write_changes(files, {change.path: change.new for change in changes})
-    return WriteBack(edit, source, base, own, wanted, withheld)
+    elif is_joined(files):
+        edit = write_main_file(files, wanted)
+    else:
+        edit = write_design_as_edit(files, wanted, renames_groups=not as_export)
+        if base_text and not outdated:
+            keys = find_overwritten_keys(base_text, files.text, edit.after.text)
+            _reject_conflicts(keys, files, overwrite)
+    outside = tuple(_list_outside_edits(design, own, merged))
+    overwritten = tuple(change for change in changes if change.path in conflicts)
+    return WriteBack(edit, source, design, merged, outside, overwritten, wanted, withheld)
+
+
+def _list_outside_edits(design: Design, own: Design, merged: Design) -> Iterator[ChangedValue]:
+    for change in list_changed_values(own, merged):
+        is_unread = not change.is_list_item and is_assumed(merged.origin.assumed, change.path)
+        if not is_unread and change.path not in design.origin.from_objects:
+            yield change
+
+
+def _find_lost_writes(
+    design: Design, own: Design, source: DesignSource, files: ClusterFiles, *, overwrite: bool
+) -> tuple[list[str], list[str]]:
+    """Return the written fields that the files never received, and those that they changed again.
+
+    In the design's own files, another value is an outside edit. Other files may only be behind.
+    """
+    if source.relation is Relation.OWN and not overwrite:
+        return [], []
+    written, outdated, contested = design.origin.written, [], []
+    takes_all = overwrite and source.relation is Relation.COPY
+    for change in list_changed_values(files.design, own):
+        if written.get(change.path) == digest_value(change.old):
+            outdated.append(change.path)
+        elif change.path in written or (takes_all and not change.is_list_item):
+            contested.append(change.path)
+    return outdated, contested
 
 
 def _find_own_changes(
     design: Design, source: DesignSource, files: ClusterFiles, *, overwrite: bool
 ) -> tuple[Design, Design, str]:
-    """Return the design without and with the user's changes, and the file's text without them."""
-    written = source.written
+    """Return the design without and with the user's changes, and the file's text without them.
+
+    An earlier release's record does not apply to files that are as they were imported.
+    """
+    earlier = source.earlier_base
     if source.text is not None:
         original = open_original_file(source.text, source.format, files.catalog)
         own = original.rebase(design).design
-        # The user may have reverted an earlier write-back.
-        if written is None or files.text == source.text:
+        if earlier is None or files.text == source.text:
             return original.design, own, source.text
-        return written.design, own, written.text
+        return earlier, own, ""
     base = read_baseline(design)
     if base is None:
         if not overwrite and (changes := list_changed_values(files.design, design)):
@@ -232,9 +266,9 @@ def _find_own_changes(
                 hint="Nothing was written. Import the files again, and repeat your changes.",
             )
         return files.design, design, ""
-    if written is None or not list_changed_values(files.design, base):
+    if earlier is None or not list_changed_values(files.design, base):
         return base, design, ""
-    return written.design, design, ""
+    return earlier, design, ""
 
 
 def _withhold_changes(
@@ -247,9 +281,12 @@ def _withhold_changes(
 ) -> Iterator[UnwrittenChange]:
     """Yield the changes that are not even attempted."""
     changes = list_changed_values(files.design, wanted)
+    elsewhere = list_other_files_fields(files, changes) if changes and is_joined(files) else ()
     for change in changes:
         if change.path in design.origin.from_objects:
             yield UnwrittenChange(change, "it is set in a Kubernetes manifest")
+        elif change.path in elsewhere:
+            yield UnwrittenChange(change, "it is not set in the file that defines the cluster")
         elif change.is_list_item and not merges_exports:
             yield UnwrittenChange(change, "resources must be added or removed")
         elif keeps_version and changes_minor_version(files.design, {change.path: change.new}):

@@ -9,9 +9,10 @@ from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.design_source import (
     DesignSource,
     find_design_source,
-    remember_written_state,
 )
 from advisor.actions.editing.file_edits import save_file_edits
+from advisor.actions.editing.saving import save_write_back
+from advisor.actions.editing.updated_design import update_design
 from advisor.actions.editing.write_back import WriteBack, plan_write_back
 from advisor.actions.loading.load import Cluster
 from advisor.errors import AdvisorError
@@ -118,9 +119,7 @@ def _has_file(files: ClusterFiles, path: Path) -> bool:
 def save_export_write_back(
     cluster: Cluster, write_back: WriteBack, store: DesignStore
 ) -> list[SavedDesignFile]:
-    """Save the edits, and record them so that a later export may change the same settings again."""
-    saved = save_file_edits(write_back.edits, store)
-    if cluster.imported is None and cluster.input.saved is not None:
-        source = write_back.build_saved_source()
-        remember_written_state(source, cluster.design, cluster.input.saved.path, store)
-    return saved
+    """Save the edits, and the design with its new base."""
+    if cluster.imported is not None:
+        return save_file_edits(write_back.edits, store)
+    return save_write_back(write_back, update_design(write_back), cluster.input.saved, store).files

@@ -31,6 +31,7 @@ def serialize_record(record: ExportRecord) -> dict[str, Any]:
     blank = Origin()
     unset: dict[str, Any] = {"baseline": blank.baseline, "location": blank.location}
     unset |= {"derived": blank.derived, "given": blank.given, "exists": blank.exists}
+    unset["written"] = blank.written
     parts = {
         "workload": design.workload.model_copy(update={"shapes": ()}),
         "origin": design.origin.model_copy(update=unset),

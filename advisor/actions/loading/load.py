@@ -35,6 +35,7 @@ from advisor.model.parse import parse_yaml
 from advisor.model.shell import quote_shell_word
 from advisor.model.source_location import SourceLocation
 from advisor.model.text import printable
+from advisor.model.vocabulary import Tool
 from advisor.store.files import is_path
 from advisor.store.origins import OriginalFileText, load_original_file, make_absolute
 
@@ -249,24 +250,34 @@ class Cluster:
             root=root,
         )
 
-    def locate_source(self) -> SourceLocation | None:
-        """Return where the other tool's files are, if changes can be written back to them."""
+    @property
+    def keeps_source(self) -> bool:
+        """Whether a design that is saved from these files gets a copy of their text."""
         from advisor.formats.registry import get_reader
 
+        if self.imported is None:
+            return False
+        # As one text, joined eksctl configs would be a file of which eksctl reads only the first.
+        is_joined_config = self.imported.source == Tool.EKSCTL and len(self.input.files) > 1
+        return get_reader(self.imported.source).keeps_source and not is_joined_config
+
+    def locate_source(self) -> SourceLocation | None:
+        """Return where the other tool's files are, if changes can be written back to them."""
         own = self.without_manifests
         resolved, options = own.input, own.options
-        if own.imported is None or resolved.path is None:
+        # Files that references have joined are found only by searching the same folder again.
+        top = resolved.repository.tree.top if resolved.repository else None
+        path = resolved.path or top
+        if own.imported is None or path is None:
             return None
-        reader = get_reader(own.imported.source)
-        is_split = resolved.is_folder and reader.merges_exports and not reader.edits_folders
-        paths = [resolved.path, *map(Path, options.var_files)]
-        has_pipes = not all(path.is_file() or path.is_dir() for path in paths)
-        if is_split or has_pipes or not any(file.editable for file in resolved.files):
+        paths = [path, *map(Path, options.var_files)]
+        has_pipes = not all(each.is_file() or each.is_dir() for each in paths)
+        if has_pipes or not any(file.editable for file in resolved.files):
             return None
         location = SourceLocation(
             format=own.imported.source,
-            path=str(resolved.path),
-            cluster=self.address,
+            path=str(path),
+            cluster=self.address if resolved.path else resolved.label,
             var_files=options.var_files,
             workspace=options.workspace,
         )
@@ -278,9 +289,7 @@ class Cluster:
             return LoadedDesign(
                 self.input.kind, self.design, self.input.saved, warnings=self.warnings
             )
-        from advisor.formats.registry import get_reader
-
-        text = self.original_text().text if get_reader(self.imported.source).keeps_source else ""
+        text = self.original_text().text if self.keeps_source else ""
         return LoadedDesign(
             self.input.kind,
             self.design,

@@ -73,7 +73,7 @@ def merge_concurrent_edits(base: Design, own: Design, current: Design) -> Merged
             f"Your changes do not fit the files as they are now: {problem}.",
             hint="Nothing was written. Import the files again, and repeat your changes.",
         ) from None
-    return MergedDesign(design, tuple(filter(_is_in_files, conflicts)))
+    return MergedDesign(design, tuple(filter(is_in_files, conflicts)))
 
 
 def _merge(base: Any, own: Any, current: Any, path: str, report: Callable[[str], None]) -> Any:
@@ -152,7 +152,8 @@ def _iter_changed_paths(old: Any, new: Any, path: str) -> Iterator[tuple[str, bo
         yield path, old is not None, new is not None
 
 
-def _is_in_files(path: str) -> bool:
+def is_in_files(path: str) -> bool:
+    """Return whether a tool could have a setting for the field at ``path``."""
     return path.partition(".")[0].partition("[")[0] not in _NOT_IN_FILES
 
 
