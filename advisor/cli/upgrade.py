@@ -241,7 +241,7 @@ def _print_step(
         done = "This step does not change any file"
         if saved:
             done = f"Saved {', '.join(str(each.path) for each in saved)}"
-        commands = (f"  {line}".rstrip() for line in format_commands(result.commands(number - 1)))
+        commands = format_commands(result.commands(number - 1), screen)
         # The next plan starts after this step, so it no longer shows these commands.
         print_status("\n".join([f"{done}. Roll out the step:", *commands]))
         if not saved:

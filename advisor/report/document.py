@@ -59,6 +59,7 @@ class CodeBlock:
     """Commands or file changes, whose lines are never wrapped."""
 
     lines: tuple[str, ...]
+    language: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,8 +40,8 @@ def _render_block(block: Block) -> Iterator[str]:
             yield "\n".join(
                 f"{mark} {escape(item)}" for mark, item in zip(marks, items, strict=True)
             )
-        case CodeBlock(lines):
-            yield format_code_block(lines)
+        case CodeBlock(lines, language):
+            yield format_code_block(lines, language)
         case KeyFigures(figures):
             yield "\n".join(
                 f"- {escape_literal(each.name)}: **{escape_literal(each.value)}** "

@@ -33,10 +33,12 @@ class UpgradeCommand:
     line: str
     why: str = ""
     where: Host = Host.WORKSTATION
+    ends_block: bool = False
+    """Whether the user must check its result, such as a preview, before the next command runs."""
 
 
 CHECK_NODES: Final = UpgradeCommand(
-    "kubectl get nodes", "wait until every node is Ready and runs the new version"
+    "kubectl get nodes", "wait until every node is Ready and runs the new version", ends_block=True
 )
 
 

@@ -63,6 +63,13 @@ def split_variable(name: str) -> str:
     return f'$(echo "${name}")'
 
 
+def run_for_each(name: str, lookup: str, command: str) -> Command:
+    """Return a loop that runs ``command`` with each word that ``lookup`` prints as ``$name``."""
+    # In parentheses, exit ends only the loop.
+    loop = f"(for {name} in {split_variable('found')}; do {command} || exit; done)"
+    return Command(f"found=$({lookup}) && {loop}")
+
+
 def pipe_new_key(template: str, generator: str, command: str) -> Command:
     """Return ``command``, which reads ``template`` with the output of ``generator`` for ``%s``.
 

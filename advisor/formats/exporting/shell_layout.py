@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
@@ -57,7 +58,7 @@ def wrap_command(line: str) -> list[str]:
         return [line]
     indent = line[: len(line) - len(line.lstrip())]
     pieces: list[str] = []
-    for word in _split_words(line):
+    for word in _split_words_and_lookups(line):
         is_value = pieces and pieces[-1].startswith("-") and not {" ", "="} & set(pieces[-1])
         if word in ("&&", "||", "|") or (is_value and not word.startswith("-")):
             pieces[-1] += f" {word}"
@@ -71,6 +72,15 @@ def wrap_command(line: str) -> list[str]:
             lines[-1] += " \\"
             lines.append(f"{indent}  {piece}")
     return lines
+
+
+def _split_words_and_lookups(line: str) -> Iterator[str]:
+    for word in _split_words(line):
+        if lookup := re.fullmatch(r"(\w+=\$\()(.+)", word):
+            first, *rest = _split_words(lookup[2])
+            yield from (lookup[1] + first, *rest)
+        else:
+            yield word
 
 
 def _starts_line(word: _Word, previous: _Word) -> bool:

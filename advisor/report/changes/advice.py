@@ -283,7 +283,7 @@ def _format_upgrade_step(result: UpgradeResult, screen: Screen) -> Iterator[str]
     yield from screen.wrap_each(describe_step_prerequisites(result.plan, result.files[0]))
     yield f"This is the first step of the upgrade plan. Read it first: {result.upgrade_command()}"
     yield "After the edit, roll out the step:"
-    yield from (f"  {line}".rstrip() for line in format_commands(result.commands(0)))
+    yield from format_commands(result.commands(0), screen)
 
 
 def _format_steps_for_generated_input(advice: AdviceResult, screen: Screen) -> Iterator[str]:

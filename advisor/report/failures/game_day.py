@@ -15,6 +15,8 @@ from typing import Final
 from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
+from advisor.formats.exporting.command_blocks import format_block
+from advisor.formats.exporting.shell_layout import wrap_command
 from advisor.model.markdown import (
     escape_markdown,
 )
@@ -31,8 +33,9 @@ after which Cluster Autoscaler irreversibly terminates unresponsive nodes.
 """
 
 
-_ACLS: Final = (
-    "  --query 'sort_by(NetworkAcls[].Associations[], &SubnetId)[].[SubnetId,NetworkAclId]' \\",
+_LIST_ACLS: Final = (
+    'aws ec2 describe-network-acls --filters "Name=vpc-id,Values=$VPC" --output text '
+    "--query 'sort_by(NetworkAcls[].Associations[], &SubnetId)[].[SubnetId,NetworkAclId]'"
 )
 
 
@@ -52,6 +55,7 @@ class RunbookStep:
     see: tuple[str, ...]
     stop: str
     undo: tuple[str, ...] = ()
+    note: str = ""
 
 
 def runbook_text(found: FailureSimulation, evaluation: Evaluation, scenario: Scenario) -> str:
@@ -113,13 +117,19 @@ def _format_step(number: int, step: RunbookStep) -> Iterator[str]:
     yield f"## {number}. {step.title}"
     yield ""
     yield f"Affects: {step.touches}"
-    yield from ("", "```sh", *step.run, "```", "")
+    yield from ("", step.note) if step.note else ()
+    yield from ("", *_format_commands(step.run), "")
     yield "Expected result:"
     yield from (f"- {sight}" for sight in step.see)
     yield ""
     yield f"Stop if {step.stop}"
     if step.undo:
-        yield from ("", "To roll back:", "", "```sh", *step.undo, "```")
+        yield from ("", "To roll back:", "", *_format_commands(step.undo))
+
+
+def _format_commands(commands: tuple[str, ...]) -> list[str]:
+    lines = (part for line in format_block(commands) for part in wrap_command(line))
+    return ["```sh", *lines, "```"]
 
 
 def _build_steps(
@@ -134,7 +144,10 @@ def _build_steps(
     yield _build_health_check_step(found, evaluation, zone)
     workers = f"-l 'topology.kubernetes.io/zone={part.zone},!node-role.kubernetes.io/control-plane'"
     if part.kind == "node":
-        choose = (f"NODE=$(kubectl get nodes {workers} -o name | head -n 1)", 'echo "$NODE"')
+        choose = (
+            f"NODE=$(kubectl get nodes {workers} -o 'jsonpath={{.items[0].metadata.name}}')",
+            'echo "$NODE"',
+        )
         yield from _build_drain_steps('"$NODE"', choose, found, evaluation)
         return
     yield from _build_drain_steps(workers, (), found, evaluation)
@@ -204,11 +217,9 @@ def _build_drain_steps(
         tuple(see),
         "pods without a volume stay Pending for five minutes. Do not add --force or "
         "--delete-emptydir-data: the pods and data that they delete cannot be recovered.",
-        (
-            f"kubectl uncordon {nodes}",
-            "# Pods move back only when they restart. To rebalance an application now:",
-            "# kubectl -n NAMESPACE rollout restart deployment/NAME",
-        ),
+        (f"kubectl uncordon {nodes}",),
+        "After a rollback, pods move back only when they restart. To rebalance an application, "
+        "run `kubectl -n NAMESPACE rollout restart deployment/NAME`.",
     )
 
 
@@ -222,38 +233,32 @@ def _build_zone_isolation_steps(
         "ACL associations and creates an AWS Fault Injection Service (FIS) template.",
         (
             f"kubectl uncordon -l topology.kubernetes.io/zone={zone}",
-            (
-                "# The test needs pods in this AZ. Restart one or two applications to place some "
-                "there."
-            ),
             f"export AWS_REGION={region}",
-            (
-                "# Set ROLE to an FIS role with AWSFaultInjectionSimulatorNetworkAccess. Set ALARM "
-                "to an"
-            ),
-            "# alarm on user-facing errors, which stops the experiment automatically.",
             "ROLE=arn:aws:iam::ACCOUNT:role/NAME",
             f"ALARM=arn:aws:cloudwatch:{region}:ACCOUNT:alarm:NAME",
-            f"NODE=$(kubectl get nodes -l topology.kubernetes.io/zone={zone} \\",
-            "  -o jsonpath='{.items[0].spec.providerID}')",
-            'VPC=$(aws ec2 describe-instances --instance-ids "${NODE##*/}" \\',
-            "  --query 'Reservations[0].Instances[0].VpcId' --output text)",
-            f'IN_ZONE="Name=vpc-id,Values=$VPC Name=availability-zone,Values={part.zone}"',
-            "SUBNETS=$(aws ec2 describe-subnets --filters $IN_ZONE \\",
-            "  --query 'Subnets[].SubnetArn' --output json)",
-            'aws ec2 describe-network-acls --filters "Name=vpc-id,Values=$VPC" \\',
-            *_ACLS,
-            "  --output text > network-before.txt",
-            "TEMPLATE=$(aws fis create-experiment-template \\",
-            f"  --description 'Rehearsal: {part.zone} is lost' --role-arn \"$ROLE\" \\",
-            '  --stop-conditions "source=aws:cloudwatch:alarm,value=$ALARM" \\',
-            f'  --targets "{_TARGETS}" \\',
             (
-                f"  --actions "
-                f"{quote(json.dumps(build_fis_isolation_action(), separators=(',', ':')))} \\"
+                f"NODE=$(kubectl get nodes -l topology.kubernetes.io/zone={zone} "
+                "-o jsonpath='{.items[0].spec.providerID}')"
             ),
-            "  --query experimentTemplate.id --output text)",
-            'echo "$VPC" "$SUBNETS" "$TEMPLATE"; cat network-before.txt',
+            (
+                'VPC=$(aws ec2 describe-instances --instance-ids "${NODE##*/}" '
+                "--query 'Reservations[0].Instances[0].VpcId' --output text)"
+            ),
+            (
+                'SUBNETS=$(aws ec2 describe-subnets --filters "Name=vpc-id,Values=$VPC" '
+                f"Name=availability-zone,Values={zone} --query 'Subnets[].SubnetArn' --output json)"
+            ),
+            f"{_LIST_ACLS} > network-before.txt",
+            (
+                "TEMPLATE=$(aws fis create-experiment-template "
+                f"--description 'Rehearsal: {part.zone} is lost' --role-arn \"$ROLE\" "
+                '--stop-conditions "source=aws:cloudwatch:alarm,value=$ALARM" '
+                f'--targets "{_TARGETS}" --actions '
+                f"{quote(json.dumps(build_fis_isolation_action(), separators=(',', ':')))} "
+                "--query experimentTemplate.id --output text)"
+            ),
+            'echo "$VPC" "$SUBNETS" "$TEMPLATE"',
+            "cat network-before.txt",
         ),
         (
             (
@@ -264,15 +269,20 @@ def _build_zone_isolation_steps(
         ),
         "another system uses a listed subnet, or the alarm is not in the OK state.",
         ('aws fis delete-experiment-template --id "$TEMPLATE"',),
+        "Set ROLE to an FIS role with AWSFaultInjectionSimulatorNetworkAccess. Set ALARM to an "
+        "alarm on user-facing errors, which stops the experiment automatically. The test needs "
+        "pods in this AZ, so restart one or two applications after this step.",
     )
     yield RunbookStep(
         "Isolate the AZ",
         f"all traffic to and from the subnets in {part.zone} for {ISOLATION_MINUTES} minutes. FIS "
         f"then "
-        f"restores the network automatically.",
+        f"restores the network automatically. A rollback restores it within two minutes.",
         (
-            'RUN=$(aws fis start-experiment --experiment-template-id "$TEMPLATE" \\',
-            "  --query experiment.id --output text)",
+            (
+                'RUN=$(aws fis start-experiment --experiment-template-id "$TEMPLATE" '
+                "--query experiment.id --output text)"
+            ),
             "kubectl get nodes -L topology.kubernetes.io/zone --watch",
         ),
         tuple(
@@ -280,7 +290,7 @@ def _build_zone_isolation_steps(
         ),
         "an abort condition occurs, or any recovery is more than a minute late.",
         (
-            'aws fis stop-experiment --id "$RUN"   # restores the network within two minutes',
+            'aws fis stop-experiment --id "$RUN"',
             "aws fis get-experiment --id \"$RUN\" --query 'experiment.state'",
         ),
     )
@@ -288,9 +298,7 @@ def _build_zone_isolation_steps(
         "Verify recovery and clean up",
         "only the FIS template, which is deleted.",
         (
-            'aws ec2 describe-network-acls --filters "Name=vpc-id,Values=$VPC" \\',
-            *_ACLS,
-            "  --output text | diff network-before.txt - && echo 'the network is as it was'",
+            f"{_LIST_ACLS} | diff network-before.txt - && echo 'the network is as it was'",
             "kubectl get nodes -L topology.kubernetes.io/zone",
             "kubectl get pods -A --field-selector=status.phase!=Running,status.phase!=Succeeded",
             'aws fis delete-experiment-template --id "$TEMPLATE"',
@@ -305,10 +313,11 @@ def _build_zone_isolation_steps(
         "the network ACL associations differ. Restore each subnet's original ACL with the "
         "commands below, using SUBNET and ACL from network-before.txt.",
         (
-            "OLD=$(aws ec2 describe-network-acls \\",
-            "  --filters Name=association.subnet-id,Values=SUBNET \\",
-            "  --query 'NetworkAcls[0].Associations[?SubnetId==`SUBNET`]' \\",
-            "  --output json | jq -r '.[0].NetworkAclAssociationId')",
+            (
+                "OLD=$(aws ec2 describe-network-acls --filters "
+                "Name=association.subnet-id,Values=SUBNET --output text --query "
+                "\"NetworkAcls[0].Associations[?SubnetId=='SUBNET'].NetworkAclAssociationId\")"
+            ),
             'aws ec2 replace-network-acl-association --association-id "$OLD" --network-acl-id ACL',
         ),
     )

@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Final
 
+from advisor.formats.exporting.command_blocks import format_steps
+from advisor.formats.exporting.result import Command
+from advisor.report.layout.screen import Screen
 from advisor.upgrade.commands import Host, UpgradeCommand
 
-_COMMENT_COLUMN: Final = 60
+_PROGRAMS: Final = (
+    "aws|clusterctl|cp|eksctl|helm|k8s-advisor|kops|kubeadm|kubectl|sed|terraform|terragrunt|tofu"
+)
+_CALL: Final = re.compile(
+    rf"(?<![^ (])(?:{_PROGRAMS})(?: [a-z][a-z0-9-]*(?![^ )])){{0,2}}(?![^ )])"
+)
 _EACH_NODE: Final = "one at a time. Set NODE to its name"
 _HOST_HEADINGS: Final = {
     Host.WORKSTATION: "On your workstation",
@@ -27,13 +36,33 @@ def group_by_host(commands: Sequence[UpgradeCommand]) -> list[tuple[Host, list[U
     return [(where, list(stage)) for where, stage in groupby(commands, lambda each: each.where)]
 
 
-def format_commands(commands: Sequence[UpgradeCommand]) -> list[str]:
-    """Return the lines of a script, with aligned comments and a heading for each place."""
-    width = min(_COMMENT_COLUMN, max((len(each.line) for each in commands if each.why), default=0))
+def list_steps(commands: Sequence[UpgradeCommand]) -> Iterator[str]:
+    """Yield prose and ``Command``: a block for each place and review, below its notes."""
     has_headings = any(each.where != Host.WORKSTATION for each in commands)
-    lines: list[str] = []
     for where, stage in group_by_host(commands):
-        if has_headings:
-            lines += [""] * bool(lines) + [f"# {_HOST_HEADINGS[where]}:"]
-        lines += [f"{c.line:<{width}}  # {c.why}" if c.why else c.line for c in stage]
-    return lines
+        for number, block in enumerate(_split_at_reviews(stage)):
+            if has_headings and not number:
+                yield f"{_HOST_HEADINGS[where]}:"
+            notes = dict.fromkeys(_format_note(each) for each in block if each.why)
+            yield from notes or ["Then run:"] * bool(number)
+            yield from (Command(each.line) for each in block)
+
+
+def format_commands(commands: Sequence[UpgradeCommand], screen: Screen) -> list[str]:
+    """Return ``list_steps`` for a terminal."""
+    return format_steps(list_steps(commands), screen.wrap)
+
+
+def _split_at_reviews(commands: Sequence[UpgradeCommand]) -> list[list[UpgradeCommand]]:
+    blocks: list[list[UpgradeCommand]] = []
+    for command in commands:
+        if not blocks or blocks[-1][-1].ends_block:
+            blocks.append([])
+        blocks[-1].append(command)
+    return blocks
+
+
+def _format_note(command: UpgradeCommand) -> str:
+    """Name the command by its last call, which follows any lookups."""
+    calls = _CALL.findall(command.line) or command.line.split()[:1]
+    return f"`{calls[-1]}`: {command.why}."

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.actions.upgrade.plan import UpgradeResult
+from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.text import format_count
@@ -14,6 +15,11 @@ from advisor.versions import parse_major_minor
 
 _MINUTES_PER_VOLUME = (15, 30)
 _FIRST_WITH_BACKUPS = "1.12"
+_DELETION_NOTES = {
+    Tool.TERRAFORM: "Run this in the old root module, with its variables. Then apply it.",
+    Tool.KUBEADM: "Run this on each node. Then delete the instances, volumes and load balancers.",
+    Tool.CAPA: "Run this in the management cluster.",
+}
 
 
 def list_migration_phases(result: UpgradeResult) -> list[tuple[str, list[str], list[str]]]:
@@ -46,8 +52,11 @@ def build_migration_phases(
     yield "1  Design the new cluster", [start_from], [save, *compare]
     yield (
         "2  Create the new cluster",
-        ["If the new cluster gets a new VPC, change its CIDR so that the two can be peered."],
-        [f"k8s-advisor export {target} next -o next/   # then follow next/README.md"],
+        [
+            "If the new cluster gets a new VPC, change its CIDR so that the two can be peered.",
+            "Export it, and then follow next/README.md.",
+        ],
+        [f"k8s-advisor export {target} next -o next/"],
     )
     yield (
         "3  Update the manifests",
@@ -94,9 +103,10 @@ def build_migration_phases(
         ["Keep the old cluster running. To roll back, shift traffic back to the old cluster."],
         [],
     )
+    note = _DELETION_NOTES.get(plan.design.provisioner.tool, "")
     yield (
         "7  Delete the old cluster",
-        ["Take a final snapshot of each volume first."],
+        [f"Take a final snapshot of each volume first. {note}".rstrip()],
         [_delete_cluster_command(plan, quote_shell_word(cluster))],
     )
 
@@ -105,20 +115,18 @@ def _delete_cluster_command(plan: UpgradePlan, cluster: str) -> str:
     """Return the command that deletes the old cluster."""
     design = plan.design
     if design.provisioner.tool == Tool.TERRAFORM:
-        return "terraform plan -destroy   # in the old root module, with its variables; then apply"
+        return "terraform plan -destroy"
     if design.control_plane.managed and design.provisioner.tool not in (
         Tool.CLOUDFORMATION,
         Tool.CAPA,
     ):
         return f"eksctl delete cluster --name {cluster} --region {design.placement.region}"
     if design.provisioner.tool == Tool.KUBEADM:
-        return (
-            "kubeadm reset   # on each node; then delete the instances, volumes and load balancers"
-        )
+        return "kubeadm reset"
     if design.provisioner.tool == Tool.CLOUDFORMATION:
         return 'aws cloudformation delete-stack --stack-name "${STACK:?set STACK to the old stack}"'
     if design.provisioner.tool == Tool.CAPA:
-        return f"kubectl delete cluster {cluster}   # in the management cluster"
+        return f"kubectl delete cluster {cluster}"
     return f"kops delete cluster {cluster} --yes"
 
 
@@ -146,15 +154,20 @@ def _build_risk_and_backup_phases(
     if why := list_in_place_risks(plan):
         known = format_count(len(plan.met), "known breaking change")
         yield (f"Risks of an in-place upgrade ({known} for this cluster)", why, [])
-    saved = [
-        "kubectl get all,cm,secret,pvc,pv,ing,sa -A -o yaml > before.yaml   # contains Secrets"
-    ]
+    saved = ["kubectl get all,cm,secret,pvc,pv,ing,sa -A -o yaml > before.yaml"]
     if plan.kops:
         saved = [
-            "aws ec2 describe-volumes --query 'Volumes[].VolumeId' --output text \\",
-            "  --filters Name=tag-key,Values=k8s.io/etcd/main,k8s.io/etcd/events \\",
-            "  | xargs -n1 aws ec2 create-snapshot --volume-id",
+            run_for_each(
+                "volume",
+                "aws ec2 describe-volumes --query 'Volumes[].VolumeId' --output text "
+                "--filters Name=tag-key,Values=k8s.io/etcd/main,k8s.io/etcd/events",
+                'aws ec2 create-snapshot --volume-id "$volume"',
+            ),
             *saved,
             f"kops get --name {quote_shell_word(cluster)} -o yaml > cluster-before.yaml",
         ]
-    yield ("Back up first", ["Take a full backup today, whichever approach you choose."], saved)
+    yield (
+        "Back up first",
+        ["Take a full backup today, whichever approach you choose. before.yaml contains Secrets."],
+        saved,
+    )

@@ -44,7 +44,12 @@ def build_preparation_sections(result: UpgradeResult) -> Iterator[Section]:
     edit = "Make a step's file changes before you run its commands. " * bool(result.files)
     yield build_section(
         "How to follow the steps",
-        [f"{edit}Run one command at a time in Bash or Zsh, and stop at the first that fails."],
+        [
+            (
+                f"{edit}Paste one block at a time into Bash or Zsh. A block stops at its first "
+                "failure. Continue with the next block or step only if it succeeded."
+            )
+        ],
     )
 
 
@@ -101,11 +106,14 @@ def _build_breaking_change_sections(result: UpgradeResult) -> Iterator[Section]:
             "Review before you upgrade",
             [describe_breaking_change((each,), result) for each in mind],
         )
-    nodes = f"kubectl get nodes   # all must run {minor_version(plan.start)} before step 1"
-    charts = f"helm list -A   # charts that this plan does not name must support {plan.end} too"
+    expected = (
+        f"All nodes must run {minor_version(plan.start)} before step 1. Charts that this plan does "
+        f"not name must support {plan.end} too. These commands are independent, and change nothing."
+    )
     yield build_section(
         "Check the running cluster for issues that the file cannot show",
-        code=[nodes, charts, *result.inspection_commands],
+        [expected],
+        code=["kubectl get nodes", "helm list -A", *result.inspection_commands],
     )
 
 

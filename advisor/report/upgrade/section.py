@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import groupby
 
+from advisor.formats.exporting.command_blocks import format_block, separate_blocks
+from advisor.formats.exporting.result import Command
 from advisor.report.check.ci_results import strip_control_characters
 from advisor.report.document import Block, CodeBlock, ListBlock, Section
 
@@ -11,15 +14,19 @@ from advisor.report.document import Block, CodeBlock, ListBlock, Section
 def build_section(
     title: str, lines: Iterable[str] = (), code: Iterable[str] = (), after: Iterable[str] = ()
 ) -> Section:
-    """Return a section of text, code and closing text, without the input's control characters."""
-    opening, commands, closing = (
-        tuple(map(strip_control_characters, part)) for part in (lines, code, after)
-    )
-    blocks: list[Block] = []
-    if opening:
-        blocks.append(ListBlock(opening, has_code=True))
-    if commands:
-        blocks.append(CodeBlock(commands))
-    if closing:
-        blocks.append(ListBlock(closing, has_code=True))
-    return Section(strip_control_characters(title), tuple(blocks))
+    """Return a section of text, code and closing text, without the input's control characters.
+
+    ``code`` is shown as it is. The ``Command`` lines of the text become blocks to paste.
+    """
+    listing = tuple(map(strip_control_characters, code))
+    middle = [CodeBlock(listing)] if listing else []
+    blocks = (*_build_blocks(lines), *middle, *_build_blocks(after))
+    return Section(strip_control_characters(title), blocks)
+
+
+def _build_blocks(steps: Iterable[str]) -> Iterator[Block]:
+    for is_block, lines in groupby(separate_blocks(steps), lambda line: isinstance(line, Command)):
+        if is_block:
+            yield CodeBlock(tuple(map(strip_control_characters, format_block(lines))), "sh")
+        else:
+            yield ListBlock(tuple(map(strip_control_characters, lines)), has_code=True)

@@ -14,7 +14,7 @@ from advisor.model.text import printable
 from advisor.report.check.ci_results import strip_control_characters
 from advisor.report.document import Section
 from advisor.report.layout.text import capitalize_first
-from advisor.report.upgrade.commands import format_commands
+from advisor.report.upgrade.commands import list_steps
 from advisor.report.upgrade.section import build_section
 from advisor.report.wording.repairs import format_added_finding
 from advisor.upgrade import Step, UpgradePlan
@@ -50,9 +50,9 @@ def build_step_section(result: UpgradeResult, position: int) -> Section:
     if file is not None:
         lines += _describe_file_problems(file)
         lines += file.risks
-        code += ["File changes:", *(f"  {line}" for line in _describe_file_changes(file)), ""]
-    code += format_commands(result.commands(position))
+        code += ["File changes:", *(f"  {line}" for line in _describe_file_changes(file))]
     after = [
+        *list_steps(result.commands(position)),
         *_describe_step_breaking_changes(plan, step),
         *_describe_component_versions(plan, step),
     ]

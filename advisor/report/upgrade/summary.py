@@ -6,13 +6,12 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.actions.upgrade.plan import UpgradeResult
+from advisor.formats.exporting.result import Command
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.text import capitalize_first, format_count
-from advisor.report.upgrade.commands import format_commands
 from advisor.report.upgrade.steps import name_step
 from advisor.upgrade import UpgradePlan
-from advisor.upgrade.commands import UpgradeCommand
 from advisor.versions import minor_version
 
 _SHOW_HOURS_FROM_MINUTES: Final = 120
@@ -65,17 +64,18 @@ def _recommend_approach(result: UpgradeResult) -> str:
 
 
 def list_write_commands(result: UpgradeResult) -> list[str]:
-    """List the commands that write the steps; as code, because wrapping would break them."""
+    """List the ways to write the steps, each as a line of prose and its command."""
     if not result.files or result.copies or result.new_cluster or not result.arguments:
         return []
-    in_place = UpgradeCommand(
-        result.upgrade_command("--step", "1", "--in-place"),
-        f"edit the file for {name_step(result.plan.steps[0])}",
-    )
-    copies = UpgradeCommand(
-        result.upgrade_command("-o", "upgrade-steps"), "write one file per step"
-    )
-    return format_commands([in_place, copies] if result.editable else [copies])
+    copies = Command(result.upgrade_command("-o", "upgrade-steps"))
+    if not result.editable:
+        return ["Write one file per step:", copies]
+    return [
+        f"Edit the file for {name_step(result.plan.steps[0])}:",
+        Command(result.upgrade_command("--step", "1", "--in-place")),
+        "Or write one file per step:",
+        copies,
+    ]
 
 
 def _describe_forced_upgrade(plan: UpgradePlan) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.actions.upgrade.plan import UpgradeResult
+from advisor.formats.exporting.result import Command
 from advisor.report.document import CodeBlock, ListBlock, Section
 from advisor.report.document_markdown import render_section
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style, join_blocks
@@ -31,7 +32,9 @@ def upgrade_markdown(result: UpgradeResult) -> str:
 
 def _format_section(section: Section, screen: Screen) -> Iterator[str]:
     yield screen.paint(section.title, Style.BOLD)
-    for block in section.blocks:
+    for number, block in enumerate(section.blocks):
+        if number:
+            yield ""
         if isinstance(block, CodeBlock):
             yield from (f"    {line}".rstrip() for line in block.lines)
         elif isinstance(block, ListBlock):
@@ -40,11 +43,11 @@ def _format_section(section: Section, screen: Screen) -> Iterator[str]:
 
 
 def _build_sections(result: UpgradeResult) -> Iterator[Section]:
-    plan = result.plan
+    plan, write = result.plan, list_write_commands(result)
     yield build_section(
         format_plan_title(plan),
-        summarize_plan(result),
-        list_write_commands(result),
+        [*summarize_plan(result), *write[:2]],
+        after=write[2:],  # an alternative, not the next step
     )
     if gaps := describe_gaps(result.gaps):
         yield build_section("Not covered by this plan", gaps)
@@ -52,7 +55,7 @@ def _build_sections(result: UpgradeResult) -> Iterator[Section]:
         return
     if result.new_cluster:
         for title, lines, code in list_migration_phases(result):
-            yield build_section(title, lines, code)
+            yield build_section(title, [*lines, *map(Command, code)])
         return
     yield from build_preparation_sections(result)
     for position in range(len(plan.steps)):

@@ -135,6 +135,7 @@ class ClusterApiUpgrade(ToolUpgrade):
             f"clusterctl describe cluster {quote_shell_word(self.deployment.name)}"
             f"{_format_namespace(cluster)}",
             "wait until every machine is ready and up to date",
+            ends_block=True,
         )
 
 

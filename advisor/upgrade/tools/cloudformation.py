@@ -262,7 +262,9 @@ class CloudFormationUpgrade(ToolUpgrade):
         if overrides:
             pairs = (quote_shell_word(f"{key}={value}") for key, value in overrides.items())
             deploy += f" --parameter-overrides {' '.join(pairs)}"
-        yield UpgradeCommand(f"{deploy} --no-execute-changeset", "review the change set")
+        yield UpgradeCommand(
+            f"{deploy} --no-execute-changeset", "review the change set", ends_block=True
+        )
         is_long = change.step.minutes > _DEPLOY_WAIT_MINUTES
         yield UpgradeCommand(deploy, _STOPS_WAITING if is_long else "")
 

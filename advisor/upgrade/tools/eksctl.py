@@ -168,7 +168,7 @@ class EksctlUpgrade(ToolUpgrade):
         yield from self._step_vpc_cni(before, change.step)
         cluster = f"--name {self._cluster} --region {self._region} --version {minor}"
         upgrade = f"eksctl upgrade cluster {f'-f {file}' if change.files else cluster}"
-        yield UpgradeCommand(upgrade, "preview the changes")
+        yield UpgradeCommand(upgrade, "preview the changes", ends_block=True)
         yield UpgradeCommand(f"{upgrade} --approve")
         for key in (_MANAGED, _SELF_MANAGED):
             pairs = zip(list_mappings(before.get(key)), list_mappings(after.get(key)), strict=True)

@@ -79,7 +79,7 @@ class KopsUpgrade(ToolUpgrade):
         step, target = change.step, self._target
         assert step.rung.release is not None, "every kops step has a release"
         release = parse_major_minor(step.rung.release.kops)
-        yield UpgradeCommand("kops version", f"must be {step.rung.release.patch}")
+        yield UpgradeCommand("kops version", f"must be {step.rung.release.patch}", ends_block=True)
         new_load_balancer = _is_changed(change, "api", "loadBalancer", "class")
         if _is_changed(change, "topology", "dns", "type"):
             yield from self._reconcile("first moves the workers off gossip DNS")
@@ -92,7 +92,9 @@ class KopsUpgrade(ToolUpgrade):
                 yield UpgradeCommand(f"kops edit cluster {target} --set {setting}")
             else:
                 yield UpgradeCommand(f"kops edit cluster {target}", f"set {setting}")
-        yield UpgradeCommand(f"kops update cluster {target}", "preview the changes")
+        yield UpgradeCommand(
+            f"kops update cluster {target}", "preview the changes", ends_block=True
+        )
         if new_load_balancer:
             yield from self._build_load_balancer_commands(release)
         if release >= _FIRST_WITH_RECONCILE:

@@ -335,11 +335,11 @@ class TerraformUpgrade(ToolUpgrade):
         if not isinstance(name, str) and any(eks.cluster in each.line for each in before + after):
             yield self._build_name_lookup("CLUSTER", self._address)
         yield from before
-        yield UpgradeCommand(root.plan_command("step"), "review the plan")
+        yield UpgradeCommand(root.plan_command("step"), "review the plan", ends_block=True)
         yield UpgradeCommand(root.command("apply step"))
         for folder in self._list_dependent_units():
             unit = replace(root, folder=folder)
-            yield UpgradeCommand(unit.plan_command("step"), "review the plan")
+            yield UpgradeCommand(unit.plan_command("step"), "review the plan", ends_block=True)
             yield UpgradeCommand(unit.command("apply step"))
         yield from after
         yield CHECK_NODES
@@ -452,7 +452,9 @@ class TerraformDesignUpgrade(ToolUpgrade):
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
         root = self.deployment.root
         yield UpgradeCommand(
-            root.plan_command("step"), f"after setting version {change.step.rung.end}"
+            root.plan_command("step"),
+            f"after setting version {change.step.rung.end}",
+            ends_block=True,
         )
         yield UpgradeCommand(root.command("apply step"))
         yield CHECK_NODES

@@ -37,7 +37,7 @@ from advisor.formats.exporting.bundle_model.description import (
     WORKER_ROLES,
     Deployment,
 )
-from advisor.formats.exporting.conditional_commands import split_variable
+from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.formats.exporting.draft import has_api_load_balancer
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -184,8 +184,7 @@ def list_delete_steps(design: Design) -> Iterator[str]:
         *("--recursive", "--query", "Parameters[].Name", "--output", "text"),
     )
     deletion = format_command("aws", "ssm", "delete-parameter", "--region", region, "--name")
-    loop = f'for name in {split_variable("names")}; do {deletion} "$name" || exit; done'
-    yield Command(f"names=$({listing}) && ({loop})")
+    yield run_for_each("name", listing, f'{deletion} "$name"')
 
 
 def build_header(
