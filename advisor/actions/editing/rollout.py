@@ -5,10 +5,8 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from advisor.actions.editing.verified_edit import VerifiedEdit
-from advisor.actions.fix.eksctl_commands import plan_eksctl_rollout
 from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.registry import get_reader
-from advisor.model.vocabulary import Tool
 
 
 def plan_rollout(edit: VerifiedEdit, file: str = "") -> Rollout:
@@ -19,8 +17,6 @@ def plan_rollout(edit: VerifiedEdit, file: str = "") -> Rollout:
     before, after = edit.before.texts, edit.after.texts
     if file and len(after) == 1:
         before, after = {file: edit.before.text}, {file: edit.after.text}
-    if imported.source == Tool.EKSCTL:
-        return plan_eksctl_rollout(edit, file or next(iter(edit.texts)))
     source = edit.before.input
     folder = source.name if source.is_folder else str(PurePath(source.name).parent)
     files = EditedFiles(

@@ -151,12 +151,16 @@ def write_design_as_edit(
         AdvisorError: The design cannot be written to these files.
     """
     assert files.imported is not None, "a design file is edited directly"
+    source, file = files.imported.source, files.input.files[0]
     if files.input.is_split:
         edits = files.original_file.list_edits(design)
         edited = YamlFiles(files.texts)
+        original = edited.documents
         edited.apply(edits)
-        return verify_texts(files, edited.texts)
-    source, file = files.imported.source, files.input.files[0]
+        found = find_node_group_replacements(source, original, edited.documents)
+        replaced = tuple(found) if renames_groups else ()
+        edited.apply(edit for group in replaced for edit in group.edits)
+        return replace(verify_texts(files, edited.texts), replaced_groups=replaced)
     text = files.original_file.edit_to_match(design)
     if not renames_groups:
         return verify_texts(files, {file.name: text})

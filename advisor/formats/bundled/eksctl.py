@@ -15,6 +15,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
     from advisor.formats.input_files import InputFile
@@ -139,6 +140,11 @@ class EksctlFormat(ManifestFormat):
             (change.before, change.after),
             catalog,
         )
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.eksctl.rollout import plan_rollout
+
+        return plan_rollout(edit)
 
     def describe_edit_risks(
         self, before: Sequence[Tree], after: Sequence[Tree], *, overrides_parameters: bool

@@ -8,29 +8,39 @@ one can then be drained and deleted.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.aws.schemas import list_replacement_properties
 from advisor.formats.import_result import Place
-from advisor.formats.reader_context import get_nested
+from advisor.formats.reader_context import (
+    get_nested,
+    get_nested_list,
+    list_nested_mappings,
+    parse_addon_configuration,
+)
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.text import printable
 
 FORMATS_WITH_IMMUTABLE_GROUPS: Final = ("eksctl", "cloudformation", "capa")
 """The formats whose node groups may need replacing."""
 
-_SIZES: Final = frozenset({"minSize", "maxSize", "desiredCapacity"})
-_OF_ALL_GROUPS: Final = _SIZES | {"asgSuspendProcesses"}
+EKSCTL_GROUP_LISTS: Final = ("managedNodeGroups", "nodeGroups")
+_OF_ALL_GROUPS: Final = frozenset(
+    {"name", "minSize", "maxSize", "desiredCapacity", "asgSuspendProcesses", "propagateASGTags"}
+)
 _CHANGES_IN_PLACE: Final[Mapping[str, frozenset[str]]] = {
     "managedNodeGroups": _OF_ALL_GROUPS
-    | {"labels", "taints", "updateConfig", "releaseVersion", "tags", "nodeRepairConfig"},
-    "nodeGroups": _OF_ALL_GROUPS,
+    | {"labels", "taints", "updateConfig", "releaseVersion", "nodeRepairConfig"},
+    "nodeGroups": _OF_ALL_GROUPS | {"tags"},
 }
-"""Fields that can change on an existing group: with eksctl (0.230 userdocs, usage/nodegroups) or,
-for node repair and suspended processes, with the AWS API.
-"""
+"""The keys that ``eksctl.node_group_updates`` applies. Any other forces a new group."""
+_POD_NETWORK_SWITCHES: Final = (
+    "ENABLE_PREFIX_DELEGATION",
+    "AWS_VPC_K8S_CNI_CUSTOM_NETWORK_CFG",
+    "ENABLE_POD_ENI",
+)
 
 _FAMILIES: Final = ("AmazonLinux2023", "Bottlerocket", "Ubuntu", "AL2023", "BOTTLEROCKET")
 _GENERATION: Final = re.compile(r"(.*-v)([0-9]{1,4})")
@@ -76,21 +86,52 @@ def describe_node_group_replacements(
         )
 
 
+def select_fixed_eksctl_settings(key: str, group: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the settings that only a new group can change. ``key`` names the group's list."""
+    changeable = _CHANGES_IN_PLACE[key]
+    # For these AMIs, eksctl writes both into the user data (0.215: pkg/nodebootstrap).
+    if str(group.get("ami")).startswith("ami-") or str(group.get("amiFamily")).startswith("Ubuntu"):
+        changeable -= {"labels", "taints"}
+    return {k: v for k, v in group.items() if k not in changeable and v is not None}
+
+
+def select_eksctl_pod_network(configs: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return the VPC CNI settings that decide a node's pod limit and pod subnet when it starts."""
+    found: dict[str, Any] = {}
+    for addon in (each for config in configs for each in list_nested_mappings(config, "addons")):
+        if addon.get("name") == "vpc-cni":
+            values = parse_addon_configuration(str(addon.get("configurationValues") or ""))
+            for name in _POD_NETWORK_SWITCHES:
+                found[name] = str(get_nested(values, "env", name)).lower() == "true"
+            found["subnets"] = get_nested(values, "eniConfig", "subnets")
+    return {name: value for name, value in found.items() if value}
+
+
 def _find_eksctl_replacements(
     before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
 ) -> Iterator[NodeGroupReplacement]:
-    for number, (old, new) in enumerate(zip(before, after, strict=False)):
-        taken = {name for kind in _CHANGES_IN_PLACE for name in _index_groups_by_name(new, kind)}
-        for kind, changeable in _CHANGES_IN_PLACE.items():
-            stood = _index_groups_by_name(old, kind)
-            for position, group in enumerate(new.get(kind) or ()):
-                if not isinstance(group, Mapping) or "name" not in group:
-                    continue
-                name = str(group["name"])
-                if name in stood and _find_changed_keys(stood[name], group) - changeable:
-                    place = (number, kind, position, "name")
-                    family = _get_new_family(stood[name], group, "amiFamily")
-                    yield _build_replacement(name, family, taken, place)
+    moves_pods = select_eksctl_pod_network(before) != select_eksctl_pod_network(after)
+    earlier = {str(group["name"]): (key, group) for _, key, group in _list_eksctl_groups(before)}
+    taken = {*earlier, *(str(group["name"]) for _, _, group in _list_eksctl_groups(after))}
+    for place, key, group in _list_eksctl_groups(after):
+        name = str(group["name"])
+        if name not in earlier:
+            continue
+        old_key, old = earlier[name]
+        was, now = (select_fixed_eksctl_settings(key, each) for each in (old, group))
+        if moves_pods or (old_key, was) != (key, now):
+            yield _build_replacement(name, _get_new_family(old, group, "amiFamily"), taken, place)
+
+
+def _list_eksctl_groups(
+    configs: Sequence[Mapping[str, Any]],
+) -> Iterator[tuple[Place, str, Mapping[str, Any]]]:
+    """Yield the place of each group's name, the key of its list, and the group."""
+    for number, config in enumerate(configs):
+        for key in EKSCTL_GROUP_LISTS:
+            for position, group in enumerate(get_nested_list(config, key)):
+                if isinstance(group, Mapping) and "name" in group:
+                    yield (number, key, position, "name"), key, group
 
 
 def _find_cloudformation_replacements(
@@ -162,13 +203,6 @@ def _get_metadata_name(document: Mapping[str, Any]) -> str:
 
 def _spec(document: Mapping[str, Any]) -> Mapping[str, Any]:
     return get_nested(document, "spec") or {}
-
-
-def _index_groups_by_name(document: Mapping[str, Any], kind: str) -> dict[str, Mapping[str, Any]]:
-    groups = document.get(kind)
-    listed = groups if isinstance(groups, list) else []
-    named = (group for group in listed if isinstance(group, Mapping) and "name" in group)
-    return {str(group["name"]): group for group in named}
 
 
 def _properties(resource: Any) -> Mapping[str, Any]:

@@ -20,17 +20,6 @@ def describe_config_risks(before: Any, after: Any) -> Iterator[str]:
             continue  # a renamed group is recognized by its position
         for old, new in zip(old_groups, new_groups, strict=True):
             name = printable(str(new.get("name")))
-            if old.get("name") != new.get("name") and _can_outgrow_initial_size(new):
-                yield (
-                    f'Set desiredCapacity of node group "{name}" to the number of nodes that '
-                    f'"{printable(str(old.get("name")))}" has now, so that the drained pods fit.'
-                )
-            is_kept = old.get("name") == new.get("name")
-            if is_kept and old.get("asgSuspendProcesses") != new.get("asgSuspendProcesses"):
-                yield (
-                    f'eksctl applies asgSuspendProcesses only to a new node group. Update "{name}" '
-                    "with the AWS CLI."
-                )
             scripts = " and ".join(each for each in _BOOTSTRAP_FIELDS if new.get(each))
             if scripts and old.get("amiFamily") != new.get("amiFamily"):
                 yield f'Adapt {scripts} of node group "{name}" to the new AMI family.'
@@ -44,6 +33,3 @@ def find_groups_with_boot_commands(config: Any) -> Iterator[str]:
                 yield str(group.get("name"))
 
 
-def _can_outgrow_initial_size(group: Mapping[str, Any]) -> bool:
-    sizes = group.get("desiredCapacity", group.get("minSize")), group.get("maxSize")
-    return sizes[1] is not None and sizes[0] != sizes[1]

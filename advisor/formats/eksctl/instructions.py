@@ -421,16 +421,25 @@ def _build_endpoint_commands(draft: EksctlExportContext) -> Iterator[str]:
         yield format_endpoint_update(design)
 
 
+def build_endpoint_options(design: Design) -> dict[str, str]:
+    """Return the value of each flag of ``eksctl utils update-cluster-vpc-config``."""
+    endpoint, is_public = design.control_plane.endpoint, has_public_endpoint(design)
+    is_private = endpoint.private or is_fully_private(design) or not is_public
+    options = {
+        "--private-access": str(is_private).lower(),
+        "--public-access": str(is_public).lower(),
+    }
+    if is_public:
+        options["--public-access-cidrs"] = ",".join(endpoint.public_cidrs) or "0.0.0.0/0"
+    return options
+
+
 def format_endpoint_update(design: Design) -> str:
     """Return the command that gives a cluster the design's API endpoints.
 
     With a config file, eksctl would open a fully private cluster and keep old CIDRs.
     """
-    endpoint, is_public = design.control_plane.endpoint, has_public_endpoint(design)
-    is_private = endpoint.private or is_fully_private(design) or not is_public
-    options = [f"--private-access={is_private}".lower(), f"--public-access={is_public}".lower()]
-    if is_public:
-        options.append(f"--public-access-cidrs={','.join(endpoint.public_cidrs) or '0.0.0.0/0'}")
+    options = [f"{flag}={value}" for flag, value in build_endpoint_options(design).items()]
     return format_command(
         *("eksctl", "utils", "update-cluster-vpc-config"),
         *("--cluster", design.name, "--region", design.placement.region, *options, "--approve"),

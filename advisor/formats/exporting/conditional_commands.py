@@ -48,6 +48,16 @@ def run_if_missing(lookup: str, command: str, *, not_found: str = "") -> Command
     )
 
 
+def run_if_empty(lookup: str, command: str) -> Command:
+    """Return ``command``, which runs only if ``lookup`` succeeds and prints nothing."""
+    return Command(f'found=$({lookup}) && if [ -z "$found" ]; then {command}; fi')
+
+
+def run_unless_empty(lookup: str, command: str) -> Command:
+    """Return ``command``, which reads the output of ``lookup`` as ``$found``, if there is any."""
+    return Command(f'found=$({lookup}) && if [ -n "$found" ]; then {command}; fi')
+
+
 def undo_on_failure(command: str, undo: str) -> Command:
     """Return ``command``. If it fails, ``undo`` runs, and the block still stops."""
     return Command(f"{command} || {{ {undo}; false; }}")

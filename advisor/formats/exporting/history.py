@@ -54,18 +54,23 @@ class History:
         )
         return tuple(sorted((*self._current.values(), *retired)))
 
-    def track(self, kind: str, name: str, settings: Any = None) -> bool:
-        """Record a resource, and return whether an earlier export lacked it or set it otherwise."""
-        digest, earlier = _compute_digest(settings), self._earlier.get((kind, name))
+    def track(
+        self, kind: str, name: str, settings: Any = None, *, is_initial: bool = False
+    ) -> bool:
+        """Record a resource, and return whether an earlier export lacked it or set it otherwise.
+
+        ``is_initial`` marks a setting of a resource that no earlier export had.
+        """
+        digest, earlier = compute_digest(settings), self._earlier.get((kind, name))
         is_unchanged = earlier is not None and not earlier.has_changed and earlier.digest == digest
-        has_changed = not (self._is_first or is_unchanged)
+        has_changed = not (self._is_first or is_initial or is_unchanged)
         self._current[kind, name] = HistoryEntry(kind, name, digest, has_changed, True)
         return has_changed
 
     def track_field(self, design: Design, path: str) -> bool:
         """Like ``track``, for a field that the records of earlier releases have no entry for."""
         if self.previous is not None:
-            digest = _compute_digest(paths.get_plain(self.previous, path))
+            digest = compute_digest(paths.get_plain(self.previous, path))
             entry = HistoryEntry("field", path, digest, has_changed=False, is_current=True)
             self._earlier.setdefault(("field", path), entry)
         return self.track("field", path, paths.get_plain(design, path))
@@ -90,21 +95,38 @@ class History:
         It keeps the name that it had with these settings. Otherwise it gets one that no export has
         used. ``is_numbered`` means that ``name`` gives only its position in a list.
         """
-        digest = _compute_digest(settings)
-        stem = name if is_numbered else f"{name[: _MAX_NAME_LENGTH - _SUFFIX_LENGTH - 1]}-"
-        own_names = re.compile(rf"{re.escape(name)}|{re.escape(stem)}[0-9a-f]{{{_SUFFIX_LENGTH}}}")
+        digest = compute_digest(settings)
+        stem = name if is_numbered else _get_stem(name)
         earlier_names = (
             entry.name
             for key, entry in self._earlier.items()
             if (entry.kind, entry.digest) == (kind, digest)
             and key not in self._current
-            and (is_numbered or own_names.fullmatch(entry.name))
+            and (is_numbered or re.fullmatch(build_name_pattern(name), entry.name))
         )
         is_used = (kind, name) in self._earlier or (kind, name) in self._current
-        unused_name = stem + _compute_digest([name, digest])[:_SUFFIX_LENGTH] if is_used else name
+        unused_name = stem + compute_digest([name, digest])[:_SUFFIX_LENGTH] if is_used else name
         chosen = next(earlier_names, unused_name)
         self.track(kind, chosen, settings)
         return chosen
+
+    @property
+    def is_known(self) -> bool:
+        """False if the earlier exports left no record, so that they may have had any resource."""
+        return self._is_first or bool(self._earlier)
+
+    def list_latest(self, kind: str) -> list[HistoryEntry]:
+        """Return the resources of the latest earlier export."""
+        return [each for each in self._earlier.values() if each.kind == kind and each.is_current]
+
+    def is_as_latest(self, kind: str, name: str, settings: Any) -> bool:
+        """Return whether the latest earlier export had a resource with these settings."""
+        entry = self._earlier.get((kind, name))
+        return entry is not None and entry.is_current and entry.digest == compute_digest(settings)
+
+    def replace_earlier(self, entries: Iterable[HistoryEntry]) -> None:
+        """Set what the earlier exports had, where their release recorded it differently."""
+        self._earlier |= {(entry.kind, entry.name): entry for entry in entries}
 
     def was_exported(self, kind: str, name: str) -> bool:
         """Return whether any earlier export had a resource."""
@@ -115,6 +137,17 @@ class History:
         return [key[1] for key in self._earlier if key[0] == kind and key not in self._current]
 
 
-def _compute_digest(settings: Any) -> str:
+def build_name_pattern(name: str) -> str:
+    """Return a regular expression, also for grep -E, for the names from ``choose_name``."""
+    own, stem = (re.escape(text).replace("\\-", "-") for text in (name, _get_stem(name)))
+    return f"{own}|{stem}[0-9a-f]{{{_SUFFIX_LENGTH}}}"
+
+
+def _get_stem(name: str) -> str:
+    return f"{name[: _MAX_NAME_LENGTH - _SUFFIX_LENGTH - 1]}-"
+
+
+def compute_digest(settings: Any) -> str:
+    """Return a short hash of JSON data."""
     text = json.dumps(settings, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:12]

@@ -12,6 +12,11 @@ from advisor.formats.aws.writing.features import (
     get_control_plane_log_group,
     get_control_plane_log_retention,
 )
+from advisor.formats.exporting.conditional_commands import (
+    run_if_empty,
+    run_unless_empty,
+    split_variable,
+)
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -35,9 +40,9 @@ def format_eks_command(design: Design, command: str, *options: str) -> str:
 
 
 def format_cluster_lookup(design: Design, query: str) -> str:
-    """Return a shell substitution for a value of the running cluster."""
+    """Return the command that prints a value of the running cluster."""
     options = ("--name", design.name, "--query", query, "--output", "text")
-    return f"$({format_eks_command(design, 'describe-cluster', *options)})"
+    return format_eks_command(design, "describe-cluster", *options)
 
 
 def list_cluster_settings(design: Design) -> dict[str, ClusterSetting]:
@@ -89,15 +94,19 @@ def update_cluster_settings(
     for path, (query, value, options) in settings.items():
         if history.track("setting", path, value):
             update = format_eks_command(design, "update-cluster-config", *name, *options)
-            is_set = f'[ "{format_cluster_lookup(design, query)}" = {quote_shell_word(value)} ]'
-            yield Command(f"{is_set} || {{ {update} && {wait}; }}")
+            yield Command(
+                f"found=$({format_cluster_lookup(design, query)}) && "
+                f'if [ "$found" != {quote_shell_word(value)} ]; then {update} && {wait}; fi'
+            )
 
 
 def update_log_retention(design: Design, history: History) -> Iterator[Command]:
     """Yield the command that sets the retention of the control plane logs, if it has changed."""
     days = get_control_plane_log_retention(design)
     is_logging = bool(design.control_plane.logs)
-    if history.track("setting", "log retention", [is_logging, days]) and is_logging:
+    # Enabling the logs must not remove a retention that was set outside the files.
+    is_managed = history.track("setting", "log retention days", days) or bool(days)
+    if history.track("setting", "log retention", [is_logging, days]) and is_logging and is_managed:
         group = ("--log-group-name", get_control_plane_log_group(design))
         command = ("put-retention-policy", "--retention-in-days", str(days))
         words = command if days else ("delete-retention-policy",)
@@ -118,18 +127,18 @@ def track_vpc_endpoints(
     def look_up(service: str) -> str:
         name = f"Name=service-name,Values=com.amazonaws.{design.placement.region}.{service}"
         return (
-            f"$(aws ec2 describe-vpc-endpoints --region {region} --filters "
-            f"Name=vpc-id,Values={vpc} {quote_shell_word(name)} "
-            "--query 'VpcEndpoints[].VpcEndpointId' --output text)"
+            f"vpc={vpc} && aws ec2 describe-vpc-endpoints --region {region} --filters "
+            f'Name=vpc-id,Values="$vpc" {quote_shell_word(name)} '
+            "--query 'VpcEndpoints[].VpcEndpointId' --output text"
         )
 
     added = [
-        Command(f'[ -n "{look_up(service)}" ] || {command}')
+        run_if_empty(look_up(service), command)
         for service, command in creation.items()
         if history.track("VPC endpoint", service)
     ]
-    delete = f'aws ec2 delete-vpc-endpoints --region {region} --vpc-endpoint-ids "$id"'
+    delete = f"aws ec2 delete-vpc-endpoints --region {region} --vpc-endpoint-ids"
     return added, [
-        Command(f"for id in {look_up(service)}; do {delete}; done")
+        run_unless_empty(look_up(service), f"{delete} {split_variable('found')}")
         for service in history.list_retired("VPC endpoint")
     ]

@@ -1,0 +1,325 @@
+"""Turn the difference between two states of an eksctl cluster into commands.
+
+eksctl has no command that applies a whole config. Each part has its own (0.230: pkg/ctl), and the
+create commands skip what exists. Settings are passed as flags, because with the file eksctl would
+also revert every endpoint or log type that was changed outside it.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from advisor.addons.capacity import uses_auto_mode, uses_karpenter
+from advisor.formats.aws.writing.api_access import describe_api_host, list_api_clients
+from advisor.formats.aws.writing.eks_updates import (
+    format_cluster_lookup,
+    list_cluster_settings,
+    update_cluster_settings,
+    update_log_retention,
+)
+from advisor.formats.aws.writing.features import get_secrets_key_arn
+from advisor.formats.editing.node_group_replacement import select_eksctl_pod_network
+from advisor.formats.eksctl import instructions
+from advisor.formats.eksctl.capabilities import is_fully_private
+from advisor.formats.eksctl.configured_groups import ConfiguredGroup, list_configured_groups
+from advisor.formats.eksctl.draft import EksctlExportContext
+from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
+from advisor.formats.eksctl.running_cluster import KUBECTL, ConfigFile, RunningCluster
+from advisor.formats.exporting.conditional_commands import (
+    run_if_empty,
+    run_if_missing,
+    run_if_present,
+    run_unless_empty,
+    split_variable,
+)
+from advisor.formats.exporting.draft import uses_cluster_autoscaler
+from advisor.formats.exporting.history import History, compute_digest
+from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.model.design import is_imported
+from advisor.model.vocabulary import ControlPlaneLog
+from advisor.plan.pod_subnets import list_pod_subnets
+
+FARGATE_PROFILE: Final = "Fargate profile"
+POD_NETWORK: Final = ("setting", "pod network")
+_ADDON, _ASSOCIATION, _SERVICE_ACCOUNT = "add-on", "Pod Identity", "IRSA role"
+_DEFAULT_ADDONS: Final = ("vpc-cni", "coredns", "kube-proxy")
+_KARPENTER_NOTE: Final = (
+    "A node keeps the pod subnet and the pod limit that it started with. A new annotation on each "
+    "NodePool makes Karpenter replace its nodes. It starts each new node first, and follows the "
+    "NodePool's budgets."
+)
+
+
+class ClusterState(NamedTuple):
+    """What a cluster should be. The design has eksctl's defaults for the keys that files omit."""
+
+    draft: EksctlExportContext
+    files: Sequence[ConfigFile]
+    pod_network: Mapping[str, Any]
+
+    @classmethod
+    def from_export(cls, draft: EksctlExportContext, files: Sequence[ConfigFile]) -> ClusterState:
+        """Return the state of an export, whose configs do not show the pod subnets' CIDRs."""
+        cidrs = sorted(subnet.cidr for subnet in list_pod_subnets(draft.design))
+        settings = select_eksctl_pod_network(file.config for file in files)
+        return cls(draft, files, settings | {"cidrs": cidrs})
+
+    @property
+    def cluster(self) -> RunningCluster:
+        return RunningCluster(self.draft.design.name, self.draft.design.placement.region)
+
+    @property
+    def groups(self) -> list[ConfiguredGroup]:
+        return list_configured_groups(self.files, self.pod_network, self.draft.catalog)
+
+
+class ChangeSteps(NamedTuple):
+    """Lines of prose and ``Command``, in the order of the fields."""
+
+    notes: list[str]
+    access: list[str]
+    """These need no connection to the Kubernetes API."""
+    updates: list[str]
+    removals: list[str]
+
+
+def plan_steps(
+    state: ClusterState, history: History, renamed: Mapping[str, str], kept: Sequence[str] = ()
+) -> ChangeSteps:
+    """Record ``state`` in ``history``, and return the steps that reach it from an earlier one.
+
+    For ``renamed`` and ``kept``, see ``NodeGroupPlanner.remove``.
+    """
+    design, catalog = state.draft.design, state.draft.catalog
+    # A config does not show whether an autoscaler is installed.
+    is_autoscaled = is_imported(design) or uses_cluster_autoscaler(design)
+    nodes = NodeGroupPlanner(
+        state.cluster, state.groups, history, catalog, is_autoscaled=is_autoscaled
+    )
+    planner = _ClusterPlanner(state, history)
+    access = list(planner.update_api_access())
+    # New nodes depend on the endpoints and add-ons, so they come last.
+    updates = [*planner.list_updates(), *nodes.create_and_update(renamed)]
+    drift = list(planner.replace_karpenter_nodes())
+    removals = [
+        *nodes.remove(renamed, kept=kept, has_auto_mode=uses_auto_mode(design)),
+        *drift,
+        *planner.list_removals(),
+    ]
+    notes = [*nodes.notes, *([_KARPENTER_NOTE] if drift else [])]
+    return ChangeSteps(notes, access, updates, removals)
+
+
+def select_profile_settings(profile: Mapping[str, Any]) -> list[Any]:
+    """Return what is recorded of a Fargate profile, which EKS cannot update."""
+    return ["fargateProfiles", {key: value for key, value in profile.items() if key != "name"}]
+
+
+class _ClusterPlanner:
+    """Plans everything but the node groups. The updates record what the removals look up."""
+
+    def __init__(self, state: ClusterState, history: History) -> None:
+        self._state, self._history = state, history
+        self._design, self._cluster = state.draft.design, state.cluster
+
+    def update_api_access(self) -> Iterator[str]:
+        """Admit the new clients before the endpoints change. The old ones are removed last."""
+        design, history = self._design, self._history
+        clients = list_api_clients(design, private_only=is_fully_private(design))
+        for cidr in (cidr for client in clients for cidr in client.cidrs):
+            if history.track("API client", cidr):
+                source = "Ipv6Ranges=[{CidrIpv6=%s}]" if ":" in cidr else "IpRanges=[{CidrIp=%s}]"
+                rule = f"IpProtocol=tcp,FromPort=443,ToPort=443,{source % cidr}"
+                add = self._format_rule_call("authorize", "--ip-permissions", rule)
+                yield self._look_up_api_group()
+                yield run_if_empty(self._find_api_rules(cidr), add)
+        options = [
+            f"{flag}={value}"
+            for flag, value in instructions.build_endpoint_options(design).items()
+            if history.track("API endpoint", flag, value)
+        ]
+        if options:
+            command = "utils update-cluster-vpc-config"
+            yield self._cluster.format_eksctl(command, *options, "--approve")
+        yield from describe_api_host(design)
+
+    def _look_up_api_group(self) -> Command:
+        query = "cluster.resourcesVpcConfig.securityGroupIds[0]"
+        return Command(f"group=$({format_cluster_lookup(self._design, query)})")
+
+    def _find_api_rules(self, cidr: str) -> str:
+        key = "CidrIpv6" if ":" in cidr else "CidrIpv4"
+        query = f'SecurityGroupRules[?{key}==`"{cidr}"` && FromPort==`443`].SecurityGroupRuleId'
+        lookup = self._cluster.format_aws("ec2 describe-security-group-rules", query=query)
+        return f'{lookup} --filters Name=group-id,Values="$group"'
+
+    def _format_rule_call(self, verb: str, *options: str) -> str:
+        call = self._cluster.format_aws(f"ec2 {verb}-security-group-ingress", *options)
+        return f'{call} --group-id "$group"'
+
+    def list_updates(self) -> Iterator[str]:
+        """Yield the steps that add or change something."""
+        design, history, files = self._design, self._history, self._state.files
+        yield from update_cluster_settings(design, list_cluster_settings(design), history)
+        for command in instructions.build_karpenter_access_command(self._state.draft):
+            if history.track("access entry", "karpenter"):
+                lookup = command.replace("create-access", "describe-access", 1)
+                yield run_if_missing(lookup.replace(" --type EC2_LINUX", ""), command)
+        yield from self._update_log_types()
+        yield from update_log_retention(design, history)
+        yield from self._enable_secrets_encryption()
+        has_oidc = any(get_nested(file.config, "iam", "withOIDC") for file in files)
+        if has_oidc and history.track("OIDC provider", "cluster"):
+            yield self._cluster.format_eksctl("utils associate-iam-oidc-provider", "--approve")
+        for add in (self._update_addons, self._add_controller_roles, self._add_fargate_profiles):
+            for file in files:
+                yield from add(file)
+
+    def _update_log_types(self) -> Iterator[Command]:
+        enabled, history = set(self._design.control_plane.logs), self._history
+        changed = {log for log in ControlPlaneLog if history.track("log type", log, log in enabled)}
+        options = [
+            f"--{verb}-types={','.join(sorted(types))}"
+            for verb, types in (("enable", changed & enabled), ("disable", changed - enabled))
+            if types
+        ]
+        # The records of earlier releases have only this entry.
+        if history.track("setting", "control_plane.logs", ",".join(sorted(enabled))) and options:
+            yield self._cluster.format_eksctl("utils update-cluster-logging", *options, "--approve")
+
+    def _enable_secrets_encryption(self) -> Iterator[Command]:
+        command = next(instructions.build_encryption_command(self._state.draft), "")
+        if key := get_secrets_key_arn(self._design):
+            command = self._cluster.format_eksctl(
+                "utils enable-secrets-encryption", "--key-arn", key
+            )
+        if self._history.track("setting", "security.secrets_encryption", command) and command:
+            query = 'cluster.encryptionConfig[0].provider.keyArn || `""`'
+            yield run_if_empty(format_cluster_lookup(self._design, query), command)
+
+    def _update_addons(self, file: ConfigFile) -> Iterator[Command]:
+        history = self._history
+        creates, updates, cleared = False, False, list[str]()
+        for addon in list_nested_mappings(file.config, "addons"):
+            name, has_values = str(addon.get("name")), bool(addon.get("configurationValues"))
+            is_new = history.is_known and not history.was_exported(_ADDON, name)
+            may_be_missing = history.track("installed add-on", name)
+            toggles_values = history.track("add-on values", name, has_values, is_initial=is_new)
+            # eksctl may have installed an add-on by default, without the settings.
+            is_bare = is_new and addon.keys() == {"name"}
+            has_new_settings = history.track("add-on settings", name, addon, is_initial=is_bare)
+            if history.track(_ADDON, name, addon):
+                creates, updates = creates or may_be_missing, updates or has_new_settings
+                cleared += [name] if toggles_values and not has_values else []
+        if creates:
+            yield file.format_eksctl("create addon")
+        yield from map(self._clear_addon_values, cleared)
+        if updates:
+            yield file.format_eksctl("update addon")
+
+    def _clear_addon_values(self, addon: str) -> Command:
+        """eksctl sends no values for an add-on that has none, which leaves the old ones."""
+        eks, name = self._cluster.format_eks, ("--addon-name", addon)
+        values = eks("describe-addon", *name, query='addon.configurationValues || `"{}"`')
+        reset = eks("update-addon", *name, "--configuration-values", "{}")
+        wait = eks("wait addon-active", *name)
+        return Command(
+            f"found=$({values}) && if [ \"$found\" != '{{}}' ]; then {reset} && {wait}; fi"
+        )
+
+    def _add_controller_roles(self, file: ConfigFile) -> Iterator[Command]:
+        """With a file, an existing association is an error."""
+        iam, history = file.config.get("iam"), self._history
+        for association in list_nested_mappings(iam, "podIdentityAssociations"):
+            account = f"{association.get('namespace')}/{association.get('serviceAccountName')}"
+            policies = association.get("wellKnownPolicies")
+            if history.track(_ASSOCIATION, account) and isinstance(policies, dict):
+                create = self._cluster.format_eksctl(
+                    "create podidentityassociation",
+                    *_name_service_account(account, "--service-account-name"),
+                    *("--well-known-policies", ",".join(filter(policies.get, policies))),
+                )
+                yield run_if_empty(self._find_association(account), create)
+        accounts = [
+            f"{get_nested(each, 'metadata', 'namespace') or 'default'}/"
+            f"{get_nested(each, 'metadata', 'name')}"
+            for each in list_nested_mappings(iam, "serviceAccounts")
+        ]
+        if [account for account in accounts if history.track(_SERVICE_ACCOUNT, account)]:
+            yield file.format_eksctl("create iamserviceaccount", "--approve")
+
+    def _find_association(self, account: str) -> str:
+        return self._cluster.format_eks(
+            "list-pod-identity-associations",
+            *_name_service_account(account, "--service-account"),
+            query="associations[].associationId",
+        )
+
+    def _add_fargate_profiles(self, file: ConfigFile) -> Iterator[Command]:
+        changed = [
+            self._history.track(FARGATE_PROFILE, str(p.get("name")), select_profile_settings(p))
+            for p in list_nested_mappings(file.config, "fargateProfiles")
+        ]
+        if any(changed):
+            yield file.format_eksctl("create fargateprofile")
+
+    def replace_karpenter_nodes(self) -> Iterator[Command]:
+        """Yield the commands that make the nodes drift if they have another pod network."""
+        network = self._state.pod_network
+        if self._history.track(*POD_NETWORK, network) and uses_karpenter(self._design):
+            metadata = {"annotations": {"k8s-advisor/pod-network": compute_digest(network)}}
+            patch = quote_shell_word(json.dumps({"spec": {"template": {"metadata": metadata}}}))
+            yield self._cluster.write_kubeconfig()
+            yield run_unless_empty(
+                f"{KUBECTL} get nodepools.karpenter.sh --output name",
+                f"{KUBECTL} patch {split_variable('found')} --type merge --patch {patch}",
+            )
+
+    def list_removals(self) -> Iterator[str]:
+        """Yield the deletion of what only earlier states had."""
+        retired, cluster = self._history.list_retired, self._cluster
+        eksctl = cluster.format_eksctl
+        for name in retired(FARGATE_PROFILE):
+            lookup = cluster.format_eks("describe-fargate-profile", "--fargate-profile-name", name)
+            yield run_if_present(lookup, eksctl("delete fargateprofile", "--name", name, "--wait"))
+        for name in retired(_ADDON):
+            # Without its entry, such an add-on is still installed, and pods depend on it.
+            if name not in _DEFAULT_ADDONS or uses_auto_mode(self._design):
+                lookup = cluster.format_eks("describe-addon", "--addon-name", name)
+                yield run_if_present(lookup, eksctl("delete addon", "--name", name))
+        for account in retired(_ASSOCIATION):
+            options = _name_service_account(account, "--service-account-name")
+            delete = eksctl("delete podidentityassociation", *options)
+            yield run_unless_empty(self._find_association(account), delete)
+        for account in retired(_SERVICE_ACCOUNT):
+            stack = f"eksctl-{cluster.name}-addon-iamserviceaccount-{account.replace('/', '-')}"
+            lookup = cluster.format_aws("cloudformation describe-stacks", "--stack-name", stack)
+            options = _name_service_account(account, "--name")
+            yield run_if_present(lookup, eksctl("delete iamserviceaccount", *options, "--wait"))
+        for cidr in retired("API client"):
+            rules = f"--security-group-rule-ids {split_variable('found')}"
+            revoke = f"{self._format_rule_call('revoke')} {rules}"
+            yield self._look_up_api_group()
+            yield run_unless_empty(self._find_api_rules(cidr), revoke)
+        if retired("OIDC provider"):
+            yield from self._delete_oidc_provider()
+
+    def _delete_oidc_provider(self) -> Iterator[str]:
+        yield "Once none of your pods uses IRSA, delete the cluster's IAM OIDC provider:"
+        issuer = format_cluster_lookup(self._design, "cluster.identity.oidc.issuer")
+        # An empty issuer would match every provider in the account.
+        yield Command(f'issuer=$({issuer}) && [ -n "$issuer" ]')
+        query = "OpenIDConnectProviderList[?ends_with(Arn, '${issuer#https://}')].Arn"
+        yield run_unless_empty(
+            f'aws iam list-open-id-connect-providers --query "{query}" --output text',
+            'aws iam delete-open-id-connect-provider --open-id-connect-provider-arn "$found"',
+        )
+
+
+def _name_service_account(account: str, flag: str) -> tuple[str, ...]:
+    namespace, _, name = account.partition("/")
+    return "--namespace", namespace, flag, name

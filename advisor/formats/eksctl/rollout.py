@@ -1,0 +1,146 @@
+"""Plan the commands that apply an edit of the user's eksctl configs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from advisor.catalog import Catalog
+from advisor.changes import LossKind
+from advisor.changes.guards import run_guards
+from advisor.formats.aws.writing.stack_network import get_network_stack_name
+from advisor.formats.editing.node_group_replacement import (
+    find_node_group_replacements,
+    select_eksctl_pod_network,
+)
+from advisor.formats.editing.rollout import EditedFiles, Rollout
+from advisor.formats.eksctl import WRITTEN_FOR
+from advisor.formats.eksctl.configured_groups import get_family_name
+from advisor.formats.eksctl.draft import EksctlExportContext
+from advisor.formats.eksctl.network_stack_files import fill_in_outputs, is_network_stack
+from advisor.formats.eksctl.planner import ClusterState, plan_steps
+from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.result import Command
+from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
+from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
+from advisor.formats.yaml.documents import Tree, parse_documents
+from advisor.formats.yaml.merge import apply_edits
+from advisor.model.design import Design
+from advisor.model.text import printable
+
+
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the commands that take a cluster from the files before an edit to those after it."""
+    old, new = _parse_files(edit.before), _parse_files(edit.after)
+    # An export to the user's file renames no group. eksctl rejects the new name until it is there.
+    unrenamed = find_node_group_replacements("eksctl", list(old.values()), list(new.values()))
+    renames = [each for group in unrenamed for each in group.edits]
+    new = dict(zip(new, apply_edits(list(new.values()), renames), strict=True))
+    transition, history = edit.transition, History()
+    before = _read_state(old, transition.before, transition.catalog)
+    after = _read_state(new, transition.after, transition.catalog)
+    if before.cluster != after.cluster:
+        return Rollout(obstacle="the edited file describes another cluster")
+    renamed = {group.old: group.new for group in (*edit.replaced_groups, *unrenamed)}
+    kept = _find_groups_with_data(edit, before, after)
+    plan_steps(before, history, {})
+    plan = plan_steps(after, History(history.entries), renamed, kept)
+    steps = [*_deploy_network_stack(old, new, after), *plan.access, *plan.updates, *plan.removals]
+    while steps and not isinstance(steps[-1], Command):
+        steps.pop()  # it introduces no command
+    if steps and (obstacle := _find_obstacle(edit, list(new.values()))):
+        return Rollout(obstacle=obstacle, groups_with_data=kept)
+    notes = (
+        *(
+            f"First rename node group {_quote(g.old)} to {_quote(g.new)} in the file."
+            for g in unrenamed
+        ),
+        *(
+            f"Move the data off node group {_quote(name)}, and then delete it."
+            for name in kept
+            if name not in renamed
+        ),
+        *_describe_manual_steps(before, after),
+        *plan.notes,
+    )
+    return Rollout.from_steps(steps)._replace(groups_with_data=kept, notes=notes)
+
+
+def _parse_files(texts: Mapping[str, str]) -> dict[str, Tree]:
+    """eksctl reads only the first document of a file."""
+    return {path: parse_documents(text, name=path).documents[0] for path, text in texts.items()}
+
+
+def _read_state(documents: Mapping[str, Tree], design: Design, catalog: Catalog) -> ClusterState:
+    files = [ConfigFile(*item) for item in documents.items() if not is_network_stack(item[1])]
+    # The design's name is normalized, and can be that of another cluster.
+    name = str(get_nested(files[0].config, "metadata", "name"))
+    draft = EksctlExportContext(design.model_copy(update={"name": name}), catalog, WRITTEN_FOR)
+    return ClusterState(draft, files, select_eksctl_pod_network(file.config for file in files))
+
+
+def _deploy_network_stack(
+    old: Mapping[str, Tree], new: Mapping[str, Tree], state: ClusterState
+) -> Iterator[str]:
+    for path, document in new.items():
+        if is_network_stack(document) and document != old.get(path):
+            yield state.cluster.format_aws(
+                "cloudformation deploy",
+                *("--stack-name", get_network_stack_name(state.draft.design)),
+                *("--template-file", path, "--no-fail-on-empty-changeset"),
+            )
+
+
+def _find_obstacle(edit: EditedFiles, documents: Sequence[Tree]) -> str:
+    """eksctl validates the whole file for every command that reads it."""
+    findings = (check.finding for check in edit.imported.findings)
+    if rejections := sorted({finding.rule for finding in findings if finding.refused_by}):
+        return f"eksctl rejects the file until you fix {', '.join(rejections)}"
+    configs = tuple(each for each in documents if not is_network_stack(each))
+    for stack in filter(is_network_stack, documents):
+        configs = fill_in_outputs(configs, stack)
+    if any(map(find_placeholders, iter_scalars(configs))):
+        return "eksctl cannot read the file until its placeholders are filled in"
+    if not all(get_nested(configs[0], "metadata", key) for key in ("name", "region")):
+        return "the file does not set the cluster's name and Region"
+    return ""
+
+
+def _find_groups_with_data(
+    edit: EditedFiles, before: ClusterState, after: ClusterState
+) -> tuple[str, ...]:
+    """Return the removed groups whose local disks would be erased."""
+    remaining = {group.name for group in after.groups}
+    removed = {
+        group.name: {slugify_name(group.name), slugify_name(get_family_name(group.name))}
+        for group in before.groups
+        if group.name not in remaining
+    }
+    losses = run_guards(edit.transition) if removed else ()
+    erased = {name for loss in losses if loss.kind is LossKind.DATA for name in loss.node_groups}
+    # A group with local disks that has another name in the file may be any of them.
+    is_unclear = bool(erased.difference(*removed.values()))
+    return tuple(name for name, aliases in removed.items() if is_unclear or aliases & erased)
+
+
+def _describe_manual_steps(before: ClusterState, after: ClusterState) -> Iterator[str]:
+    version = after.draft.design.kubernetes.version
+    if version != before.draft.design.kubernetes.version:
+        yield f"First follow k8s-advisor upgrade --to {version} on the file before this edit."
+    old, new = (
+        {
+            str(profile.get("name")): profile
+            for file in state.files
+            for profile in list_nested_mappings(file.config, "fargateProfiles")
+        }
+        for state in (before, after)
+    )
+    for name in (name for name, profile in new.items() if old.get(name, profile) != profile):
+        yield (
+            f"EKS cannot update Fargate profile {_quote(name)}. First rename it in the file, and "
+            "delete the old profile last."
+        )
+
+
+def _quote(name: str) -> str:
+    return f'"{printable(name)}"'
