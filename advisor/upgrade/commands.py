@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Final
 
+from advisor.formats.exporting.result import Command
 from advisor.model.shell import quote_shell_word
 
 _EKSCTL_WAIT_MINUTES: Final = 25
@@ -35,6 +37,8 @@ class UpgradeCommand:
     where: Host = Host.WORKSTATION
     ends_block: bool = False
     """Whether the user must check its result, such as a preview, before the next command runs."""
+    introduction: str = ""
+    """The prose above the block that it starts."""
 
 
 CHECK_NODES: Final = UpgradeCommand(
@@ -42,9 +46,18 @@ CHECK_NODES: Final = UpgradeCommand(
 )
 
 
-def format_option(name: str, value: str) -> str:
-    """Return `` --name value`` for appending to a command, or nothing if the value is unknown."""
-    return f" --{name} {quote_shell_word(value)}" if value else ""
+def convert_steps(steps: Iterable[str]) -> list[UpgradeCommand]:
+    """Return the commands of a planner's steps. Prose between them starts a new block."""
+    commands: list[UpgradeCommand] = []
+    prose: list[str] = []
+    for line in steps:
+        if isinstance(line, Command):
+            commands.append(UpgradeCommand(str(line), introduction=" ".join(prose)))
+            prose = []
+        else:
+            prose.append(line)
+            commands[-1:] = [replace(last, ends_block=True) for last in commands[-1:]]
+    return commands
 
 
 def chain_commands(*lines: str, why: str = "") -> UpgradeCommand:

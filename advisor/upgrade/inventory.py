@@ -79,6 +79,8 @@ class Component:
     manual: bool = False
     erases_data: bool = False
     """Whether replacing its nodes erases local disks."""
+    comes_first: bool = False
+    """Whether this manual step must precede the upgrade."""
 
     def lags_behind(self, kubernetes: str) -> bool:
         """Return whether this is a node group that the steps must first bring to ``kubernetes``."""

@@ -11,6 +11,7 @@ from random import Random
 import pytest
 
 from tests.support.tool_models import configurations
+from tests.support.tool_models.bash import run_in_shell
 from tests.support.tool_models.capa import ClusterApi
 from tests.support.tool_models.capa_manifests import build_capa_manifests
 from tests.support.tool_models.cloudformation import STACK, CloudFormation
@@ -49,6 +50,11 @@ def create_cluster(tool: str, seed: int):
 
 
 def run_commands(model, step) -> None:
+    if isinstance(model, CloudFormation | ClusterApi):
+        variables = {"STACK": STACK, "WORKLOAD_KUBECONFIG": "workload"}
+        done = run_in_shell(model.execute, step["commands"], variables)
+        assert done.code == 0, done.output
+        return
     shell = Shell(model.execute, {"STACK": STACK})
     if isinstance(model, Kops):
         model.release = parse_minor(step["tool_release"])

@@ -33,6 +33,7 @@ from advisor.evaluate import Evaluation
 from advisor.formats import writing
 from advisor.formats.import_result import ValueOrigin
 from advisor.formats.input_files import InputFile
+from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.inputs import STDIN, InputOptions, resolve_fleet
@@ -49,7 +50,6 @@ from advisor.upgrade.evidence import BreakWithEvidence, Documents
 from advisor.upgrade.exported_addons import ExportedAddon, read_exported_addons
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.planning import resolve_target_version, validate_version
-from advisor.upgrade.terraform_root import TerraformRoot
 from advisor.upgrade.tools import select_tool_upgrade
 from advisor.upgrade.tools.base import Deployment, StepChange, ToolUpgrade
 from advisor.versions import minor_version, parse_major_minor

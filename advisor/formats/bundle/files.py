@@ -73,7 +73,9 @@ def complete_export(
         regions=regions,
         plan_change=partial(plan_network_first, deployment, change),
         dns_steps=describe_dns_change(deployment),
-        render_deployment=cache(lambda: tuple(_render_files(deployment, regions))),
+        render_deployment=cache(
+            lambda: (*export.deployment_files, *_render_files(deployment, regions))
+        ),
     )
 
 

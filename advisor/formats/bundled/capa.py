@@ -14,6 +14,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -84,3 +85,8 @@ class CapaFormat(ManifestFormat):
         from advisor.formats.editing.node_group_replacement import describe_node_group_replacements
 
         return describe_node_group_replacements(self.name, before, after)
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.capa.changes import plan_rollout
+
+        return plan_rollout(edit)

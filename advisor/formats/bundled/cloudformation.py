@@ -15,6 +15,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -103,3 +104,8 @@ class CloudFormationFormat(ManifestFormat):
         old, new = (parse_documents(each, name="the file").documents for each in (before, after))
         updates = list_stack_updates(old, new)
         return [cause for each in updates for cause in each.list_cluster_replacement_causes()]
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.cloudformation.changes import plan_rollout
+
+        return plan_rollout(edit)

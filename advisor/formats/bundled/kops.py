@@ -15,6 +15,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -94,3 +95,8 @@ class KopsFormat(ManifestFormat):
         from advisor.formats.kops.edit_risks import describe_manifest_risks
 
         return describe_manifest_risks(before, after)
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.kops.changes import plan_rollout
+
+        return plan_rollout(edit)

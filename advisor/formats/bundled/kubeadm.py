@@ -14,6 +14,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
     from advisor.formats.yaml.documents import ParsedDocuments
@@ -89,3 +90,8 @@ class KubeadmFormat(ManifestFormat):
         from advisor.formats.kubeadm.splitting import split_into_files
 
         return split_into_files(changed, before)
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.kubeadm.changes import plan_rollout
+
+        return plan_rollout(edit)

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.changes import EditFacts
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic, ImportResult, Place
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -123,3 +124,8 @@ class TerraformFormat(Format):
         from advisor.formats.terraform.editing.patch import open_patch_inspector
 
         return open_patch_inspector(files, imported, catalog)
+
+    def plan_rollout(self, edit: EditedFiles) -> Rollout:
+        from advisor.formats.terraform.writing.changes import plan_rollout
+
+        return plan_rollout(edit)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from ipaddress import ip_network
 from typing import Final
 
@@ -44,6 +44,7 @@ from advisor.formats.capa.eks_control_plane import (
 )
 from advisor.formats.capa.instances import UBUNTU
 from advisor.formats.capa.network import get_ssh_key_name
+from advisor.formats.capa.worker_changes import apply_manifests
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.secrets_key import (
@@ -53,7 +54,6 @@ from advisor.formats.exporting.bundle_model.secrets_key import (
 from advisor.formats.exporting.conditional_commands import (
     RANDOM_KEY,
     pipe_new_key,
-    pipe_on_success,
     run_if_present,
     split_variable,
 )
@@ -228,13 +228,16 @@ def build_encryption_key_commands(secret: str, cluster: str) -> Iterator[str]:
     yield f"kubectl label secret {name} cluster.x-k8s.io/cluster-name={quote_shell_word(cluster)}"
 
 
-def build_manifest_commands(draft: CapaDraft) -> Iterator[str]:
-    """Yield the commands that apply the manifest, with the EKS defaults for add-on versions."""
+def build_manifest_commands(draft: CapaDraft, kept: Sequence[str] = ()) -> Iterator[str]:
+    """Yield the commands that apply the manifest, with the EKS defaults for add-on versions.
+
+    The ``kept`` worker groups stay at their current size.
+    """
     file = quote_shell_word(draft.file())
     names = list_addon_names(draft) if is_eks(draft.design) else []
     names = [name for name in names if not get_default_addon_version(draft, name)]
     if not names:
-        yield f"kubectl apply -f {file}"
+        yield from apply_manifests([file], kept)
         return
     minor = get_kubernetes_minor(draft.design)
     asked = (
@@ -248,7 +251,7 @@ def build_manifest_commands(draft: CapaDraft) -> Iterator[str]:
         f"version=$({asked}) || exit; "  # ends only the substitution
         f'echo "s/{ADDON_VERSION_PLACEHOLDER}$addon\\$/$version/"; done)'
     )
-    yield pipe_on_success(f'sed "$versions" {file}', "kubectl apply -f -", "manifest")
+    yield from apply_manifests(["-"], kept, f'sed "$versions" {file}')
 
 
 def build_apply_commands(draft: CapaDraft) -> list[str]:

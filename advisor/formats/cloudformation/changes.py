@@ -1,48 +1,108 @@
-"""Apply a later export by deploying its template to the same stack."""
+"""Apply a later export, or an edit of the user's template, to the same stack."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import Any
+from typing import Any, Final
 
+from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.aws.writing.fixed_fields import (
     find_fixed_control_plane_fields,
     find_fixed_network_fields,
 )
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
-from advisor.formats.aws.writing.pod_networking import describe_pod_subnet_change
 from advisor.formats.aws.writing.stack_template import (
     DEPLOY_COMMAND,
+    CloudFormationTemplate,
     describe_template_bucket,
-    find_deploy_command,
     to_stack_name,
 )
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, keep_logical_ids
+from advisor.formats.cloudformation.change_sets import (
+    CLUSTER_STACK,
+    EXECUTE_CHANGE_SET,
+    REVIEW_CHANGE_SET,
+    Stack,
+    find_changed_defaults,
+    format_template_flags,
+    list_required_parameters,
+    look_up_stack,
+    require_values,
+    select_resources,
+)
+from advisor.formats.cloudformation.node_counts import (
+    ScaledGroup,
+    keep_live_counts,
+    list_reset_groups,
+    list_scaled_groups,
+)
+from advisor.formats.cloudformation.reading.template import is_generated_by_eksctl
+from advisor.formats.cloudformation.stack_update import evaluate_resources
+from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.exporting.change_plan import ChangePlan, CreationGuard, parse_file
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.live_counts import (
+    KEEPS_LIVE_COUNTS,
+    SCALE_IN_WARNING,
+    changes_count,
+    is_autoscaled,
+)
+from advisor.formats.exporting.node_replacement import (
+    KEEPS_POD_ADDRESSES,
+    MANAGED_GROUP_ORDER,
+    POD_ADDRESS_FIELDS,
+    replace_node,
+    replace_older_nodes,
+    terminate_instance,
+    track_pod_addresses,
+)
 from advisor.formats.exporting.result import Command
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
+from advisor.formats.reader_context import get_nested
+from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
+
+_ROLLING_POLICIES: Final = frozenset({"AutoScalingRollingUpdate", "AutoScalingReplacingUpdate"})
+_ROLLING_ORDER: Final = (
+    "In a rolling update of an Auto Scaling group, it terminates each batch of instances before it "
+    "starts new ones. Only a termination handler drains them."
+)
 
 
 def plan_change(
-    draft: ExportDraft, header: Sequence[str], files: Mapping[str, str], history: History
+    draft: ExportDraft, exported: CloudFormationTemplate, files: Mapping[str, str], history: History
 ) -> ChangePlan:
-    """Return the steps that apply ``files``, with the deploy command of the ``header``."""
+    """Return the steps that apply ``files``. ``exported`` knows the field of each parameter."""
     design, name = draft.design, draft.file()
     template = next(iter(parse_file(files, name)), {})
-    deploy = find_deploy_command(header, name)
-    steps = describe_template_bucket(deploy, design.placement.region)
-    steps.append(Command(f"{deploy} --no-fail-on-empty-changeset"))
+    region = design.placement.region
+    stack = Stack(quote_shell_word(to_stack_name(design.name)), format_option("region", region))
+    values, groups = _choose_parameters(design, exported, template, history)
+    added = [
+        each for each in list_required_parameters(template) if history.track("parameter", each)
+    ]
+    flags = format_template_flags(files.get(name, ""), template)
+    lookups, overrides = keep_live_counts(stack, template, groups, values)
+    steps = [
+        *describe_template_bucket(flags, region),
+        *([f"{KEEPS_LIVE_COUNTS} {SCALE_IN_WARNING}"] if lookups else []),
+        *stack.begin_update(),
+        *lookups,
+        *stack.preview_file(quote_shell_word(name), flags, require_values(added) | overrides),
+        describe_review(template),
+        stack.execute(),
+    ]
     if design.control_plane.managed:
         steps += _update_termination_protection(design, history)
         steps += [*describe_api_host(design), Command(format_kubeconfig_command(design))]
     else:
         steps += [*describe_api_host(design), Command('export KUBECONFIG="$PWD/admin.conf"')]
-    steps += _replace_instances(design, template, history)
+    if history.track("setting", "launch templates", _get_launch_settings(template)):
+        steps += _replace_instances(design, template, stack.options)
+    old_nodes = replace_older_nodes(KEEPS_POD_ADDRESSES, stack.options)
     stacks = format_command(
         *("aws", "cloudformation", "describe-stacks", "--region", design.placement.region),
         *("--query", f"length(Stacks[?StackName=='{to_stack_name(design.name)}'])"),
@@ -51,12 +111,98 @@ def plan_change(
     return ChangePlan(
         steps,
         partial(_find_fixed_fields, after=design),
-        clean_up=describe_pod_subnet_change(design, history),
+        clean_up=list(old_nodes) if track_pod_addresses(design, history) else [],
         files={name: keep_logical_ids(files[name], template, history, INGRESS_RULE)}
         if template
         else {},
         guard=CreationGuard(DEPLOY_COMMAND, f'[ "$({stacks})" = 0 ]'),
     )
+
+
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the steps that apply an edit of the user's template."""
+    before, after = edit.parse_documents()
+    if len(before) != 1 or len(after) != 1:
+        return Rollout(obstacle="the input has several templates. Deploy each to its own stack")
+    if is_generated_by_eksctl(after[0]):
+        return Rollout(obstacle="eksctl manages this stack. Make the change with eksctl")
+    return Rollout.from_steps(_apply_edit(edit, before[0], after[0]))
+
+
+def _apply_edit(edit: EditedFiles, before: Tree, after: Tree) -> Iterator[str]:
+    stack, path = Stack(CLUSTER_STACK, format_option("region", edit.region)), edit.changed[0]
+    transition = edit.transition
+    for cluster in list(select_resources(before, EKS_CLUSTER).values())[:1]:
+        # A parameter's default says nothing about the deployed name.
+        if isinstance(name := get_nested(cluster, "Properties", "Name"), str):
+            yield look_up_stack(name, stack.options)
+    file = edit.format_path(path), edit.after[path]
+    yield from preview_update(stack, before, after, find_changed_defaults(before, after), file)
+    yield describe_review(after if transition.replaces_nodes else {})
+    yield stack.execute()
+    old, new = ({**each, "Resources": evaluate_resources(each)} for each in (before, after))
+    if _get_launch_settings(old) != _get_launch_settings(new):
+        yield from _replace_instances(transition.after, after, stack.options)
+    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+        yield from replace_older_nodes(KEEPS_POD_ADDRESSES, stack.options)
+
+
+def preview_update(
+    stack: Stack,
+    before: Mapping[str, Any],
+    after: Mapping[str, Any],
+    values: Mapping[str, str],
+    file: tuple[str, str] | None,
+) -> Iterator[Command]:
+    """Yield the commands that show the change set between two templates.
+
+    ``file`` has the shell word and the text of ``after``. Without it, only ``values`` change.
+    """
+    lookups, overrides = keep_live_counts(stack, after, list_reset_groups(before, after), values)
+    yield from stack.begin_update()
+    yield from lookups
+    if file is None:
+        yield from stack.preview_parameters(after, overrides)
+        return
+    deployed = before.get("Parameters") or {}
+    added = require_values(each for each in list_required_parameters(after) if each not in deployed)
+    yield from stack.preview_file(file[0], format_template_flags(file[1], after), added | overrides)
+
+
+def describe_review(template: Mapping[str, Any]) -> str:
+    """Return the prose after a change set, with the order in which nodes are replaced."""
+    managed = [MANAGED_GROUP_ORDER] if select_resources(template, NODEGROUP) else []
+    groups = select_resources(template, AUTO_SCALING_GROUP).values()
+    rolling = [_ROLLING_ORDER] if any(map(replaces_own_instances, groups)) else []
+    return " ".join((REVIEW_CHANGE_SET, *rolling, *managed, EXECUTE_CHANGE_SET))
+
+
+def replaces_own_instances(group: Mapping[str, Any]) -> bool:
+    """Return whether CloudFormation replaces the instances of an Auto Scaling group."""
+    return not _ROLLING_POLICIES.isdisjoint(group.get("UpdatePolicy") or ())
+
+
+def _choose_parameters(
+    design: Design, exported: CloudFormationTemplate, template: Mapping[str, Any], history: History
+) -> tuple[dict[str, str], list[ScaledGroup]]:
+    """Return the values of the design, and the groups that get their current size instead."""
+    parameters = exported.list_design_parameters()
+    values = {name: str(each.value["Default"]) for name, each in parameters.items()}
+    pools = [pool for pool in design.nodes.pools if is_autoscaled(pool, design)]
+    kept = {
+        f"nodes.pools[{p.name}].desired" for p in pools if not changes_count(history.previous, p)
+    }
+    groups = []
+    for name, group in list_scaled_groups(template).items():
+        limits = [values.get(str(get_nested(each, "Ref"))) for each in (group.min, group.max)]
+        is_updated = history.track("scaled group", name, [group.settings, limits])
+        parameter = parameters.get(group.parameter)
+        if parameter.path in kept if parameter else pools and len(kept) == len(pools):
+            values.pop(group.parameter, None)
+            # Any update can give the launch template of an Auto Scaling group the latest AMI.
+            if is_updated or not group.is_managed:
+                groups.append(group)
+    return values, groups
 
 
 def format_termination_protection(design: Design, *, enable: bool) -> str:
@@ -74,42 +220,28 @@ def _update_termination_protection(design: Design, history: History) -> Iterator
         yield Command(format_termination_protection(design, enable=enable))
 
 
-def _select_resources(template: Mapping[str, Any], kind: str) -> dict[str, Mapping[str, Any]]:
-    resources = template.get("Resources") or {}
-    return {name: each for name, each in resources.items() if each.get("Type") == kind}
+def _get_launch_settings(template: Mapping[str, Any]) -> list[Any]:
+    kinds = ("AWS::EC2::LaunchTemplate", "AWS::AutoScaling::LaunchConfiguration")
+    return [select_resources(template, *kinds), template.get("Mappings")]
 
 
-def _replace_instances(
-    design: Design, template: Mapping[str, Any], history: History
-) -> Iterator[str]:
+def _replace_instances(design: Design, template: Mapping[str, Any], options: str) -> Iterator[str]:
     """Yield the steps for Auto Scaling groups, whose instances outlast their launch template."""
-    groups = _select_resources(template, "AWS::AutoScaling::AutoScalingGroup").values()
-    rolls = [(group.get("UpdatePolicy") or {}).get("AutoScalingRollingUpdate") for group in groups]
-    launch = [_select_resources(template, "AWS::EC2::LaunchTemplate"), template.get("Mappings")]
-    if not history.track("setting", "launch templates", launch) or all(rolls):
+    if all(map(replaces_own_instances, select_resources(template, AUTO_SCALING_GROUP).values())):
         return
-    terminate = (
-        "aws autoscaling terminate-instance-in-auto-scaling-group --region "
-        f"{quote_shell_word(design.placement.region)} --no-should-decrement-desired-capacity "
-        "--instance-id"
-    )
     if not design.control_plane.managed:
         yield (
             "If the launch template of an etcd or control plane instance has a new version, run "
             "this for one instance at a time, etcd first. Continue when sudo k8s-machine "
             "wait-until-ready succeeds on its replacement:"
         )
-        yield Command(f'{terminate} "${{INSTANCE:?set INSTANCE to the instance ID}}"')
+        yield terminate_instance('"${INSTANCE:?set INSTANCE to the instance ID}"', options)
     yield (
         "If the launch template of a self-managed node group has a new version, run this for one "
         "of its nodes at a time. Continue when the replacement is Ready:"
     )
-    node = '"${NODE:?set NODE to the node name}"'
-    instance = "kubectl get node \"$NODE\" --output 'jsonpath={.spec.providerID}'"
-    yield Command(
-        f"kubectl drain {node} --ignore-daemonsets --delete-emptydir-data && "
-        f'{terminate} "$(basename "$({instance})")"'
-    )
+    yield from replace_node(options)
+    yield "Repeat that until no such node is left."
 
 
 def _find_fixed_fields(before: Design, after: Design) -> Iterator[str]:

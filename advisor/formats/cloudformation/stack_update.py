@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
+from advisor.formats.aws.default_ami import describe_os_change, is_default_ami_unknown
 from advisor.formats.aws.resource_types import EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.schemas import list_replacement_properties
 from advisor.formats.cloudformation.reading.functions import EvaluatedResource, IntrinsicEvaluator
@@ -26,7 +28,7 @@ class StackUpdate:
 
     def __init__(self, before: Tree, after: Tree) -> None:
         self._before, self._after = before, after
-        self._old, self._new = _evaluate_resources(before), _evaluate_resources(after)
+        self._old, self._new = evaluate_resources(before), evaluate_resources(after)
 
     def list_cluster_replacement_causes(self) -> list[str]:
         """Return the changed properties for which CloudFormation replaces the EKS cluster."""
@@ -61,6 +63,11 @@ class StackUpdate:
         keys = list_replacement_properties(str(self._old[name].get("Type")))
         return [each for each in keys if name in self._new and self._is_changed(name, each)]
 
+    def _may_run_amazon_linux_2(self) -> bool:
+        clusters = (each for each in self._old.values() if each.get("Type") == EKS_CLUSTER)
+        version = next((str(_get_property(each, "Version")) for each in clusters), "")
+        return not re.fullmatch(r"1\.\d\d", version) or is_default_ami_unknown(version)
+
     def _is_changed(self, name: str, key: str) -> bool:
         old, new = (_get_property(each[name], key) for each in (self._old, self._new))
         return bool(old != new)
@@ -77,6 +84,8 @@ class StackUpdate:
                 message += " The new cluster is empty, and the old one is deleted."
             if kind == NODEGROUP:
                 message += " Set DesiredSize to the number of nodes that the group has now."
+                if not _get_property(new, "AmiType") and self._may_run_amazon_linux_2():
+                    message += f" {describe_os_change('AmiType')}."
             yield message
         elif kind == NODEGROUP and _has_launch_template(old) != _has_launch_template(new):
             yield (
@@ -116,7 +125,8 @@ class StackUpdate:
             )
 
 
-def _evaluate_resources(template: Tree) -> dict[str, Tree]:
+def evaluate_resources(template: Tree) -> dict[str, Tree]:
+    """Return the resources by logical ID, with parameters at their defaults."""
     functions = IntrinsicEvaluator([template])
     return {
         name: EvaluatedResource(functions, resource, (0, "Resources", name)).tree

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from advisor.changes.transition import Transition
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
 from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.import_result import ImportResult
+from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
 from advisor.formats.input_files import InputFile
+from advisor.formats.yaml.documents import Tree, parse_documents
 
 
 class EditedFiles(NamedTuple):
@@ -26,6 +29,35 @@ class EditedFiles(NamedTuple):
     """The files with their roles."""
     folder: str = "."
     """The folder that the user named, or that of the file."""
+
+    @property
+    def changed(self) -> list[str]:
+        """The paths of the edited files."""
+        return [path for path, text in self.after.items() if self.before.get(path) != text]
+
+    def format_path(self, path: str) -> str:
+        """Return the shell word for a file. One that came from a pipe has no path."""
+        if any(file.is_stream and file.name == path for file in self.inputs):
+            return '"${FILE:?set FILE to the edited file}"'
+        return quote_shell_word(path)
+
+    def parse_documents(self) -> tuple[list[Tree], list[Tree]]:
+        """Return the YAML documents of all files, before and after."""
+        old, new = (
+            [
+                document
+                for path, text in texts.items()
+                for document in parse_documents(text, name=path).documents
+            ]
+            for texts in (self.before, self.after)
+        )
+        return old, new
+
+    @property
+    def region(self) -> str:
+        """The cluster's Region; empty if the files do not set it."""
+        is_known = self.transition.is_known("placement.region")
+        return self.transition.before.placement.region if is_known else ""
 
 
 class Rollout(NamedTuple):
@@ -61,3 +93,12 @@ class Rollout(NamedTuple):
         for position, text in reversed(self.pauses):
             steps.insert(position, text)
         return steps
+
+
+def reject_templates(documents: Sequence[Tree]) -> Rollout | None:
+    """Return a rollout without commands if ``documents`` must be rendered before they are used."""
+    # Scripts and cloud-init templates have their own variables.
+    values = (each for each in iter_scalars(documents) if "\n" not in each.text)
+    if any("ds.meta_data" not in found for each in values for found in find_placeholders(each)):
+        return Rollout(obstacle="the files have placeholders. Render and apply them as usual")
+    return None

@@ -49,6 +49,21 @@ _WAIT_FOR_NODES: Final = r"""wait_for_nodes() {
 }"""
 """kubectl prints a cordoned node as ``Ready,SchedulingDisabled``, which does not count."""
 
+_GET_NODES: Final = """get_nodes() {
+  names=$(list_node_names "$1") || return
+  shift
+  set -- $(echo "$names") "$@"
+  case $1 in --*) return 0 ;; esac
+  KUBECTL get nodes "$@" --ignore-not-found
+}"""
+"""Without any name, kubectl would list all nodes."""
+
+_DRAIN_NODES: Final = """drain_nodes() {
+  nodes=$(get_nodes "$1" --output name) || return
+  [ -z "$nodes" ] && return
+  KUBECTL drain $(echo "$nodes") --ignore-daemonsets --delete-emptydir-data
+}"""
+
 
 class Successor(NamedTuple):
     """A worker group that takes the pods of a removed one."""
@@ -84,6 +99,22 @@ def define_capacity_functions(kubectl: str) -> list[Command]:
         raise ValueError(f"{kubectl!r} would use the current context")
     definitions = (_COUNT_NEEDED_NODES, _WAIT_FOR_NODES)
     return [Command(text.replace("KUBECTL", kubectl)) for text in definitions]
+
+
+def define_capacity_functions_by_name(kubectl: str, list_names: str) -> list[Command]:
+    """Like ``define_capacity_functions``, for groups whose nodes have no label with their name.
+
+    A selector is then a list of groups with commas. ``list_names`` is the body of a shell function
+    that prints the names of their nodes. ``drain_nodes SELECTOR`` is defined too.
+    """
+    lookups = (
+        f"list_node_names() {{\n  {list_names}\n}}",
+        _GET_NODES.replace("KUBECTL", kubectl),
+        _DRAIN_NODES.replace("KUBECTL", kubectl),
+    )
+    by_label = f"{kubectl} get nodes --selector"
+    waits = (each.replace(by_label, "get_nodes") for each in define_capacity_functions(kubectl))
+    return list(map(Command, (*lookups, *waits)))
 
 
 def wait_for_capacity(

@@ -54,11 +54,13 @@ def export(design: Design, catalog: Catalog) -> Export:
     """
     # Imported here, because reading a file does not need them.
     from advisor.formats.bundle.files import complete_export
+    from advisor.formats.kops.ami_pins import pins_amis, render_pin_script
     from advisor.formats.kops.changes import plan_change
     from advisor.formats.kops.instructions import (
         build_header,
         describe_deployment,
         list_delete_steps,
+        list_environment_commands,
     )
 
     documents = build_manifests(design, catalog)
@@ -69,6 +71,11 @@ def export(design: Design, catalog: Catalog) -> Export:
         "kops", draft, documents, header=header, coverage=coverage(design, catalog)
     )
     own = replace(own, files=(*own.files, *render_endpoint_files(draft)))
+    if pins_amis(design):
+        environment = list_environment_commands(draft)
+        own = replace(
+            own, render_deployment=lambda: (render_pin_script(draft, documents, environment),)
+        )
     return complete_export(
         own,
         deployment,

@@ -1,8 +1,8 @@
-"""Apply a later export with kops (1.37: cmd/kops/replace.go and reconcile_cluster.go)."""
+"""Apply a later export, or an edit of the user's manifests, with kops."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 
 from advisor.formats.aws.writing.api_access import describe_api_host
@@ -11,68 +11,153 @@ from advisor.formats.aws.writing.fixed_fields import (
     find_fixed_network_fields,
     list_changed,
 )
+from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
-from advisor.formats.exporting.conditional_commands import run_if_missing, run_if_present
+from advisor.formats.exporting.conditional_commands import run_if_missing
+from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.history import NODE_GROUP, History
+from advisor.formats.exporting.live_counts import (
+    SCALE_IN_WARNING,
+)
+from advisor.formats.exporting.node_replacement import (
+    KEEPS_POD_ADDRESSES,
+    POD_ADDRESS_FIELDS,
+    track_pod_addresses,
+)
 from advisor.formats.exporting.result import Command
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.kops import instructions, isolation
+from advisor.formats.kops.ami_pins import (
+    PIN_SCRIPT,
+    has_floating_amis,
+    pin_amis_if_exported,
+    pins_amis,
+)
 from advisor.formats.kops.capabilities import uses_cilium_gateway
+from advisor.formats.kops.commands import (
+    REVIEW_PREVIEW,
+    KopsCluster,
+    find_state_store,
+    index_instance_groups,
+)
 from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.group_removal import remove_instance_groups
 from advisor.formats.reader_context import get_nested
+from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
+from advisor.versions import parse_major_minor
 
 
 def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: History) -> ChangePlan:
     """Return the steps that apply ``files`` to a running cluster."""
-    design, name = draft.design, f"--name {quote_shell_word(draft.cluster)}"
-    for document in parse_file(files, draft.file()):
-        if document.get("kind") == "InstanceGroup":
-            history.track(NODE_GROUP, str(get_nested(document, "metadata", "name")))
+    design, cluster = draft.design, KopsCluster(draft.cluster)
+    groups = index_instance_groups(parse_file(files, draft.file()))
+    for name in groups:
+        history.track(NODE_GROUP, name)
     secrets = [
-        run_if_missing(f"kops get {secret} {name}", command)
+        run_if_missing(cluster.run(f"get {secret}"), command)
         for secret, command in instructions.list_secret_commands(draft).items()
         if history.track("secret", secret)
     ]
     needs_crds = uses_cilium_gateway(design) and history.track("CRDs", "gateway-api")
     apply = [
         *describe_api_host(design),
+        *_describe_kept_nodes(history.previous, design),
         *instructions.list_environment_commands(draft),
         Command(instructions.format_login_command(draft)),
-        # Without --force, a new instance group is an error.
-        Command(f"kops replace -f {quote_shell_word(draft.file())} --force"),
+        cluster.replace([quote_shell_word(draft.file())], adds_groups=True),
         *secrets,
         *isolation.list_preparation_steps(draft),
+        *([Command(f"./{PIN_SCRIPT}")] if pins_amis(design) else []),
         *([Command(f"./{INSTALL} gateway-api-crds")] if needs_crds else []),
-        Command(f"kops update cluster {name}"),
-        "Review that preview. kops then replaces the outdated instances, the control plane first:",
-        Command(f"kops reconcile cluster {name} --yes"),
+        *_preview_and_apply(cluster, draft.kops),
     ]
     clean_up = [
-        *(_delete_instance_group(draft, group) for group in history.list_retired(NODE_GROUP)),
-        Command(f"kops validate cluster {name} --wait 15m"),
+        *remove_instance_groups(
+            cluster,
+            history.list_retired(NODE_GROUP),
+            groups,
+            successors=history.track_successors(NODE_GROUP),
+            region=design.placement.region,
+            catalog=draft.catalog,
+        ),
+        *(_replace_all_nodes(cluster) if track_pod_addresses(design, history) else ()),
+        cluster.validate(),
     ]
     return ChangePlan(apply, partial(_find_fixed_fields, after=design), clean_up)
 
 
-def _delete_instance_group(draft: KopsExportContext, group: str) -> Command:
-    """kops does not drain the group (delete_instancegroup.go). Nodes are named by instance ID."""
-    subject = format_command("instancegroup", group, "--name", draft.cluster)
-    nodes = format_command(
-        *("aws", "ec2", "describe-instances", "--region", draft.design.placement.region),
-        *("--filters", f"Name=tag:KubernetesCluster,Values={draft.cluster}"),
-        f"Name=tag:kops.k8s.io/instancegroup,Values={group}",
-        "Name=instance-state-name,Values=running",
-        "Name=tag-key,Values=k8s.io/role/node",  # a bastion host is no node
-        *("--query", "Reservations[].Instances[].InstanceId", "--output", "text"),
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the steps that apply an edit of the user's manifests."""
+    before, after = edit.parse_documents()
+    names = [
+        get_nested(each, "metadata", "name") for each in after if each.get("kind") == "Cluster"
+    ]
+    if not any(names):
+        return Rollout(obstacle="the files do not set the cluster's name")
+    cluster = KopsCluster(str(names[0]), find_state_store(after, str(names[0])))
+    return reject_templates(after) or Rollout.from_steps(_apply_edit(cluster, edit, before, after))
+
+
+def _apply_edit(
+    cluster: KopsCluster, edit: EditedFiles, before: Sequence[Tree], after: Sequence[Tree]
+) -> Iterator[str]:
+    old, new, transition = (
+        index_instance_groups(before),
+        index_instance_groups(after),
+        edit.transition,
     )
-    drain = (
-        '{ [ -z "$nodes" ] || kubectl drain $nodes --ignore-daemonsets --delete-emptydir-data; }'
+    added = [name for name in new if name not in old]
+    yield from _describe_kept_nodes(transition.before, transition.after)
+    if not cluster.state_store:
+        yield Command(': "${KOPS_STATE_STORE:?export KOPS_STATE_STORE with the state store}"')
+    yield cluster.replace(map(edit.format_path, edit.changed), adds_groups=bool(added))
+    if has_floating_amis(after):
+        yield pin_amis_if_exported(edit.changed[0])
+    # The user's kops is at least as new as the cluster.
+    yield from _preview_and_apply(cluster, transition.after.kubernetes.version)
+    yield from remove_instance_groups(
+        cluster,
+        [name for name in old if name not in new],
+        new,
+        successors=added,
+        region=edit.region,
+        catalog=transition.catalog,
     )
-    return run_if_present(
-        f"kops get {subject}", f"nodes=$({nodes}) && {drain} && kops delete {subject} --yes"
-    )
+    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+        yield from _replace_all_nodes(cluster)
+    yield cluster.validate()
+
+
+def _preview_and_apply(cluster: KopsCluster, release: str) -> list[str]:
+    return [cluster.preview(), REVIEW_PREVIEW, *cluster.apply(parse_major_minor(release))]
+
+
+def _replace_all_nodes(cluster: KopsCluster) -> Iterator[str]:
+    yield f"{KEEPS_POD_ADDRESSES} If any worker node is older than that change, replace them all:"
+    yield cluster.run("rolling-update cluster", "--instance-group-roles node --force --yes")
+    yield "Then check the cluster:"
+
+
+def _describe_kept_nodes(before: Design | None, after: Design) -> Iterator[str]:
+    """kops sets only the limits of a group (1.37: awstasks/autoscalinggroup.go)."""
+    earlier = {pool.name: pool for pool in before.nodes.pools} if before else {}
+    for pool in after.nodes.pools:
+        old = earlier.get(pool.name, pool)
+        if pool.max < old.max:
+            yield f'Node group "{pool.name}" gets a lower maximum. {SCALE_IN_WARNING}'
+        elif pool.desired < old.desired and not uses_cluster_autoscaler(after):
+            yield (
+                f'kops does not scale in node group "{pool.name}". Afterwards, drain each surplus '
+                "node, and run aws autoscaling terminate-instance-in-auto-scaling-group "
+                "--should-decrement-desired-capacity for its instance."
+            )
+        if old.custom_image and not pool.custom_image and pins_amis(after):
+            yield (
+                f'If the preview has no new AMI for node group "{pool.name}", run ./{PIN_SCRIPT} '
+                "--refresh before you apply it."
+            )
 
 
 def _find_fixed_fields(before: Design, after: Design) -> Iterator[str]:

@@ -19,6 +19,7 @@ from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Command, Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops import isolation
+from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis
 from advisor.formats.kops.capabilities import count_dedicated_api_servers, uses_cilium_gateway
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name, get_state_store_url
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
@@ -103,6 +104,11 @@ def _list_operating_notes(draft: KopsExportContext) -> Iterator[str]:
             "No IAM role can log in yet. Create an IAMIdentityMapping for each role, with its ARN, "
             "a user name and its groups."
         )
+    if pins_amis(draft.design):
+        yield (
+            'Nodes keep their AMI. To get the latest, follow "Change the cluster" with '
+            f"./{PIN_SCRIPT} --refresh, which replaces all instances. Upgrades do that too."
+        )
     yield "Admin credentials last 18 hours. To renew them, run:"
     yield Command(format_login_command(draft))
 
@@ -155,6 +161,7 @@ def _build_apply_commands(draft: KopsExportContext) -> list[str]:
         Command(f"kops create -f {quote_shell_word(draft.file())}"),
         *map(Command, list_secret_commands(draft).values()),
         *isolation.list_preparation_steps(draft),
+        *([Command(f"./{PIN_SCRIPT}")] if pins_amis(design) else []),
         Command(f"kops update cluster --name {name} --yes --admin"),
     ]
     if connect := describe_private_endpoint(design):  # the next host has no kubeconfig

@@ -1,14 +1,23 @@
-"""Apply a later export as in "Reconfiguring a kubeadm cluster" of the Kubernetes documentation."""
+"""Apply a change as in "Reconfiguring a kubeadm cluster" of the Kubernetes documentation."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import partial
+from pathlib import PurePath
+from typing import Final
 
 from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.aws.writing.fixed_fields import find_fixed_control_plane_fields
+from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.node_replacement import (
+    DRAIN_OPTIONS,
+    KEEPS_POD_ADDRESSES,
+    NODE,
+    track_pod_addresses,
+)
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.kubeadm import instructions
@@ -20,6 +29,14 @@ from advisor.formats.kubeadm.draft import (
     list_joinable_node_groups,
 )
 from advisor.formats.kubeadm.nodes import PATCHES
+from advisor.formats.reader_context import get_nested
+
+UPLOAD_PHASES: Final = {"ClusterConfiguration": "kubeadm", "KubeletConfiguration": "kubelet"}
+"""kubeadm reads these kinds from ConfigMaps, which the phases of that name write."""
+_KUBECTL: Final = "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system"
+_EACH_CONTROL_PLANE_NODE: Final = (
+    "On each control plane node, one at a time, waiting until its static pods run again:"
+)
 
 
 def plan_change(draft: KubeadmDraft, files: Mapping[str, str], history: History) -> ChangePlan:
@@ -29,18 +46,93 @@ def plan_change(draft: KubeadmDraft, files: Mapping[str, str], history: History)
         "Copy the YAML files of this folder to the nodes, and run the commands there as root.",
         *_reconfigure_etcd(draft, files, history),
         *_reconfigure_control_plane(draft, files, history),
-        "On every control plane and worker node, one at a time:",
-        Command(
-            f"mkdir -p {PATCHES} && kubeadm upgrade node phase kubelet-config --patches {PATCHES}"
-        ),
-        Command("systemctl restart kubelet"),
+        *_reconfigure_kubelets(),
         *describe_api_host(design),
         "Then continue in this folder:",
         Command('export KUBECONFIG="$PWD/admin.conf"'),
         *_replace_workers(draft, files, history),
     ]
+    old_nodes = [
+        f"{KEEPS_POD_ADDRESSES} Join new worker nodes as in step 2.",
+        *_remove_node("each worker node that is older than that change"),
+    ]
     fixed = partial(find_fixed_control_plane_fields, after=design, removes_members=True)
-    return ChangePlan(steps, fixed)
+    return ChangePlan(steps, fixed, old_nodes if track_pod_addresses(design, history) else [])
+
+
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the steps that apply an edit of the user's configuration."""
+    before, after = edit.parse_documents()
+    clusters = [each for each in after if each.get("kind") == "ClusterConfiguration"]
+    if len(clusters) != 1 or len(edit.after) != 1:
+        return Rollout(
+            obstacle="kubeadm needs the settings in one file with one ClusterConfiguration"
+        )
+    differing = [each for each in (*before, *after) if each not in before or each not in after]
+    path = edit.changed[0]
+    steps = _apply_edit(
+        {str(each.get("kind")) for each in differing},
+        edit.format_path(PurePath(path).name),
+        with_etcd=not get_nested(clusters[0], "etcd", "external"),
+    )
+    return reject_templates(after) or Rollout.from_steps(steps)
+
+
+def _apply_edit(kinds: set[str], config: str, *, with_etcd: bool) -> Iterator[str]:
+    if uploaded := kinds & {*UPLOAD_PHASES, "KubeProxyConfiguration"}:
+        yield (
+            "Copy the file to the control plane nodes, and set each node's own name and address in "
+            "any InitConfiguration. Run the commands as root."
+        )
+        if "ClusterConfiguration" in kinds:
+            yield _EACH_CONTROL_PLANE_NODE
+            yield from _write_static_pods(config, with_etcd=with_etcd)
+        yield "On the first control plane node:"
+    yield from (
+        upload_config(phase, config) for kind, phase in UPLOAD_PHASES.items() if kind in kinds
+    )
+    if "KubeProxyConfiguration" in kinds:
+        yield from _update_kube_proxy(config)
+    if "KubeletConfiguration" in kinds:
+        yield from _reconfigure_kubelets()
+    if kinds - uploaded:
+        yield "A node reads its registration settings only when it joins, so join new nodes."
+        yield from _remove_node("each earlier node")
+
+
+def upload_config(phase: str, config: str) -> Command:
+    """Return the command that stores the settings of ``config``, a shell word, in the cluster."""
+    return Command(f"kubeadm init phase upload-config {phase} --config {config}")
+
+
+def _write_static_pods(config: str, *, with_etcd: bool) -> Iterator[Command]:
+    yield Command(f"kubeadm init phase control-plane all --config {config}")
+    if with_etcd:
+        yield Command(f"kubeadm init phase etcd local --config {config}")
+
+
+def _update_kube_proxy(config: str) -> Iterator[Command]:
+    yield Command(f"kubeadm init phase addon kube-proxy --config {config}")
+    yield Command(f"{_KUBECTL} rollout restart daemonset/kube-proxy")
+
+
+def _reconfigure_kubelets() -> Iterator[str]:
+    yield "On every control plane and worker node, one at a time:"
+    yield Command(f"mkdir -p {PATCHES}")
+    yield Command(f"kubeadm upgrade node phase kubelet-config --patches {PATCHES}")
+    yield Command("systemctl restart kubelet")
+
+
+def _remove_node(which: str) -> Iterator[str]:
+    """kubeadm has no node groups, so the user names the node that takes the pods."""
+    yield f"Run this for {which}, with NEW_NODE as the node that takes its pods:"
+    yield Command(
+        "kubectl wait --for=condition=Ready --timeout=15m "
+        '"node/${NEW_NODE:?set NEW_NODE to the node that takes the pods}"'
+    )
+    yield Command(f"kubectl drain {NODE} {DRAIN_OPTIONS}")
+    yield Command('kubectl delete node "$NODE"')
+    yield "Then terminate the instance of that node."
 
 
 def _reconfigure_etcd(
@@ -74,26 +166,22 @@ def _reconfigure_control_plane(
             f"The design has {design.control_plane.count} control plane nodes. Join new ones as in "
             "step 2. To remove one, drain it, run kubeadm reset on it and delete its Node."
         )
-    yield "On each control plane node, one at a time, waiting until its static pods run again:"
+    yield _EACH_CONTROL_PLANE_NODE
     yield from instructions.build_audit_policy_install_command(draft)
     preparation, main = instructions.prepare_main_config(draft)
     yield from preparation
-    yield Command(f"kubeadm init phase control-plane all --config {main}")
-    if not has_dedicated_etcd(design):
-        yield Command(f"kubeadm init phase etcd local --config {main}")
+    yield from _write_static_pods(main, with_etcd=not has_dedicated_etcd(design))
     yield "On the first control plane node:"
-    yield Command(f"kubeadm init phase upload-config all --config {main}")
+    yield upload_config("all", main)
     proxy = [
         each for each in parse_file(files, draft.file()) if "KubeProxy" in str(each.get("kind"))
     ]
     if history.track("setting", "kube-proxy", proxy):
-        kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system"
         if proxy:
-            yield Command(f"kubeadm init phase addon kube-proxy --config {main}")
-            yield Command(f"{kubectl} rollout restart daemonset/kube-proxy")
+            yield from _update_kube_proxy(main)
         else:
             yield "Once the install script has set the CNI to replace kube-proxy, run there:"
-            yield Command(f"{kubectl} delete daemonset kube-proxy --ignore-not-found")
+            yield Command(f"{_KUBECTL} delete daemonset kube-proxy --ignore-not-found")
 
 
 def _replace_workers(
@@ -112,8 +200,4 @@ def _replace_workers(
         yield f"Join new nodes of {', '.join(changed)} as in step 2, unless you already have."
     if changed or retired:
         names = ", ".join(map(quote_shell_word, (*changed, *retired)))
-        yield f"Run this for each earlier node of {names}, and terminate its instance:"
-        yield Command(
-            'kubectl drain "${NODE:?set NODE to the node name}" --ignore-daemonsets '
-            '--delete-emptydir-data && kubectl delete node "$NODE"'
-        )
+        yield from _remove_node(f"each earlier node of {names}")

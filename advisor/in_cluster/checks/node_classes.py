@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from typing import Final
 
+from advisor.formats.aws.default_ami import LAST_AL2_VERSION
 from advisor.formats.objects.fields import (
     as_mapping,
     as_text,
@@ -32,7 +33,7 @@ _GENERAL_AMI: Final = re.compile(
 )
 _AMI_VERSION: Final = re.compile(r"[-/]1\.(\d\d)(?:[-/*]|$)")
 _DATA_DEVICES: Final = {"AL2": "/dev/xvda", "AL2023": "/dev/xvda", "Bottlerocket": "/dev/xvdb"}
-_LAST_AL2_VERSION: Final = (1, 32)
+
 _MAX_KUBELET_SKEW: Final = 3
 _AUTO_MODE_LACKS: Final = (
     "amiFamily",
@@ -136,7 +137,7 @@ def _check_amis(
             )
     terms = get_mappings(node_class.spec, "amiSelectorTerms")
     uses_published_amis = not terms or any("alias" in term for term in terms)
-    if family == "AL2" and uses_published_amis and version and version > _LAST_AL2_VERSION:
+    if family == "AL2" and uses_published_amis and version and version > LAST_AL2_VERSION:
         fault = f"selects Amazon Linux 2, which has no AMI for Kubernetes 1.{version[1]}."
         remedy = "Use `alias: al2023@VERSION`, and convert any user data to a NodeConfig."
         problem = report(

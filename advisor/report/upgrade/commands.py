@@ -43,7 +43,8 @@ def list_steps(commands: Sequence[UpgradeCommand]) -> Iterator[str]:
         for number, block in enumerate(_split_at_reviews(stage)):
             if has_headings and not number:
                 yield f"{_HOST_HEADINGS[where]}:"
-            notes = dict.fromkeys(_format_note(each) for each in block if each.why)
+            notes = list(dict.fromkeys(_format_note(each) for each in block if each.why))
+            notes += [block[0].introduction] if block[0].introduction else []
             yield from notes or ["Then run:"] * bool(number)
             yield from (Command(each.line) for each in block)
 
@@ -56,7 +57,7 @@ def format_commands(commands: Sequence[UpgradeCommand], screen: Screen) -> list[
 def _split_at_reviews(commands: Sequence[UpgradeCommand]) -> list[list[UpgradeCommand]]:
     blocks: list[list[UpgradeCommand]] = []
     for command in commands:
-        if not blocks or blocks[-1][-1].ends_block:
+        if not blocks or blocks[-1][-1].ends_block or command.introduction:
             blocks.append([])
         blocks[-1].append(command)
     return blocks

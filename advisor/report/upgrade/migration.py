@@ -6,11 +6,11 @@ from collections.abc import Iterator
 
 from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.formats.exporting.conditional_commands import run_for_each
+from advisor.formats.exporting.shell import format_option
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.text import format_count
 from advisor.upgrade import UpgradePlan
-from advisor.upgrade.commands import format_option
 from advisor.versions import parse_major_minor
 
 _MINUTES_PER_VOLUME = (15, 30)

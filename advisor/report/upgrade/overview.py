@@ -73,7 +73,8 @@ def _format_in_place_upgrade(
     serious = [text for text in to_review if _ENDANGERS_DATA.search(text)]
     others = [text for text in to_review if text not in serious]
     warnings = [*_list_risks(result), *serious, *_abbreviate(others, _MAX_REVIEW_ITEMS, "item")]
-    yield _format_items("Required changes", required, screen)
+    first = [each.how for each in result.plan.manual_steps if each.comes_first]
+    yield _format_items("Required changes", [*first, *required], screen)
     yield _format_items("Review before you upgrade", warnings, screen)
     yield _format_steps(result, screen)
     unseen = sum(len(step.unseen) for step in result.plan.steps)
@@ -179,7 +180,7 @@ def _build_step_row(result: UpgradeResult, position: int) -> Row:
 
 def _describe_manual_components(result: UpgradeResult) -> str:
     """Name what the commands of the plan leave at its old version."""
-    if not (manual := result.plan.manual_steps):
+    if not (manual := [each for each in result.plan.manual_steps if not each.comes_first]):
         return ""
     if len(lines := describe_components(manual)) == 1:
         return strip_control_characters(f"Upgrade this manually. {lines[0]}")

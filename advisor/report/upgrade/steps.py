@@ -83,7 +83,9 @@ def describe_step_prerequisites(plan: UpgradePlan, file: StepFiles) -> Iterator[
     for each in plan.met:
         if each.blocks:
             yield f"Required change: {each.what.what}. {each.what.do}."
-    if manual := ", ".join(printable(each.name, 200) for each in plan.manual_steps):
+    yield from (each.how for each in plan.manual_steps if each.comes_first)
+    later = (each for each in plan.manual_steps if not each.comes_first)
+    if manual := ", ".join(printable(each.name, 200) for each in later):
         yield f"The full plan (-v) has manual steps for: {manual}."
 
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from advisor.formats.aws.default_ami import LAST_AL2_VERSION
 from advisor.formats.reader_context import get_nested
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build
@@ -15,7 +16,6 @@ from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.planning import Step
 from advisor.upgrade.tools.base import (
     AL2023_AMI_TYPES,
-    LAST_AL2_VERSION,
     REPLACES_AL2_AND_LIMITS_IMDS,
     Deployment,
     StepChange,

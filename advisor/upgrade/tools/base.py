@@ -12,12 +12,20 @@ from typing import Any, Final
 from advisor.catalog import Catalog
 from advisor.changes import Loss
 from advisor.changes.rollout_time import estimate_rollout_minutes
+from advisor.formats.aws.default_ami import (
+    FIRST_AL2023_DEFAULT,
+    LAST_AL2_VERSION,
+    is_default_ami_unknown,
+)
+from advisor.formats.exporting.shell import format_option
 from advisor.formats.input_files import InputFile
+from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.text import printable
 from advisor.upgrade.addons import has_known_builds
-from advisor.upgrade.commands import UpgradeCommand, format_option
+from advisor.upgrade.commands import UpgradeCommand
 from advisor.upgrade.evidence import Documents, Place
 from advisor.upgrade.exported_addons import ExportedAddon, describe_exported_addon
 from advisor.upgrade.inventory import (
@@ -29,16 +37,12 @@ from advisor.upgrade.inventory import (
 )
 from advisor.upgrade.local_disks import find_disk_losses, mark_manual_groups
 from advisor.upgrade.planning import Step
-from advisor.upgrade.terraform_root import TerraformRoot
 from advisor.upgrade.version_path import UpgradeHop
 from advisor.versions import parse_major_minor
 
 MINOR_VERSION: Final = re.compile(r"(?<![\d.])1\.\d\d(?!\d)")
 """A Kubernetes minor version inside a longer text, such as an SSM parameter path."""
 
-LAST_AL2_VERSION: Final = (1, 32)
-"""The last Kubernetes version for which EKS has Amazon Linux 2 AMIs."""
-_FIRST_AL2023_DEFAULT: Final = (1, 30)
 AL2023_AMI_TYPES: Final = {
     "AL2_x86_64": "AL2023_x86_64_STANDARD",
     "AL2_x86_64_GPU": "AL2023_x86_64_NVIDIA",
@@ -98,7 +102,7 @@ class Deployment:
     @property
     def outlives_default_ami(self) -> bool:
         """Whether a managed group without an AMI type runs Amazon Linux 2 and must be replaced."""
-        return self.outlives_al2 and parse_major_minor(self.start) < _FIRST_AL2023_DEFAULT
+        return self.outlives_al2 and parse_major_minor(self.start) < FIRST_AL2023_DEFAULT
 
     @property
     def edits_al2(self) -> bool:
@@ -241,3 +245,15 @@ def describe_custom_ami(kind: ComponentKind, name: str, change: str) -> Componen
     """Describe a node group whose AMI only the user can choose. ``change`` starts with a verb."""
     how = f"It uses a custom AMI. After each step, get an AMI for the new version and {change}."
     return Component(kind, name, how, manual=True)
+
+
+def ask_for_ami_type(deployment: Deployment, group: str, setting: str) -> Iterator[Component]:
+    """Yield the check for a managed group without an AMI type, if it may not survive the plan."""
+    if deployment.outlives_al2 and is_default_ami_unknown(deployment.start):
+        how = (
+            f'Confirm the AMI type of node group "{printable(group)}" first. If it was created '
+            "before Kubernetes 1.30, it runs Amazon Linux 2, which has no AMI after 1.32. Set "
+            f"{setting} to the amiType from aws eks describe-nodegroup, then plan again."
+        )
+        name = f"AMI type of {group}"
+        yield Component(ComponentKind.CONFIGURATION, name, how, manual=True, comes_first=True)

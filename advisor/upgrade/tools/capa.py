@@ -7,11 +7,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
+from advisor.formats.capa.changes import describe_cluster, remove_replaced_groups
+from advisor.formats.capa.worker_changes import (
+    WORKER_KINDS,
+    apply_manifests,
+    format_eks_name,
+    list_kept_groups,
+)
+from advisor.formats.exporting.shell import format_option
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import Host, UpgradeCommand, chain_commands, format_option
+from advisor.upgrade.commands import Host, UpgradeCommand, convert_steps
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents
 from advisor.upgrade.inventory import Component, ComponentKind
@@ -31,7 +39,6 @@ from advisor.versions import minor_version
 _Object = Mapping[str, Any]
 
 _CONTROL_PLANES: Final = ("KubeadmControlPlane", "AWSManagedControlPlane")
-_WORKERS: Final = ("MachineDeployment", "MachinePool")
 _MANAGED_POOL: Final = "AWSManagedMachinePool"
 _NEW_TEMPLATE: Final = "apply it together with the version. An AWSMachineTemplate needs a new name"
 
@@ -53,9 +60,9 @@ class ClusterApiUpgrade(ToolUpgrade):
                     "AMI for the new version, and add its name to the patch and the file."
                 )
                 yield Component(ComponentKind.CONTROL_PLANE, name, how, manual=True)
-            elif kind in _WORKERS and _has_custom_ami(each, documents):
+            elif kind in WORKER_KINDS and _has_custom_ami(each, documents):
                 yield describe_custom_ami(ComponentKind.NODE_GROUP, name, _NEW_TEMPLATE)
-            elif kind in _WORKERS:
+            elif kind in WORKER_KINDS:
                 stated = MINOR_VERSION.search(str(_get_machine_spec(each).get("version")))
                 is_replaced = deployment.edits_al2 and _runs_al2(each, documents)
                 how = REPLACES_AL2 if is_replaced else "Each step replaces its nodes."
@@ -87,9 +94,9 @@ class ClusterApiUpgrade(ToolUpgrade):
                 yield set_value((i, "spec", "version"), version)
             elif kind == "Cluster" and spec.get("topology") and not step.rung.stop:
                 yield set_value((i, "spec", "topology", "version"), version)
-            elif kind in (*_WORKERS, _MANAGED_POOL) and self.has_local_data(_get_name(each)):
+            elif kind in (*WORKER_KINDS, _MANAGED_POOL) and self.has_local_data(_get_name(each)):
                 continue
-            elif kind in _WORKERS and not _has_custom_ami(each, documents):
+            elif kind in WORKER_KINDS and not _has_custom_ami(each, documents):
                 if minor_version(str(_get_machine_spec(each).get("version"))) != minor:
                     yield set_value((i, "spec", "template", "spec", "version"), version)
             elif kind == _MANAGED_POOL:
@@ -103,9 +110,7 @@ class ClusterApiUpgrade(ToolUpgrade):
         for command in self._build_management_commands(change):
             yield replace(command, where=Host.MANAGEMENT_CLUSTER)
         if any(each.get("kind") == "AWSFargateProfile" for each in change.after):
-            names = (get_nested(each, "spec", "eksClusterName") for each in change.after)
-            name = next(filter(None, names), "")
-            cluster = quote_shell_word(name) if name else '"${CLUSTER:?set it to the EKS cluster}"'
+            cluster = format_eks_name(change.after)
             yield from EksCommands(cluster, self.deployment.aws_options).restart_fargate_pods()
 
     def _build_management_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
@@ -118,24 +123,22 @@ class ClusterApiUpgrade(ToolUpgrade):
                 yield _build_patch_command(old, new)
                 yield _build_wait_command(new)
         if change.files:
-            files = " ".join(f"-f {quote_shell_word(name)}" for name in change.files)
-            yield UpgradeCommand(f"kubectl apply {files}", "upgrades the workers and add-ons")
+            files = list(map(quote_shell_word, change.files))
+            *reading, apply = apply_manifests(files, list_kept_groups(change.before, change.after))
+            yield from convert_steps(reading)
+            yield UpgradeCommand(apply, "upgrades the workers and add-ons")
         else:
-            yield from (_build_patch_command(o, n) for o, n in pairs if n["kind"] in _WORKERS)
-        for old, new in pairs:
-            if new["kind"] == "MachinePool" and _get_name(old) != _get_name(new):
-                yield chain_commands(
-                    f"kubectl wait {_format_object(new)} --timeout=30m "
-                    "--for=jsonpath='{.status.phase}'=Running",
-                    f"kubectl delete {_format_object(old)}",
-                    why="drains its nodes",
-                )
-        cluster = next((each for each in change.after if each.get("kind") == "Cluster"), {})
+            yield from (_build_patch_command(o, n) for o, n in pairs if n["kind"] in WORKER_KINDS)
+        deployment = self.deployment
         yield UpgradeCommand(
-            f"clusterctl describe cluster {quote_shell_word(self.deployment.name)}"
-            f"{_format_namespace(cluster)}",
+            describe_cluster(deployment.name, change.after),
             "wait until every machine is ready and up to date",
             ends_block=True,
+        )
+        yield from convert_steps(
+            remove_replaced_groups(
+                change.before, change.after, deployment.catalog, deployment.aws_options
+            )
         )
 
 

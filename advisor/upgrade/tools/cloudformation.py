@@ -11,6 +11,17 @@ from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.resources import AwsResource
+from advisor.formats.cloudformation.change_sets import (
+    CLUSTER_STACK,
+    Stack,
+    find_changed_defaults,
+    look_up_stack,
+)
+from advisor.formats.cloudformation.changes import (
+    describe_review,
+    preview_update,
+    replaces_own_instances,
+)
 from advisor.formats.cloudformation.reading.template import TemplateSet
 from advisor.formats.cloudformation.version_sources import (
     find_image_sources,
@@ -21,7 +32,7 @@ from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand
+from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand, convert_steps
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents, Place
 from advisor.upgrade.inventory import Component, ComponentKind
@@ -36,19 +47,12 @@ from advisor.upgrade.tools.base import (
     Deployment,
     StepChange,
     ToolUpgrade,
+    ask_for_ami_type,
     set_value,
 )
 
 _ADDON: Final = "AWS::EKS::Addon"
 _FARGATE_PROFILE: Final = "AWS::EKS::FargateProfile"
-_DEPLOY_WAIT_MINUTES: Final = 60
-"""The AWS CLI polls a stack 120 times, 30 seconds apart. The update continues after that."""
-_STOPS_WAITING: Final = "fails after an hour while the update goes on; wait for UPDATE_COMPLETE"
-_MAX_INLINE_TEMPLATE_BYTES: Final = 51_200
-_IAM_NAME_PROPERTIES: Final = frozenset(
-    {"RoleName", "UserName", "GroupName", "ManagedPolicyName", "InstanceProfileName"}
-)
-_ROLLING_POLICIES: Final = frozenset({"AutoScalingRollingUpdate", "AutoScalingReplacingUpdate"})
 _AL2_IMAGE: Final = "amazon-linux-2/"
 
 
@@ -67,6 +71,8 @@ class CloudFormationUpgrade(ToolUpgrade):
         templates, deployment = self._templates, self.deployment
         for group in templates.find_by_type(NODEGROUP, AUTO_SCALING_GROUP):
             yield self._describe_node_group(group)
+            if self._has_default_ami(group):
+                yield from ask_for_ami_type(deployment, _name_group(group), "AmiType")
         for profile in templates.find_by_type(_FARGATE_PROFILE):
             yield describe_fargate_profile(
                 _get_fixed_name(profile, "FargateProfileName") or profile.name
@@ -95,8 +101,7 @@ class CloudFormationUpgrade(ToolUpgrade):
                 "After each step, deploy an AMI for the new version."
             )
             return Component(kind, name or group.name, how, manual=True)
-        has_ami = group.get("AmiType") or find_image_sources(self._templates, group) is not None
-        if managed and not has_ami and self.deployment.outlives_default_ami:
+        if self._has_default_ami(group) and self.deployment.outlives_default_ami:
             return Component(kind, name or group.name, REPLACE_DEFAULT_AMI, manual=True)
         shared = _find_cluster_version(self._templates, self._cluster)
         stated = (MINOR_VERSION.search(text) for at, text in sources.items() if at not in shared)
@@ -105,6 +110,10 @@ class CloudFormationUpgrade(ToolUpgrade):
         if self.deployment.edits_al2 and group.get("AmiType").text() in AL2023_AMI_TYPES:
             how = REPLACES_AL2 if group.get("LaunchTemplate") else REPLACES_AL2_AND_LIMITS_IMDS
         return Component(kind, name or group.name, how, version)
+
+    def _has_default_ami(self, group: AwsResource) -> bool:
+        has_ami = group.get("AmiType") or find_image_sources(self._templates, group) is not None
+        return group.kind == NODEGROUP and not has_ami
 
     def _is_left_out(self, group: AwsResource) -> bool:
         """Return whether a group has local data, and a version that the steps need not edit."""
@@ -171,13 +180,8 @@ class CloudFormationUpgrade(ToolUpgrade):
         addons = [each for each in templates.find_by_type(_ADDON) if not each.get("AddonVersion")]
         has_fargate = bool(templates.find_by_type(_FARGATE_PROFILE))
         vpc_cni = list(self._step_vpc_cni(change))
-        if _get_fixed_name(self._cluster, "Name"):
-            # A role or a bucket in another stack can have the same physical ID as the cluster.
-            yield UpgradeCommand(
-                "STACK=$(aws cloudformation describe-stack-resources --physical-resource-id "
-                f"{self._eks.cluster}{self._options} --query "
-                f"\"StackResources[?ResourceType=='{EKS_CLUSTER}'].StackName\" --output text)"
-            )
+        if cluster_name := _get_fixed_name(self._cluster, "Name"):
+            yield UpgradeCommand(look_up_stack(cluster_name, self._options))
         elif addons or has_fargate or vpc_cni:
             yield self._build_lookup_command("CLUSTER", self._cluster)
         yield from vpc_cni
@@ -195,9 +199,8 @@ class CloudFormationUpgrade(ToolUpgrade):
 
     def _refresh_instances(self, templates: TemplateSet, step: Step) -> Iterator[UpgradeCommand]:
         for group in templates.find_by_type(AUTO_SCALING_GROUP):
-            rolls = _ROLLING_POLICIES & set(group.tree.get("UpdatePolicy") or ())
             if (
-                rolls
+                replaces_own_instances(group.tree)
                 or self._is_unchanged_by(step, group.name)
                 or self.has_local_data(_name_group(group))
             ):
@@ -218,60 +221,31 @@ class CloudFormationUpgrade(ToolUpgrade):
             ):
                 yield from self._eks.step_vpc_cni(pinned, newest, minor, has_role=_has_role(addon))
 
-    def _format_stack_option(self, document: int) -> str:
-        """Return the option that names a template's stack. An unset variable stops the command."""
-        if document == self._cluster.document:
-            return '--stack-name "${STACK:?set STACK to the stack of the cluster}"'
+    def _name_stack(self, document: int) -> Stack:
+        """Return a template's stack. An unset variable stops its commands."""
         variable = f"STACK_{document + 1}"
-        return f'--stack-name "${{{variable}:?set {variable} to the stack of this template}}"'
+        other = f'"${{{variable}:?set {variable} to the stack of this template}}"'
+        return Stack(CLUSTER_STACK if document == self._cluster.document else other, self._options)
 
     def _build_lookup_command(self, variable: str, resource: AwsResource) -> UpgradeCommand:
-        return UpgradeCommand(
-            f"{variable}=$(aws cloudformation describe-stack-resource "
-            f"{self._format_stack_option(resource.document)} --logical-resource-id "
-            f"{quote_shell_word(resource.name)}{self._options} "
-            "--query StackResourceDetail.PhysicalResourceId --output text)"
+        lookup = self._name_stack(resource.document).run(
+            "describe-stack-resource",
+            f"--logical-resource-id {quote_shell_word(resource.name)} "
+            "--query StackResourceDetail.PhysicalResourceId --output text",
         )
+        return UpgradeCommand(f"{variable}=$({lookup})")
 
-    def _build_deploy_commands(self, change: StepChange, index: int) -> Iterator[UpgradeCommand]:
-        template = change.after[index]
-        stack = self._format_stack_option(index) + self._options + _format_capabilities(template)
-        overrides = self._find_parameter_overrides(change, index)
-        if not change.files:
-            parameters = " ".join(
-                quote_shell_word(f"ParameterKey={name},")
-                + (
-                    f"ParameterValue={overrides[name]}"
-                    if name in overrides
-                    else "UsePreviousValue=true"
-                )
-                for name in template.get("Parameters") or ()
-            )
-            yield UpgradeCommand(
-                f"aws cloudformation update-stack {stack} --use-previous-template "
-                f"--parameters {parameters}"
-            )
-            wait = self._format_stack_option(index) + self._options
-            why = _STOPS_WAITING if change.step.minutes > _DEPLOY_WAIT_MINUTES else ""
-            yield UpgradeCommand(f"aws cloudformation wait stack-update-complete {wait}", why)
-            return
-        name, text = list(change.files.items())[min(index, len(change.files) - 1)]
-        deploy = f"aws cloudformation deploy --template-file {quote_shell_word(name)} {stack}"
-        if len(text.encode("utf-8", "surrogateescape")) > _MAX_INLINE_TEMPLATE_BYTES:
-            deploy += ' --s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}"'
-        if overrides:
-            pairs = (quote_shell_word(f"{key}={value}") for key, value in overrides.items())
-            deploy += f" --parameter-overrides {' '.join(pairs)}"
-        yield UpgradeCommand(
-            f"{deploy} --no-execute-changeset", "review the change set", ends_block=True
-        )
-        is_long = change.step.minutes > _DEPLOY_WAIT_MINUTES
-        yield UpgradeCommand(deploy, _STOPS_WAITING if is_long else "")
+    def _build_deploy_commands(self, change: StepChange, index: int) -> list[UpgradeCommand]:
+        stack, template = self._name_stack(index), change.after[index]
+        files = [(quote_shell_word(name), text) for name, text in change.files.items()]
+        file = files[min(index, len(files) - 1)] if files else None
+        values = self._find_parameter_overrides(change, index)
+        preview = preview_update(stack, change.before[index], template, values, file)
+        return convert_steps([*preview, describe_review(template), stack.execute()])
 
     def _find_parameter_overrides(self, change: StepChange, index: int) -> dict[str, str]:
         """Return the parameters whose default the step changes, and that of the cluster version."""
-        old, new = (each[index].get("Parameters") or {} for each in (change.before, change.after))
-        overrides = {name: str(new[name]["Default"]) for name in new if old[name] != new[name]}
+        overrides = find_changed_defaults(change.before[index], change.after[index])
         match _find_cluster_version(self._templates, self._cluster):
             case [(document, "Parameters", str(name), _)] if document == index:
                 overrides[name] = change.step.rung.end
@@ -339,15 +313,3 @@ def _list_minor_versions(templates: TemplateSet, group: AwsResource) -> Iterator
     """Yield the Kubernetes versions that a node group's settings name."""
     for text in (_find_node_version_sources(templates, group) or {}).values():
         yield from MINOR_VERSION.findall(text)
-
-
-def _format_capabilities(template: Mapping[str, Any]) -> str:
-    resources = [each for each in template["Resources"].values() if isinstance(each, Mapping)]
-    iam = [each for each in resources if str(each.get("Type")).startswith("AWS::IAM::")]
-    # Nested stacks and macros can add IAM resources that this template does not show.
-    hidden = "Transform" in template or any(
-        each.get("Type") == "AWS::CloudFormation::Stack" for each in resources
-    )
-    if hidden or any(_IAM_NAME_PROPERTIES & set(each.get("Properties") or ()) for each in iam):
-        return " --capabilities CAPABILITY_NAMED_IAM" + " CAPABILITY_AUTO_EXPAND" * hidden
-    return " --capabilities CAPABILITY_IAM" if iam else ""

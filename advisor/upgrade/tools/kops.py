@@ -5,12 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Final
 
+from advisor.formats.kops.ami_pins import has_floating_amis, pin_amis_if_exported, pins_amis
+from advisor.formats.kops.commands import (
+    FIRST_WITH_PRUNE,
+    KopsCluster,
+    find_state_store,
+    index_instance_groups,
+)
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import ApiDns
-from advisor.upgrade.commands import UpgradeCommand, format_option
+from advisor.upgrade.commands import UpgradeCommand, convert_steps
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind, list_design_addons
 from advisor.upgrade.planning import Step
@@ -21,8 +28,6 @@ _FIRST_WITH_EXPORT_KUBECONFIG: Final = (1, 22)
 _FIRST_WITH_EDIT_SET: Final = (1, 26)
 """A release in which ``kops edit cluster --set`` no longer needs a feature flag."""
 _FIRST_WITH_CONTROL_PLANE_ROLE: Final = (1, 26)
-_FIRST_WITH_PRUNE: Final = (1, 29)
-_FIRST_WITH_RECONCILE: Final = (1, 31)
 _NOT_INSTALLED_BY_KOPS: Final = frozenset({"ingress-nginx"})
 _PINS: Final = {
     "aws-cloud-controller-manager": "cloudControllerManager.image",
@@ -48,8 +53,7 @@ class KopsUpgrade(ToolUpgrade):
 
     def __init__(self, deployment: Deployment) -> None:
         super().__init__(deployment)
-        self._state = format_option("state", _find_state_store(deployment))
-        self._target = f"--name {quote_shell_word(deployment.name)}{self._state}"
+        self._cluster = KopsCluster(deployment.name, _find_state_store(deployment))
 
     def list_components(self) -> Iterator[Component]:
         deployment = self.deployment
@@ -76,89 +80,80 @@ class KopsUpgrade(ToolUpgrade):
                 yield set_value(place, step.version)
 
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        step, target = change.step, self._target
+        step, cluster = change.step, self._cluster
         assert step.rung.release is not None, "every kops step has a release"
         release = parse_major_minor(step.rung.release.kops)
         yield UpgradeCommand("kops version", f"must be {step.rung.release.patch}", ends_block=True)
         new_load_balancer = _is_changed(change, "api", "loadBalancer", "class")
         if _is_changed(change, "topology", "dns", "type"):
-            yield from self._reconcile("first moves the workers off gossip DNS")
+            yield from self._apply(release, "first moves the workers off gossip DNS")
+        yield from self._store_version(change, release)
+        yield from self._refresh_amis(change)
+        yield UpgradeCommand(cluster.preview(), "preview the changes", ends_block=True)
+        if new_load_balancer:
+            yield from self._build_load_balancer_commands(release)
+        yield from self._apply(release, "rolls the control plane, then the nodes")
+        leftover = "; then delete the Classic Load Balancer" * (
+            new_load_balancer and release < FIRST_WITH_PRUNE
+        )
+        yield UpgradeCommand(cluster.validate(10), f"must pass before the next step{leftover}")
+
+    def _store_version(
+        self, change: StepChange, release: tuple[int, int]
+    ) -> Iterator[UpgradeCommand]:
+        step, cluster = change.step, self._cluster
         if change.files and (change.before != change.after or not step.rung.stop):
-            files = " ".join(f"-f {quote_shell_word(name)}" for name in change.files)
-            yield UpgradeCommand(f"kops replace {files}{self._state}")
+            yield UpgradeCommand(cluster.replace(map(quote_shell_word, change.files)))
         elif not change.files and not step.rung.stop:
             setting = f"spec.kubernetesVersion={step.version}"
             if release >= _FIRST_WITH_EDIT_SET:
-                yield UpgradeCommand(f"kops edit cluster {target} --set {setting}")
+                yield UpgradeCommand(cluster.run("edit cluster", f"--set {setting}"))
             else:
-                yield UpgradeCommand(f"kops edit cluster {target}", f"set {setting}")
-        yield UpgradeCommand(
-            f"kops update cluster {target}", "preview the changes", ends_block=True
-        )
-        if new_load_balancer:
-            yield from self._build_load_balancer_commands(release)
-        if release >= _FIRST_WITH_RECONCILE:
-            # Otherwise, autoscaled nodes could start with a kubelet newer than the API server.
-            yield from self._reconcile("rolls the control plane, then the nodes")
-        else:
-            yield UpgradeCommand(f"kops update cluster {target} --yes")
-            yield self._roll_instance_groups()
-            if release >= _FIRST_WITH_PRUNE:
-                yield UpgradeCommand(f"kops update cluster {target} --yes --prune")
-        leftover = "; then delete the Classic Load Balancer" * (
-            new_load_balancer and release < _FIRST_WITH_PRUNE
-        )
-        yield UpgradeCommand(
-            f"kops validate cluster {target} --wait 10m",
-            f"must pass before the next step{leftover}",
-        )
+                yield UpgradeCommand(cluster.run("edit cluster"), f"set {setting}")
 
-    def _reconcile(self, why: str) -> Iterator[UpgradeCommand]:
-        target = self._target
-        if not self.disk_losses:
-            yield UpgradeCommand(f"kops reconcile cluster {target} --yes", why)
-            return
-        # kops reconcile cannot leave out a group. These are its stages (reconcile_cluster.go).
-        roles = "--instance-group-roles control-plane,apiserver"
-        yield UpgradeCommand(f"kops update cluster {target} {roles} --yes", why)
-        yield UpgradeCommand(f"kops rolling-update cluster {target} {roles} --yes")
-        yield UpgradeCommand(f"kops update cluster {target} --yes")
-        yield self._roll_instance_groups()
+    def _refresh_amis(self, change: StepChange) -> Iterator[UpgradeCommand]:
+        if change.files and has_floating_amis(change.after):
+            yield UpgradeCommand(pin_amis_if_exported(next(iter(change.files)), refresh=True))
+        elif not change.files and pins_amis(self.deployment.design):
+            why = "If the cluster is from an exported folder, continue there, to refresh its AMIs:"
+            yield from convert_steps([why, pin_amis_if_exported(".", refresh=True)])
 
-    def _roll_instance_groups(self) -> UpgradeCommand:
-        roll = f"kops rolling-update cluster {self._target}"
+    def _apply(self, release: tuple[int, int], why: str) -> Iterator[UpgradeCommand]:
+        groups = self._select_groups_without_data()
+        for command in self._cluster.apply(release, groups):
+            if groups and f"--instance-group {groups}" in command:
+                yield UpgradeCommand(command, "leaves out the groups with local disks")
+            else:
+                yield UpgradeCommand(command, "" if command.startswith("kops update") else why)
+
+    def _select_groups_without_data(self) -> str:
+        """Return the shell word for the instance groups to replace; empty for all."""
         if not self.disk_losses:
-            return UpgradeCommand(f"{roll} --yes")
-        found = find_path_in_documents(self.deployment.documents, "InstanceGroup.metadata.name")
-        names = [str(name) for _, name in found]
+            return ""
+        names = list(index_instance_groups(self.deployment.documents))
         others = ",".join(name for name in names if not self.has_local_data(name))
-        groups = quote_shell_word(others)
-        if not others or not any(map(self.has_local_data, names)):
-            groups = '"${INSTANCE_GROUPS:?set it to the groups without local data, with commas}"'
-        return UpgradeCommand(
-            f"{roll} --instance-group {groups} --yes", "leaves out the groups with local disks"
-        )
+        if others and any(map(self.has_local_data, names)):
+            return quote_shell_word(others)
+        return '"${INSTANCE_GROUPS:?set it to the groups without local data, with commas}"'
 
     def _build_load_balancer_commands(self, release: tuple[int, int]) -> Iterator[UpgradeCommand]:
-        target = self._target
-        yield UpgradeCommand(f"kops update cluster {target} --yes", "creates the NLB")
+        run = self._cluster.run
+        yield UpgradeCommand(run("update cluster", "--yes"), "creates the NLB")
         if self.deployment.design.control_plane.dns in (ApiDns.GOSSIP, ApiDns.NONE):
             role = "control-plane" if release >= _FIRST_WITH_CONTROL_PLANE_ROLE else "Master"
             yield UpgradeCommand(
-                f"kops rolling-update cluster {target} --instance-group-roles {role} --cloudonly "
-                "--yes",
+                run("rolling-update cluster", f"--instance-group-roles {role} --cloudonly --yes"),
                 "adds the NLB to the API certificate; the API is down meanwhile",
             )
         export = "kubeconfig" if release >= _FIRST_WITH_EXPORT_KUBECONFIG else "kubecfg"
-        yield UpgradeCommand(f"kops export {export} {target} --admin", "repeat on every client")
+        yield UpgradeCommand(run(f"export {export}", "--admin"), "repeat on every client")
 
 
 def _find_state_store(deployment: Deployment) -> str:
     """Return the state store, or nothing if it is unknown and KOPS_STATE_STORE must supply it."""
     design = deployment.design
     if deployment.documents:
-        base, _, name = str(_get_setting(deployment.documents, "configBase")).rpartition("/")
-        return base if name == deployment.name else ""
+        return find_state_store(deployment.documents, deployment.name)
     known = not is_assumed(design.origin.assumed, "provisioner.state_store")
     return design.provisioner.state_store or "" if known else ""
 

@@ -9,6 +9,8 @@ from pathlib import PurePath
 from typing import Any, Final
 
 from advisor.changes import Loss
+from advisor.formats.exporting.node_replacement import DRAIN_OPTIONS, NODE
+from advisor.formats.kubeadm.changes import UPLOAD_PHASES, upload_config
 from advisor.formats.kubeadm.nodes import PATCHES
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.model.shell import quote_shell_word
@@ -20,13 +22,10 @@ from advisor.upgrade.planning import Step
 from advisor.upgrade.tools.base import StepChange, ToolUpgrade, set_value
 from advisor.versions import parse_major_minor
 
-NODE: Final = '"${NODE:?set NODE to the node name}"'
-DRAIN: Final = f"kubectl drain {NODE} --ignore-daemonsets --delete-emptydir-data"
+_DRAIN: Final = f"kubectl drain {NODE} {DRAIN_OPTIONS}"
 _ADMIN: Final = "sudo {} --kubeconfig /etc/kubernetes/admin.conf"
 _APT_SOURCES: Final = "/etc/apt/sources.list.d/*"
 """The file name of the repository depends on who set up the node."""
-_UPLOAD_PHASES: Final = {"ClusterConfiguration": "kubeadm", "KubeletConfiguration": "kubelet"}
-"""``kubeadm upgrade`` reads these kinds from ConfigMaps, which the phases of that name write."""
 
 
 class KubeadmUpgrade(ToolUpgrade):
@@ -124,7 +123,7 @@ def _build_kubeadm_install_commands(step: Step) -> Iterator[UpgradeCommand]:
 
 
 def _build_kubelet_commands(version: str, kubectl_format: str) -> Iterator[UpgradeCommand]:
-    yield UpgradeCommand(kubectl_format.format(DRAIN))
+    yield UpgradeCommand(kubectl_format.format(_DRAIN))
     yield from _build_install_commands(version, "kubelet", "kubectl")
     yield UpgradeCommand("sudo systemctl daemon-reload")
     yield UpgradeCommand("sudo systemctl restart kubelet")
@@ -139,13 +138,12 @@ def _build_install_commands(version: str, *packages: str) -> Iterator[UpgradeCom
 
 def _build_upload_commands(change: StepChange) -> Iterator[UpgradeCommand]:
     """Yield the commands that upload the settings which the step changes besides the version."""
-    for kind, phase in _UPLOAD_PHASES.items():
+    for kind, phase in UPLOAD_PHASES.items():
         if _get_settings(change.before, kind) == _get_settings(change.after, kind):
             continue
         file = next(name for name, text in change.files.items() if kind in text)
         yield UpgradeCommand(
-            f"sudo kubeadm init phase upload-config {phase} --config "
-            f"{quote_shell_word(PurePath(file).name)}",
+            f"sudo {upload_config(phase, quote_shell_word(PurePath(file).name))}",
             "copy the edited file to the node first",
         )
 

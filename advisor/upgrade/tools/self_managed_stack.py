@@ -5,24 +5,30 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
-from typing import Final
+from typing import Any
 
 from advisor.changes import Loss
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.errors import ExportError
+from advisor.formats.aws.writing.stack_template import BUCKET_OPTION, to_stack_name
+from advisor.formats.cloudformation.change_sets import (
+    Stack,
+)
+from advisor.formats.cloudformation.changes import (
+    describe_review,
+)
+from advisor.formats.cloudformation.node_counts import keep_live_counts, list_scaled_groups
+from advisor.formats.cloudformation.self_managed import build_template
 from advisor.formats.cloudformation.tags import ALARM_TOPIC
+from advisor.formats.exporting.comments import strip_comments
+from advisor.formats.exporting.node_replacement import replace_node, terminate_instance
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import EtcdTopology
-from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand
+from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand, convert_steps
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import find_disk_losses
 from advisor.upgrade.tools.base import StepChange
-from advisor.upgrade.tools.kubeadm import DRAIN, NODE, KubeadmUpgrade
-
-_TERMINATE: Final = (
-    "aws autoscaling terminate-instance-in-auto-scaling-group "
-    "--no-should-decrement-desired-capacity"
-)
+from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
 
 
 class SelfManagedStackUpgrade(KubeadmUpgrade):
@@ -71,29 +77,40 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
         folder = '"${FOLDER:?set FOLDER to the exported folder}"'
         design = f'"${{DESIGN:?set DESIGN to the design, at Kubernetes {change.step.rung.end}}}"'
         yield UpgradeCommand(f"k8s-advisor export cloudformation {design} -o {folder}")
-        yield UpgradeCommand(
-            f"aws cloudformation deploy --stack-name {self._quote_stack_name()} "
-            f'--template-file "$FOLDER"/{quote_shell_word(name)}.yaml '
-            f'--s3-bucket "${{BUCKET:?set BUCKET to an S3 bucket for the template}}" '
-            f"--capabilities CAPABILITY_NAMED_IAM{self.deployment.aws_options}",
-            "updates the launch templates and replaces no instance",
+        stack = Stack(self._quote_stack_name(), self.deployment.aws_options)
+        template = self._build_template()
+        groups = [group for group in list_scaled_groups(template).values() if group.parameter]
+        lookups, overrides = keep_live_counts(stack, template, groups, {})
+        flags = f" --capabilities CAPABILITY_NAMED_IAM {BUCKET_OPTION}"
+        preview = stack.preview_file(f'"$FOLDER"/{quote_shell_word(name)}.yaml', flags, overrides)
+        yield from convert_steps(
+            [*stack.begin_update(), *lookups, *preview, describe_review(template), stack.execute()]
         )
 
+    def _build_template(self) -> Mapping[str, Any]:
+        """Return the deployed template, or else the one that the design exports."""
+        deployment = self.deployment
+        if deployment.documents:
+            return deployment.documents[0]
+        try:
+            return dict(
+                strip_comments(build_template(deployment.design, deployment.catalog).tree())
+            )
+        except ExportError:
+            return {}  # the step's export reports it
+
     def _replace_etcd(self) -> Iterator[UpgradeCommand]:
+        instance = '"${INSTANCE:?set INSTANCE to the instance ID}"'
         yield UpgradeCommand(
-            f'{_TERMINATE} --instance-id "${{INSTANCE:?set INSTANCE to the instance ID}}"'
-            f"{self.deployment.aws_options}",
+            terminate_instance(instance, self.deployment.aws_options),
             "continue when sudo k8s-machine wait-until-ready succeeds on its replacement",
         )
 
     def _replace_worker(self) -> Iterator[UpgradeCommand]:
-        provider_id = f"kubectl get node {NODE} --output 'jsonpath={{.spec.providerID}}'"
         groups = printable(", ".join(self.disk_losses), 200)
+        lookup, drain, terminate = replace_node(self.deployment.aws_options)
+        yield UpgradeCommand(lookup)
         yield UpgradeCommand(
-            DRAIN, f"skip the nodes of {groups}; see the manual steps" if groups else ""
+            drain, f"skip the nodes of {groups}; see the manual steps" if groups else ""
         )
-        yield UpgradeCommand(
-            f'{_TERMINATE} --instance-id "$(basename "$({provider_id})")"'
-            f"{self.deployment.aws_options}",
-            "continue when its replacement is Ready",
-        )
+        yield UpgradeCommand(terminate, "continue when its replacement is Ready")

@@ -31,11 +31,13 @@ from advisor.formats.terraform.editing.version_inventory import (
 from advisor.formats.terraform.editing.version_pins import Configuration, Pin, TextEdit
 from advisor.formats.terraform.reading.documents import parse_terraform_files
 from advisor.formats.terraform.references import strip_instance_key
+from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.terraform.unit_addresses import find_unit
+from advisor.formats.terraform.writing.changes import plan_and_apply
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand
+from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand, convert_steps
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import FOLLOWS_CLUSTER
@@ -47,6 +49,7 @@ from advisor.upgrade.tools.base import (
     Deployment,
     StepChange,
     ToolUpgrade,
+    ask_for_ami_type,
     describe_custom_ami,
 )
 from advisor.upgrade.tools.terraform_al2 import (
@@ -114,6 +117,8 @@ class TerraformUpgrade(ToolUpgrade):
         before, after = self._versions, self._list_versions(self._upgraded)
         for old, new in zip(before.node_groups, after.node_groups, strict=False):
             yield self._describe_node_group(old, new)
+            if old.has_default_ami:
+                yield from ask_for_ami_type(self.deployment, old.name, "ami_type")
             if _is_replaced(old, new) and not old.has_fixed_size:
                 # A separate entry, because the steps still upgrade the group itself.
                 how = describe_initial_size(old)
@@ -335,12 +340,8 @@ class TerraformUpgrade(ToolUpgrade):
         if not isinstance(name, str) and any(eks.cluster in each.line for each in before + after):
             yield self._build_name_lookup("CLUSTER", self._address)
         yield from before
-        yield UpgradeCommand(root.plan_command("step"), "review the plan", ends_block=True)
-        yield UpgradeCommand(root.command("apply step"))
-        for folder in self._list_dependent_units():
-            unit = replace(root, folder=folder)
-            yield UpgradeCommand(unit.plan_command("step"), "review the plan", ends_block=True)
-            yield UpgradeCommand(unit.command("apply step"))
+        for folder in (root.folder, *self._list_dependent_units()):
+            yield from _plan_and_apply(replace(root, folder=folder), self.deployment, hop)
         yield from after
         yield CHECK_NODES
 
@@ -390,9 +391,16 @@ class TerraformUpgrade(ToolUpgrade):
         if unit := find_unit(self._config.units, address):
             root, address = replace(root, folder=unit.folder), address.removeprefix(unit.prefix)
         return UpgradeCommand(
-            f"{variable}=$({root.command('show -json')} | jq -r --arg address "
+            f"state=$({root.command('show -json')}) && "
+            f"{variable}=$(printf '%s' \"$state\" | jq -er --arg address "
             f"{quote_shell_word(address)} '.. | select(.address? == $address) | .values.name')"
         )
+
+
+def _plan_and_apply(
+    root: TerraformRoot, deployment: Deployment, hop: UpgradeHop
+) -> list[UpgradeCommand]:
+    return convert_steps(plan_and_apply(root, "step", deployment.design, replaces_nodes=hop.nodes))
 
 
 def _refers_to_cluster_version(pin: Pin) -> bool:
@@ -450,11 +458,8 @@ class TerraformDesignUpgrade(ToolUpgrade):
         yield Component(ComponentKind.CONFIGURATION, "root module", how, manual=True)
 
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        root = self.deployment.root
-        yield UpgradeCommand(
-            root.plan_command("step"),
-            f"after setting version {change.step.rung.end}",
-            ends_block=True,
-        )
-        yield UpgradeCommand(root.command("apply step"))
+        hop = change.step.rung
+        plan, apply = _plan_and_apply(self.deployment.root, self.deployment, hop)
+        yield replace(plan, why=f"after setting version {hop.end}")
+        yield apply
         yield CHECK_NODES

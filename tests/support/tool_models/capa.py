@@ -36,6 +36,7 @@ class ClusterApi:
 
     def __init__(self, file: str) -> None:
         self._objects = _load(file)
+        self._drained: set[str] = set()
         (self._plane,) = (k for k, each in self._objects.items() if each["kind"] in _CONTROL_PLANES)
         self._minor = parse_minor(self._objects[self._plane]["spec"]["version"])
 
@@ -53,8 +54,12 @@ class ClusterApi:
         for name, minor in self.list_versions().items():
             require(name in manual or self._minor - minor <= _MAX_SKEW, f"{name} is too old")
 
-    def execute(self, words: list[str]) -> None:
+    def execute(self, words: list[str]) -> str | None:
         match words:
+            case ["kubectl", "--kubeconfig", _, *rest]:
+                return self._answer_for_nodes(rest)
+            case ["kubectl", "get", subject, *rest]:
+                return f"node-of-{self._find_short(*subject.split('/'), rest).partition('/')[2]}"
             case ["kubectl", "apply", "-f", file]:
                 for key, each in _load(file).items():
                     self._store(key, each)
@@ -67,14 +72,33 @@ class ClusterApi:
                 flags = parse_flags(rest, "--namespace --for --timeout")
                 status = self._reconcile(self._find(target, flags))
                 require(flags["--for"] == f"jsonpath={status}", f"timed out at {status}")
-            case ["kubectl", "delete", target, *rest]:
-                del self._objects[self._find(target, parse_flags(rest, "--namespace"))]
+            case ["kubectl", "delete", kind, name, *rest]:
+                require(f"node-of-{name}" in self._drained, "its pods would ignore their PDBs")
+                del self._objects[self._find_short(kind, name, rest)]
             case ["clusterctl", "describe", "cluster", name, *rest]:
                 require(f"clusters/{name}" in self._objects, f"no cluster {name}")
             case _:
                 raise CommandError(f"unknown command: {words}")
         newer = [name for name, minor in self.list_versions().items() if minor > self._minor]
         require(not newer, f"{newer} are newer than the control plane")
+        return None
+
+    def _answer_for_nodes(self, words: list[str]) -> str | None:
+        """Each MachinePool has one node."""
+        match words:
+            case ["drain", node, *_]:
+                self._drained.add(node)
+                return None
+            case ["get", "nodes", node, "--output", "name", *_]:
+                return node
+            case ["get", "nodes", node, *rest]:
+                return "1 1Gi" if "--output" in rest else f"{node} Ready"
+        raise CommandError(f"unknown command: {words}")
+
+    def _find_short(self, kind: str, name: str, options: list[str]) -> str:
+        flags = parse_flags(options, "--namespace --output", "--ignore-not-found")
+        group, version = self._objects[f"{kind}s/{name}"]["apiVersion"].split("/")
+        return self._find(f"{kind}s.{version}.{group}/{name}", flags)
 
     def _find(self, target: str, flags: dict[str, str]) -> str:
         resource, _, name = target.partition("/")

@@ -13,6 +13,7 @@ from tests.support.tool_models.eks import EksCluster, NodeGroup
 from tests.support.tool_models.shell import CommandError, parse_minor, require
 
 STACK = "platform-stack"
+_CHANGE_SET = "arn:aws:cloudformation:eu-west-1:111122223333:changeSet/deploy/1"
 _MAX_INLINE_TEMPLATE_BYTES = 51_200
 
 
@@ -46,6 +47,7 @@ class CloudFormation:
         self.cluster = EksCluster(
             properties.get("Name", "generated"), "eu-west-1", parse_minor(properties["Version"])
         )
+        self._change_set = None
         self._deployed: dict[str, dict[str, Any]] = {}
         self._update_resources()
         self.list_versions, self.check_skew = self.cluster.list_versions, self.cluster.check_skew
@@ -53,7 +55,7 @@ class CloudFormation:
     def execute(self, words: list[str]) -> str | None:
         if words[:2] != ["aws", "cloudformation"]:
             return self.cluster.execute(words)
-        options = _parse_options(words[3:])
+        options = _parse_options(words[4 if words[2] == "wait" else 3 :])
         if words[2] == "describe-stack-resources":
             require(options["--physical-resource-id"] == [self.cluster.name], "no such stack")
             resources = [{"StackName": STACK, "ResourceType": "AWS::EKS::Cluster"}]
@@ -63,12 +65,21 @@ class CloudFormation:
             (name,) = options["--logical-resource-id"]
             require(name in self._template["Resources"], f"no resource {name}")
             return self.cluster.name if name == self._cluster_id else name
-        if words[2] != "deploy":
-            raise CommandError(f"unknown command: {words}")
-        self._deploy(options)
-        return None
+        match words[2]:
+            case "deploy":
+                return self._create_change_set(options)
+            case "describe-change-set" | "execute-change-set":
+                require(options["--change-set-name"] == [_CHANGE_SET], "no such change set")
+                require(self._change_set, "the change set was already executed")
+                if words[2] == "execute-change-set":
+                    (self._template, self._parameters), self._change_set = self._change_set, None
+                    self._update_resources()
+                return None
+            case "describe-stacks" | "wait":
+                return "UPDATE_COMPLETE"
+        raise CommandError(f"unknown command: {words}")
 
-    def _deploy(self, options: dict[str, list[str]]) -> None:
+    def _create_change_set(self, options: dict[str, list[str]]) -> str:
         text = Path(options["--template-file"][0]).read_text("utf-8")
         require(len(text) <= _MAX_INLINE_TEMPLATE_BYTES or "--s3-bucket" in options, "too large")
         template = yaml.load(text, _TemplateLoader)
@@ -82,9 +93,12 @@ class CloudFormation:
         for name, value in overrides.items():
             allowed = template["Parameters"][name].get("AllowedValues", [value])
             require(value in allowed, f"{name} must be one of {allowed}")
-        if "--no-execute-changeset" not in options:
-            self._template, self._parameters = template, self._parameters | overrides
-            self._update_resources()
+        require("--no-execute-changeset" in options, "the change set was not shown")
+        if (template, self._parameters | overrides) == (self._template, self._parameters):
+            require("--no-fail-on-empty-changeset" in options, "No changes to deploy")
+            return "No changes to deploy"
+        self._change_set = template, self._parameters | overrides
+        return f"aws cloudformation describe-change-set --change-set-name {_CHANGE_SET}"
 
     def _resolve(self, value: Any) -> Any:
         match value:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.intrinsics import Value
+from advisor.formats.aws.writing.intrinsics import Value, ref
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.comments import (
     CommentedValue,
@@ -20,6 +20,7 @@ from advisor.formats.exporting.comments import (
 )
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.header import list_coverage_gaps, list_remaining_notes
+from advisor.formats.exporting.live_counts import is_autoscaled
 from advisor.formats.exporting.result import Command, Export, Placeholder
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
@@ -39,7 +40,7 @@ _SEE_README: Final = (
     "For the steps before and after it, run k8s-advisor export -o DIR and read README.md. They "
     "would make this template too large to deploy without an S3 bucket."
 )
-_BUCKET_OPTION: Final = '--s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}"'
+BUCKET_OPTION: Final = '--s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}"'
 _FORMAT: Final = "2010-09-09"
 _MAX_DESCRIPTION_LENGTH: Final = 1024
 _IN_SUB: Final = re.compile(r"\$\{([A-Za-z0-9]+)")
@@ -92,6 +93,17 @@ class CloudFormationTemplate:
         """Return the parameters that the template references."""
         names = set(_find_referenced_names([self.conditions, self.resources, self.outputs]))
         return {name: found for name, found in self.parameters.items() if name in names}
+
+    def list_design_parameters(self) -> dict[str, CommentedValue]:
+        """Return the parameters that hold a design field, whose new default a stack ignores."""
+        # The parameter of an AZ is named after it, so its default never changes.
+        return {
+            name: each
+            for name, each in self.asked().items()
+            if isinstance(each, CommentedValue)
+            and each.path != "placement.zones"
+            and "Default" in each.value
+        }
 
     def compact(self) -> str:
         """Return the template as minified JSON."""
@@ -218,7 +230,7 @@ def build_deploy_command(
     stack: str, region: str, file: str, *, inline: bool, capability: str, parameters: str = ""
 ) -> str:
     """Build the deploy command. Put ``describe_template_bucket`` before it."""
-    bucket = "" if inline else f" {_BUCKET_OPTION}"
+    bucket = "" if inline else f" {BUCKET_OPTION}"
     overrides = f" --parameter-overrides {parameters}" if parameters else ""
     return (
         f"{DEPLOY_COMMAND}--region {quote_shell_word(region)} --stack-name "
@@ -240,7 +252,7 @@ def describe_template_bucket(deploy_command: str, region: str) -> list[str]:
         f"CloudFormation. Run export BUCKET=NAME with any private bucket of yours in {region}. To "
         f"create one, run aws s3 mb s3://NAME --region {region}. The stack does not depend on it."
     )
-    return [note] if _BUCKET_OPTION in deploy_command else []
+    return [note] if BUCKET_OPTION in deploy_command else []
 
 
 def list_deploy_placeholders(parameters: Sequence[str]) -> list[Placeholder]:
@@ -262,3 +274,22 @@ def describe_node_count(pool: NodePool) -> str:
     if pool.min < pool.max:
         return f"{pool.min} to {pool.max} nodes"
     return "1 node" if pool.max == 1 else f"{pool.max} nodes"
+
+
+def add_count_parameter(
+    draft: ExportDraft, pool: NodePool, group: str, desired: int, parameters: dict[str, Value]
+) -> Value:
+    """Add the parameter through which an update keeps the size of an autoscaled group.
+
+    Returns the reference to it, or None if the group needs none or the quota leaves no room.
+    """
+    if not is_autoscaled(pool, draft.design) or len(parameters) >= MAX_PARAMETERS // 3:
+        return None
+    parameter = {
+        "Type": "Number",
+        "Default": desired,
+        "Description": f"Number of nodes in {group}. For an update, pass the current number.",
+    }
+    name = f"{group}Desired"
+    parameters[name] = draft.with_comment(parameter, f"nodes.pools[{pool.name}].desired", "")
+    return ref(name)

@@ -60,7 +60,7 @@ def export(design: Design, catalog: Catalog) -> Export:
         own,
         deployment,
         delete=list_delete_steps(design),
-        change=partial(plan_change, draft, own.header),
+        change=partial(plan_change, draft, made),
         exporter=export,
     )
 

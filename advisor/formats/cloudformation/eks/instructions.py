@@ -32,7 +32,7 @@ from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.cloudformation.changes import format_termination_protection
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.comments import CommentedValue, strip_comments
+from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import (
     ExportDraft,
 )
@@ -76,10 +76,8 @@ def list_deploy_commands(
 
 def _list_design_parameters(template: CloudFormationTemplate) -> Iterator[str]:
     """Yield the values of the design. A stack would keep its old ones despite new defaults."""
-    for name, parameter in template.asked().items():
-        # The parameter of an AZ is named after it, so its default never changes.
-        if isinstance(parameter, CommentedValue) and parameter.path != "placement.zones":
-            yield quote_shell_word(f"{name}={parameter.value['Default']}")
+    for name, parameter in template.list_design_parameters().items():
+        yield quote_shell_word(f"{name}={parameter.value['Default']}")
 
 
 def list_delete_steps(design: Design) -> list[str]:

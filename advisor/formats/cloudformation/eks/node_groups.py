@@ -61,6 +61,7 @@ from advisor.formats.aws.writing.root_volumes import (
 from advisor.formats.aws.writing.stack_network import TemplateNetwork
 from advisor.formats.aws.writing.stack_template import (
     MAX_PARAMETERS,
+    add_count_parameter,
     describe_node_count,
     reserve_logical_id,
     to_tag_list,
@@ -353,7 +354,13 @@ class NodeGroupBuilder:
         self.resources[template] = build_launch_template(self.draft, pool, share)
         managed = get_compute_form(pool, design) == ComputeForm.MANAGED
         build = self._build_managed_node_group if managed else self._build_auto_scaling_group
-        self.resources[name] = build(pool, share, template, sizes)
+        low, desired, high = sizes or (
+            size if managed else str(size) for size in (share.min, share.desired, share.max)
+        )
+        if not sizes or (pool.group_per_zone and is_multi_az(pool, design)):
+            own = add_count_parameter(self.draft, pool, name, share.desired, self.parameters)
+            desired = own or desired
+        self.resources[name] = build(pool, share, template, (low, desired, high))
         self.names.append(name)
         waiting = _build_warm_pool_config(pool, share, self.draft.design)
         if waiting and not managed:
@@ -381,11 +388,11 @@ class NodeGroupBuilder:
         pool: NodePool,
         share: ExportedNodeGroup,
         template: str,
-        sizes: tuple[Value, ...] | None,
+        sizes: tuple[Value, ...],
     ) -> Value:
         design = self.draft.design
         own = get_custom_ami(pool) is not None
-        least, some, most = sizes or (share.min, share.desired, share.max)
+        least, some, most = sizes
         subnets = select_node_subnets(self.net, design, share.zones)
         properties = {
             "ClusterName": ref(CLUSTER),
@@ -433,9 +440,9 @@ class NodeGroupBuilder:
         pool: NodePool,
         share: ExportedNodeGroup,
         template: str,
-        sizes: tuple[Value, ...] | None,
+        sizes: tuple[Value, ...],
     ) -> Value:
-        least, some, most = sizes or (str(share.min), str(share.desired), str(share.max))
+        least, some, most = sizes
         mixed = len(pool.instance_types) > 1 or pool.spot_percent > 0
         version = _reference_launch_template(template, "LaunchTemplateId")
         subnets = select_node_subnets(self.net, self.draft.design, share.zones)

@@ -20,6 +20,7 @@ from advisor.formats.aws.writing.intrinsics import (
 )
 from advisor.formats.aws.writing.stack_network import TemplateNetwork
 from advisor.formats.aws.writing.stack_template import (
+    add_count_parameter,
     describe_node_count,
     reserve_logical_id,
     to_tag_list,
@@ -236,9 +237,11 @@ def reference_first_control_plane_group(draft: KubeadmDraft) -> dict[str, str]:
 
 
 def build_worker_resources(
-    draft: KubeadmDraft, net: TemplateNetwork, taken: set[str]
+    draft: KubeadmDraft, net: TemplateNetwork, taken: set[str], parameters: dict[str, Value]
 ) -> dict[str, Value]:
     """Build the worker launch templates and groups, avoiding the logical IDs in ``taken``.
+
+    The sizes of autoscaled groups are added to ``parameters``.
 
     Raises:
         ExportError: a node group has no subnet in one of its AZs.
@@ -253,6 +256,9 @@ def build_worker_resources(
             letters = "".join(zone[-1] for zone in share.zones) if pool.group_per_zone else ""
             name = reserve_logical_id(to_logical_id(pool.name, "workers", letters, "group"), taken)
             found |= _build_worker_group(draft, net, pool, share, name, template)
+            desired = clamp_desired_capacity(share)
+            if count := add_count_parameter(draft, pool, name, desired, parameters):
+                found[name]["Properties"]["DesiredCapacity"] = count
     return found
 
 

@@ -187,13 +187,15 @@ def build_stack(draft: KubeadmDraft) -> CloudFormationTemplate:
         **build_api_endpoint(draft, net),
         **build_alarms(draft.design, list_member_groups(draft.design)),
     }
-    resources |= build_worker_resources(draft, net, set(resources))
+    counts: dict[str, Value] = {}
+    resources |= build_worker_resources(draft, net, set(resources), counts)
     kinds = [CONTROL_PLANE, *([] if has_stacked_etcd(draft.design) else [ETCD])]
     kinds += [WORKER] if list_exported_node_groups(draft.design) else []
     return CloudFormationTemplate(
         description=f"Kubernetes cluster {draft.design.name}, formed by kubeadm",
         parameters={
             **net.parameters,
+            **counts,
             **build_ami_parameters(draft, list_exported_node_groups(draft.design)),
             **_build_key_pair_parameter(draft),
             OIDC_ISSUER: {  # dropped from the template if nothing references it

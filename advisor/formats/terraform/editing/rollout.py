@@ -8,6 +8,7 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.changes import EditFacts, Timeout
 from advisor.changes.rollout_time import estimate_rollout_minutes
+from advisor.formats.aws.default_ami import describe_os_change, is_default_ami_unknown
 from advisor.formats.terraform.editing import node_group_updates as updates
 from advisor.formats.terraform.editing.arguments import NODE_GROUP, NODE_GROUP_FIELD, ArgumentFinder
 from advisor.formats.terraform.editing.effects import Effect
@@ -52,6 +53,7 @@ class RolloutPlanner:
             for path, address, pool in same:
                 if planned[path].effect is Effect.REPLACES_NODE_GROUP:
                     self._create_first(path, planned[path], address, pool, replaced)
+                    self._note_os_change(path, planned[path], address, pool)
                 elif planned[path].effect in _ROLLING_EFFECTS:
                     self._wait_for_update(path, planned[path], address, pool)
 
@@ -96,6 +98,14 @@ class RolloutPlanner:
         change.unaided = change.note, change.facts
         change.note = _RENAMED if is_named else _CREATED_FIRST
         change.facts = EditFacts(renamed_groups=(pool.name,) * is_named)
+
+    def _note_os_change(
+        self, path: str, change: PlannedChange, address: str, pool: NodePool
+    ) -> None:
+        has_ami = pool.custom_image or self._configuration.get_value(address, "ami_type")
+        is_unknown = is_default_ami_unknown(self._design.kubernetes.version)
+        if is_unknown and not has_ami and not path.endswith(".image_family"):
+            change.note = ". ".join(filter(None, (change.note, describe_os_change("ami_type"))))
 
     def _wait_for_update(
         self, path: str, change: PlannedChange, address: str, pool: NodePool

@@ -1,93 +1,141 @@
-"""Apply a later export by planning it against the same state."""
+"""Apply a later export, or an edit of the user's root module, to the same state."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
+from typing import Any, Final
 
-from advisor.addons.capacity import uses_auto_mode
+from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.eks_updates import format_eks_command
-from advisor.formats.aws.writing.features import ComputeForm
+from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
 from advisor.formats.aws.writing.fixed_fields import find_fixed_network_fields
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
-from advisor.formats.aws.writing.pod_networking import describe_pod_subnet_change
-from advisor.formats.aws.writing.resource_selection import get_compute_form
+from advisor.formats.aws.writing.resource_selection import (
+    filter_pools_by_form,
+    uses_termination_handler,
+)
+from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.exporting.change_plan import ChangePlan, CreationGuard
-from advisor.formats.exporting.draft import ExportDraft, ExportedNodeGroup, uses_cluster_autoscaler
+from advisor.formats.exporting.conditional_commands import pipe_on_success
+from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.node_replacement import (
+    KEEPS_POD_ADDRESSES,
+    MANAGED_GROUP_ORDER,
+    POD_ADDRESS_FIELDS,
+    replace_older_nodes,
+    track_pod_addresses,
+)
 from advisor.formats.exporting.result import Command
-from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.terraform.writing.nodes import NodeGroupResource, plan_node_group_resources
+from advisor.formats.exporting.shell import format_option
+from advisor.formats.terraform.root_commands import TerraformRoot
+from advisor.formats.terraform.writing.node_counts import keep_live_counts
 from advisor.model.design import Design
+from advisor.model.infrastructure import NodePool
+
+_PLAN_FILE: Final = "plan"
+_REVIEW_PLAN: Final = "Review what the plan replaces or destroys."
+_REPLACEMENT_ORDER: Final = (
+    'With "+/-", the new node group is created first. With "-/+", the old one is deleted first. '
+    f"{MANAGED_GROUP_ORDER}"
+)
+_KEEPS_INSTANCES: Final = (
+    "Without instance_refresh, a self-managed node group keeps its instances when its launch "
+    "template changes. Skip the nodes of other groups."
+)
+_CHECK_SIZES: Final = (
+    "If the plan lowers the desired size of an autoscaled node group, set the current number of "
+    "nodes in the files and plan again."
+)
 
 
 def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History) -> ChangePlan:
     """Return the steps that apply the root module to a running cluster."""
-    design = draft.design
+    design, root = draft.design, TerraformRoot(program="tofu")
+    options = format_option("region", design.placement.region)
+    scaling, variables = keep_live_counts(draft, history)
+    old_nodes = list(replace_older_nodes(KEEPS_POD_ADDRESSES, options))
     steps = [
-        Command("tofu init"),
-        *_scale_node_groups(draft, history),
-        Command("tofu plan -out=plan"),
-        Command("tofu show -json plan | k8s-advisor check -"),
-        "Review what the plan replaces or destroys. Then apply it:",
-        Command("tofu apply plan"),
+        Command(f"rm -f {_PLAN_FILE}"),
+        Command(root.command("init")),
+        *scaling,
+        Command(variables + root.plan_command(_PLAN_FILE)),
+        pipe_on_success(root.command(f"show -json {_PLAN_FILE}"), "k8s-advisor check -", "planned"),
+        describe_review(replaces_nodes=bool(list_node_group_pools(design))),
+        Command(root.command(f"apply {_PLAN_FILE}")),
         *describe_api_host(design),
         Command(format_kubeconfig_command(design)),
     ]
+    launch = [_get_launch_settings(pool) for pool in _list_unrefreshed_pools(design)]
+    if launch and history.track("setting", "self-managed nodes", launch):
+        steps += replace_older_nodes(_KEEPS_INSTANCES, options)
     guard = CreationGuard(" apply plan", '[ -z "$(tofu state list 2>/dev/null)" ]')
     return ChangePlan(
         steps,
         partial(find_fixed_network_fields, after=design),
-        describe_pod_subnet_change(design, history),
+        old_nodes if track_pod_addresses(design, history) else [],
         guard=guard,
     )
 
 
-def _scale_node_groups(draft: ExportDraft, history: History) -> Iterator[str]:
-    """Set the desired sizes that Terraform leaves to Cluster Autoscaler.
-
-    This comes before the plan, because AWS rejects a minimum above the current size.
-    """
-    design = draft.design
-    commands = [
-        _scale_node_group(design, resource, group)
-        for resource in plan_node_group_resources(draft)
-        for group in resource.parts
-        if history.track("node count", group.name, [group.min, group.desired])
-        and history.was_exported("node count", group.name)
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the steps that apply an edit of the user's root module."""
+    transition, options = edit.transition, format_option("region", edit.region)
+    root = TerraformRoot.from_input(edit.folder, edit.inputs, is_folder=True)
+    root = replace(
+        root,
+        workspace=root.workspace or transition.before.origin.workspace,
+        program="tofu" if any(path.endswith(".tofu") for path in edit.after) else root.program,
+    )
+    steps = [
+        *_describe_ignored_sizes(transition),
+        *plan_and_apply(
+            root, "edit.tfplan", transition.after, replaces_nodes=transition.replaces_nodes
+        ),
     ]
-    if commands and uses_cluster_autoscaler(design) and not uses_auto_mode(design):
-        yield (
-            "Terraform ignores the desired sizes, so set them first. Scaling in ignores "
-            "PodDisruptionBudgets. If a node group has more nodes, keep that number instead."
-        )
-        yield from commands
+    if root.is_terragrunt_unit:
+        steps.append("Do the same in any other unit whose files were edited.")
+    self_managed = filter_pools_by_form(transition.before, ComputeForm.SELF_MANAGED)
+    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+        steps += replace_older_nodes(KEEPS_POD_ADDRESSES, options)
+    elif any(group.replaces_nodes and group.old in self_managed for group in transition.groups):
+        steps += replace_older_nodes(_KEEPS_INSTANCES, options)
+    return Rollout.from_steps(steps)
 
 
-def _scale_node_group(
-    design: Design, resource: NodeGroupResource, group: ExportedNodeGroup
-) -> Command:
-    key = f'["{group.zones[0]}"]' if resource.is_per_zone else ""
-    if get_compute_form(resource.pool, design) == ComputeForm.MANAGED:
-        address, attribute = f"aws_eks_node_group.{resource.name}{key}", "node_group_name"
-        sizes = f"minSize={group.min},desiredSize={group.desired},maxSize={group.max}"
-        cluster = ("--cluster-name", design.name)
-        scale = format_eks_command(design, "update-nodegroup-config", *cluster)
-        wait = format_eks_command(design, "wait nodegroup-active", *cluster)
-        command = (
-            f'{scale} --nodegroup-name "$name" --scaling-config {sizes} && '
-            f'{wait} --nodegroup-name "$name"'
-        )
-    else:
-        address, attribute = f"aws_autoscaling_group.{resource.name}{key}", "name"
-        scale = format_command(
-            *("aws", "autoscaling", "update-auto-scaling-group"),
-            *("--region", design.placement.region, "--min-size", str(group.min)),
-            *("--desired-capacity", str(group.desired), "--max-size", str(group.max)),
-        )
-        command = f'{scale} --auto-scaling-group-name "$name"'
-    # The name is generated. A group that is not in the state yet is created with its sizes.
-    select = quote_shell_word(rf's/^    {attribute} *= "\(.*\)"$/\1/p')
-    state = f"tofu state show -no-color {quote_shell_word(address)} 2>/dev/null"
-    return Command(f"for name in $({state} | sed -n {select}); do {command}; done")
+def plan_and_apply(
+    root: TerraformRoot, plan_file: str, design: Design, *, replaces_nodes: bool
+) -> tuple[Command, str, Command]:
+    """Return the plan of the user's root module, the prose for its review, and the apply."""
+    is_scaled = any(pool.min < pool.max for pool in list_node_group_pools(design))
+    return (
+        Command(root.plan_command(plan_file)),
+        describe_review(replaces_nodes=replaces_nodes, may_reset_sizes=is_scaled),
+        Command(root.command(f"apply {plan_file}")),
+    )
+
+
+def describe_review(*, replaces_nodes: bool, may_reset_sizes: bool = False) -> str:
+    """Return the prose between a plan and its apply."""
+    details = [_REPLACEMENT_ORDER] * replaces_nodes + [_CHECK_SIZES] * may_reset_sizes
+    return " ".join((_REVIEW_PLAN, *details, "Then apply the plan:"))
+
+
+def _describe_ignored_sizes(transition: Transition) -> Iterator[str]:
+    for group in transition.groups:
+        if group.new and (group.new.min > group.old.min or group.new.max < group.old.max):
+            yield (
+                f'If Terraform ignores the desired size of node group "{group.name}", first scale '
+                "the group to within its new limits. EKS rejects them otherwise."
+            )
+
+
+def _list_unrefreshed_pools(design: Design) -> Sequence[NodePool]:
+    pools = filter_pools_by_form(design, ComputeForm.SELF_MANAGED)
+    return () if uses_termination_handler(design) else pools
+
+
+def _get_launch_settings(pool: NodePool) -> dict[str, Any]:
+    return pool.model_dump(mode="json", exclude={"min", "desired", "max"}, exclude_defaults=True)

@@ -22,6 +22,7 @@ class TerraformRoot:
     workspace: str = ""
     is_terragrunt_unit: bool = False
     """If set, Terragrunt supplies the variables files."""
+    program: str = "terraform"
 
     @classmethod
     def from_input(cls, name: str, files: Sequence[InputFile], *, is_folder: bool) -> TerraformRoot:
@@ -53,4 +54,4 @@ class TerraformRoot:
         if self.is_terragrunt_unit:
             unit = "" if self.folder == "." else f" --working-dir {quote_shell_word(self.folder)}"
             return f"{workspace}terragrunt run{unit} -- {arguments}"
-        return f"{workspace}terraform{chdir} {arguments}"
+        return f"{workspace}{self.program}{chdir} {arguments}"

@@ -1,0 +1,56 @@
+"""Replace the nodes that their tool leaves running with outdated settings."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.result import Command
+from advisor.model.design import Design
+from advisor.plan.pod_subnets import list_pod_subnets
+
+NODE: Final = '"${NODE:?set NODE to the node name}"'
+DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
+POD_ADDRESS_FIELDS: Final = ("network.prefix_delegation", "network.custom_networking")
+KEEPS_POD_ADDRESSES: Final = "A node keeps the pod subnet and the pod limit that it started with."
+MANAGED_GROUP_ORDER: Final = (
+    "EKS updates a managed node group by adding new nodes and then draining the old ones. A group "
+    "that is replaced or removed loses its nodes within minutes, even if PodDisruptionBudgets "
+    "block their drain."
+)
+"""From the Amazon EKS User Guide, on updating and on deleting a managed node group."""
+
+
+def track_pod_addresses(design: Design, history: History) -> bool:
+    """Return whether nodes of an earlier export assign pod addresses in another way."""
+    changes = [history.track_field(design, path) for path in POD_ADDRESS_FIELDS]
+    if cidrs := [subnet.cidr for subnet in list_pod_subnets(design)]:
+        changes.append(history.track("ENIConfigs", "all", cidrs))
+    return any(changes) or bool(history.list_retired("ENIConfigs"))
+
+
+def terminate_instance(instance: str, options: str) -> Command:
+    """Return the command after which an Auto Scaling group replaces ``instance``, a shell word."""
+    return Command(
+        "aws autoscaling terminate-instance-in-auto-scaling-group "
+        f"--no-should-decrement-desired-capacity --instance-id {instance}{options}"
+    )
+
+
+def replace_node(options: str, kubectl: str = "kubectl") -> Iterator[Command]:
+    """Yield the commands that drain the node ``$NODE`` and replace its instance."""
+    yield Command(f"provider=$({kubectl} get node {NODE} --output 'jsonpath={{.spec.providerID}}')")
+    yield Command(f'{kubectl} drain "$NODE" {DRAIN_OPTIONS}')
+    yield terminate_instance('"${provider##*/}"', options)
+
+
+def replace_older_nodes(reason: str, options: str, kubectl: str = "kubectl") -> Iterator[str]:
+    """Yield the steps that replace each worker node that is older than the change."""
+    yield (
+        f"{reason} Run this for each worker node that is older than the change, one at a time, and "
+        "wait until its replacement is Ready. For a node of Karpenter or EKS Auto Mode, run "
+        "kubectl delete node instead:"
+    )
+    yield from replace_node(options, kubectl)
+    yield "Repeat that until no such node is left."

@@ -1,0 +1,77 @@
+"""Delete instance groups once other nodes can take their pods.
+
+kops does not drain a group that it deletes (1.37: cmd/kops/delete_instancegroup.go). Only kops
+create cluster labels nodes with their group, so they are found by the tags of their instances.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from advisor.catalog import Catalog
+from advisor.formats.exporting.conditional_commands import run_if_present
+from advisor.formats.exporting.live_counts import define_resize_function, name_resize_function
+from advisor.formats.exporting.node_capacity import (
+    NEEDED_NODES,
+    Successor,
+    define_capacity_functions_by_name,
+    wait_for_capacity,
+)
+from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
+from advisor.formats.kops.commands import KopsCluster
+from advisor.formats.reader_context import get_nested
+
+
+def remove_instance_groups(
+    cluster: KopsCluster,
+    retired: Sequence[str],
+    groups: Mapping[str, Mapping[str, Any]],
+    *,
+    successors: Sequence[str],
+    region: str,
+    catalog: Catalog,
+) -> Iterator[str]:
+    """Yield the steps that delete ``retired``. ``groups`` has the spec of each remaining group."""
+    if not retired:
+        return
+    options, old = format_option("region", region), ",".join(retired)
+    workers = {name: spec for name, spec in groups.items() if spec.get("role") == "Node"}
+    # Karpenter starts nodes only for pods that are already evicted.
+    scaled = {name: spec for name, spec in workers.items() if spec.get("manager") != "Karpenter"}
+    new = [
+        _describe_successor(cluster, name, scaled[name]) for name in successors if name in scaled
+    ]
+    yield "Remove the old instance groups. This first waits for Ready nodes to take their pods:"
+    yield from define_capacity_functions_by_name(
+        format_command("kubectl", "--context", cluster.name), _format_node_lookup(cluster, options)
+    )
+    if new:
+        yield define_resize_function(options)
+    if scaled:
+        yield from wait_for_capacity(old, new, catalog, others=",".join(workers))
+    yield Command(format_command("drain_nodes", old))
+    for name in map(quote_shell_word, retired):
+        yield run_if_present(
+            cluster.run(f"get instancegroup {name}"),
+            cluster.run(f"delete instancegroup {name}", "--yes"),
+        )
+
+
+def _describe_successor(cluster: KopsCluster, name: str, spec: Mapping[str, Any]) -> Successor:
+    low, high = spec.get("minSize", 0), spec.get("maxSize", 0)
+    types = get_nested(spec, "mixedInstancesPolicy", "instances") or [spec.get("machineType", "")]
+    resize = format_command(
+        name_resize_function(is_managed=False), f"{name}.{cluster.name}", str(low), str(high)
+    )
+    return Successor(name, high, types, f"{resize} {NEEDED_NODES}")
+
+
+def _format_node_lookup(cluster: KopsCluster, options: str) -> str:
+    """A node is named after its instance ID or, in older clusters, its private DNS name."""
+    owner = quote_shell_word(f"Name=tag:KubernetesCluster,Values={cluster.name}")
+    return rf"""aws ec2 describe-instances{options} --output text \
+    --filters {owner} \
+    "Name=tag:kops.k8s.io/instancegroup,Values=$1" Name=instance-state-name,Values=running \
+    --query 'Reservations[].Instances[].[InstanceId,PrivateDnsName]'"""
