@@ -9,6 +9,7 @@ PYTEST = PYTHONDONTWRITEBYTECODE= PYTHONHASHSEED=0 $(BIN)/python -m pytest
 FAST = not slow and not conformance
 DESIGN = ha-kops
 CONFORMANCE = tests/conformance
+AWS_CLI = 1.45.11
 CHECKOV = 3.4.5
 GO = 1.27.3
 KUBERNETES = 1.34.3
@@ -27,7 +28,7 @@ REQUIRE_MICROMAMBA = command -v micromamba >/dev/null || { \
 
 .POSIX:
 .PHONY: help run test test-slow test-rest test-all coverage corpus lint docs site pictures bench clean
-.PHONY: oracles opentofu terragrunt kubernetes checkov conformance conformance-full
+.PHONY: oracles opentofu terragrunt kubernetes checkov aws-cli conformance conformance-full
 
 help:
 	@echo "make run               start the wizard; without a terminal, print results for $(DESIGN)"
@@ -45,6 +46,7 @@ help:
 	@echo "make terragrunt        install Terragrunt, for conformance-full (needs micromamba)"
 	@echo "make kubernetes        install etcd, Helm and the Kubernetes binaries (needs micromamba)"
 	@echo "make checkov           install checkov"
+	@echo "make aws-cli           install the AWS CLI, for conformance-full"
 	@echo "make docs              regenerate the reference pages and the figures of the examples"
 	@echo "make site              build the manual in site/ and check its links"
 	@echo "make pictures          regenerate the pictures in docs/ (needs rsvg-convert, chromium)"
@@ -103,11 +105,13 @@ kubernetes: $(VENV)/.kubernetes-$(KUBERNETES)-$(ETCD)-$(HELM)
 
 checkov: $(VENV)/.checkov-$(CHECKOV)
 
+aws-cli: $(VENV)/.aws-cli-$(AWS_CLI)
+
 # One oracle run serves all tests of a file, so each file stays on one worker.
 conformance: $(VENV)/.installed-dev $(VENV)/.go-$(GO)
 	$(WITH_GO) $(PYTEST) -m conformance -n 2 --dist loadfile $(CONFORMANCE) $(PYTEST_ARGS)
 
-conformance-full: opentofu terragrunt kubernetes checkov
+conformance-full: opentofu terragrunt kubernetes checkov aws-cli
 	CONFORMANCE_FULL=1 $(MAKE) conformance
 
 docs: $(VENV)/.installed
@@ -159,6 +163,15 @@ $(VENV)/.checkov-$(CHECKOV): $(VENV)/.created
 	@$(VENV)/checkov/bin/python -m pip --disable-pip-version-check --quiet install --no-compile \
 		checkov==$(CHECKOV) >&2
 	@ln -sf ../checkov/bin/checkov $(BIN)/checkov
+	@touch $@
+
+# The AWS CLI pins another botocore, so it gets its own environment too.
+$(VENV)/.aws-cli-$(AWS_CLI): $(VENV)/.created
+	@echo "Installing the AWS CLI $(AWS_CLI) into $(VENV)/aws-cli ..." >&2
+	@$(BIN)/python -m venv $(VENV)/aws-cli
+	@$(VENV)/aws-cli/bin/python -m pip --disable-pip-version-check --quiet install \
+		awscli==$(AWS_CLI) >&2
+	@ln -sf ../aws-cli/bin/aws $(BIN)/aws
 	@touch $@
 
 $(VENV)/.opentofu-$(OPENTOFU)-$(AWS_PROVIDER): $(VENV)/.created

@@ -133,11 +133,11 @@ def test_commands_for_a_design_name_the_exported_node_groups(run):
 def test_cluster_api_upgrades_the_control_plane_before_the_workers(run):
     run("export", "capa", "ha-kops", "-o", "capi.yaml")
     step = json.loads(run("upgrade", "capi.yaml", "--format", "json").out)["steps"][0]
-    patch, wait, apply = map(shlex.split, step["commands"][:3])
+    patch, wait, read, apply = map(shlex.split, step["commands"][:4])
     version = f"v{step['version']}"
     assert json.loads(patch[-1]) == {"spec": {"version": version}}
     assert f"--for=jsonpath={{.status.version}}={version}" in wait
-    assert apply == ["kubectl", "apply", "-f", "capi.yaml"]
+    assert (read[-1], apply[-4:]) == ("capi.yaml)", ["kubectl", "apply", "-f", "-"])
     assert step["diff"].count(f"version: {version}") == Path("capi.yaml").read_text("utf-8").count(
         f"version: v{step['from']}"
     )
@@ -194,7 +194,7 @@ def plan_template(run, version, node_group):
 
 def test_from_overrides_the_default_of_a_stack_parameter(run):
     step = plan_template(run, "!Ref Release", "Version: !Ref Release")["steps"][0]
-    assert step["commands"][1].endswith("--parameter-overrides Release=1.35")
+    assert "--parameter-overrides Release=1.35 --no-execute-changeset" in step["commands"][2]
 
 
 def test_template_values_that_cannot_be_edited_are_manual_steps(run):

@@ -66,5 +66,5 @@ def test_instances_are_replaced_after_the_stack_update(run, tmp_path, topology):
     variables = {"FOLDER": str(folder.path), "BUCKET": "b", "NODE": "n", "INSTANCE": "i-0456"}
     result = folder.run_shell(join_block(commands), **variables)
     assert result.code == 0, result.output
-    assert result.find("deploy --stack-name k8s-2shop")
+    assert result.find("execute-change-set --stack-name k8s-2shop")
     assert result.find("--instance-id i-0123")

@@ -10,6 +10,7 @@ import yaml
 from advisor import presets
 from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
+from advisor.formats.aws.writing.stack_template import to_stack_name
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
@@ -75,7 +76,7 @@ def read_install_script(exported: Export) -> str:
 def _list_cluster_stacks(target: str, name: str, main_file: str) -> dict[str, Stack]:
     """Return the stacks that the scripts read, as they are once the cluster exists."""
     if target == "cloudformation":
-        return {name: Stack(yaml.safe_load(main_file))}
+        return {to_stack_name(name): Stack(yaml.safe_load(main_file))}
     if target != "eksctl":
         return {}
     accounts = yaml.safe_load(main_file).get("iam", {}).get("serviceAccounts", ())

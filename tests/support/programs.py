@@ -28,6 +28,7 @@ _KUBERNETES_PROGRAMS: Final = (
 )
 INSTALL_COMMANDS: Final = {
     **dict.fromkeys(_KUBERNETES_PROGRAMS, "make kubernetes"),
+    "aws": "make aws-cli",
     "checkov": "make checkov",
     "chromium": "apt-get install chromium",
     "envsubst": "apt-get install gettext-base",

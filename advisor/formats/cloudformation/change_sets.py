@@ -79,7 +79,7 @@ class Stack(NamedTuple):
         )
         create = self.run(
             "create-change-set",
-            f'--change-set-name "update-$$-$RANDOM" --use-previous-template'
+            '--change-set-name "update-$$-$RANDOM" --change-set-type UPDATE --use-previous-template'
             f"{_format_capabilities(template)} --parameters {parameters} --query Id --output text",
         )
         name = '--change-set-name "$created"'

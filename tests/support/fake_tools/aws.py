@@ -17,6 +17,7 @@ from tests.support.fake_tools.aws_cli import (
 from tests.support.fake_tools.call import Call, ToolError
 
 _MAX_INLINE_TEMPLATE_BYTES = 51_200
+_CHANGE_SET = "arn:aws:cloudformation:eu-central-1:111122223333:changeSet/deploy/1"
 _CERTIFICATE = "arn:aws:acm:eu-central-1:111122223333:certificate/test"
 _MISSING_BUCKET_SETTINGS = {
     "lifecycle-configuration": "NoSuchLifecycleConfiguration",
@@ -39,6 +40,7 @@ class Stack:
 
     template: dict[str, Any]
     is_protected: bool = False
+    change_set: dict[str, Any] | None = None
 
 
 class FakeAws:
@@ -71,6 +73,8 @@ class FakeAws:
             response = build_example(command.operation.output_shape)
         else:
             response = None
+        if isinstance(response, str):
+            return response
         return "" if response is None else format_response(command, response)
 
     def sts_get_caller_identity(self, command: AwsCommand, call: Call) -> Response:
@@ -195,12 +199,14 @@ class FakeAws:
             fail(command, "AlreadyExistsException", f"{resource} already exists")
         self._created[kind].append(resource)
 
-    def cloudformation_deploy(self, command: AwsCommand, call: Call) -> None:
+    def cloudformation_deploy(self, command: AwsCommand, call: Call) -> str | None:
         text = call.read_file(command.get("template-file"))
         if len(text.encode()) > _MAX_INLINE_TEMPLATE_BYTES and not command.get("s3-bucket"):
             raise ToolError("Templates with a size greater than 51,200 bytes need --s3-bucket", 255)
         template = yaml.load(text, _LOADER)
         given = {pair.partition("=")[0] for pair in command.options.get("parameter-overrides", ())}
+        if deployed := self.stacks.get(command.get("stack-name")):
+            given |= set(deployed.template.get("Parameters", ()))
         for name, parameter in template.get("Parameters", {}).items():
             if "Default" not in parameter and name not in given:
                 fail(command, "ValidationError", f"Parameters: [{name}] must have values")
@@ -211,7 +217,22 @@ class FakeAws:
                 needed = "CAPABILITY_NAMED_IAM" if is_named else "CAPABILITY_IAM"
                 if not capabilities & {needed, "CAPABILITY_NAMED_IAM"}:
                     fail(command, "InsufficientCapabilitiesException", f"Requires [{needed}]")
-        self.stacks.setdefault(command.get("stack-name"), Stack(template)).template = template
+        stack = self.stacks.setdefault(command.get("stack-name"), Stack(template))
+        if "no-execute-changeset" in command.options:
+            stack.change_set = template
+            return f"aws cloudformation describe-change-set --change-set-name {_CHANGE_SET}\n"
+        stack.template = template
+        return None
+
+    def cloudformation_describe_change_set(self, command: AwsCommand, call: Call) -> str:
+        if not self._get_stack(command).change_set or command.get("change-set-name") != _CHANGE_SET:
+            fail(command, "ChangeSetNotFound", "ChangeSet does not exist")
+        return "DescribeChangeSet\n"
+
+    def cloudformation_execute_change_set(self, command: AwsCommand, call: Call) -> None:
+        self.cloudformation_describe_change_set(command, call)
+        stack = self._get_stack(command)
+        stack.template, stack.change_set = stack.change_set, None
 
     def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
         outputs = [

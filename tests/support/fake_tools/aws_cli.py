@@ -28,7 +28,7 @@ _CUSTOM_COMMANDS = {
         "stack-name template-file",
         (
             "capabilities parameter-overrides s3-bucket s3-prefix tags no-fail-on-empty-changeset "
-            "disable-rollback"
+            "disable-rollback no-execute-changeset"
         ),
         0,
     ),

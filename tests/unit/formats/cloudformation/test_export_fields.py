@@ -448,7 +448,7 @@ def last_groups(path, values):
 
 WORKER_GROUP_CASES = {
     "a group in each AZ": (
-        sizes(4, 5, 9) | workers(instance_types=["c5.large"]),
+        sizes(4, 5, 9) | workers(instance_types=["c5.large"]) | {"autoscaling.engine": "none"},
         last_groups("VPCZoneIdentifier", [[subnet] for subnet in PRIVATE])
         | last_groups("MinSize", "211")
         | last_groups("DesiredCapacity", "221")
