@@ -25,7 +25,12 @@ from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.recommend import choose_design
 from advisor.rules import Finding, RuleBook, Severity
 from advisor.scenarios import ScenarioChange, ScenarioResult
-from advisor.update_behavior import UpdateBehavior, get_most_disruptive_behavior, is_irreversible
+from advisor.update_behavior import (
+    UpdateBehavior,
+    choose_most_disruptive,
+    get_update_behavior,
+    is_irreversible,
+)
 
 _UNKNOWN: Final = "unknown"
 
@@ -162,7 +167,9 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
             one_way = decision.one_way if is_restricted and has_two_answers else ""
             brought = None
             if designs[0].origin.tool:
-                brought = get_most_disruptive_behavior(designs[0], designs[1:], decision.path)
+                first, *others = designs
+                behaviors = (get_update_behavior(first, other, decision.path) for other in others)
+                brought = choose_most_disruptive(*behaviors)
             shown = tuple(_format_read_value(decision, design) for design in designs)
             if set(shown) == {_UNKNOWN} and decision.path in WORKLOAD_SIZE_FIELDS:
                 continue

@@ -37,6 +37,8 @@ class EditFacts(NamedTuple):
     """The node groups that run the user's commands at boot, which no edit adapts."""
     groups_with_default_hop_limit: tuple[str, ...] = ()
     """The managed node groups that leave the IMDS hop limit to EKS, which sets it by AMI type."""
+    unwritten_fields: tuple[str, ...] = ()
+    """The changed design paths for which the files have no setting."""
 
 
 class EditInspector(NamedTuple):

@@ -14,16 +14,18 @@ from advisor.changes.edit_facts import EditFacts
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import Cni, PoolKind
-from advisor.update_behavior import FieldUpdate, UpdateBehavior, get_update_behavior
+from advisor.model.vocabulary import PoolKind
+from advisor.update_behavior import (
+    FieldUpdate,
+    UpdateBehavior,
+    choose_most_disruptive,
+    classify_field,
+    classify_node_replacement,
+)
 
-_NOT_DEPLOYED: Final = frozenset({"origin", "workload", "goals", "assumptions", "nodes.pools"})
-"""These describe a cluster and configure nothing. Node groups are compared separately."""
-_FIELDS_OF_ALL_NODES: Final = frozenset(
-    {"network.cni", "network.node_subnets", "network.prefix_delegation",
-     "network.custom_networking"}
-)  # fmt: skip
-"""Nodes take these on only when they are launched."""
+_NOT_COMPARED: Final = frozenset({"origin", "workload", "goals", "assumptions", "nodes.pools"})
+"""These are large and configure nothing. Node groups are compared separately."""
+_IGNORED_EDIT: Final = "The tool does not apply this edit. Also make it on the running cluster."
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +41,7 @@ class GroupChange:
     """The first instance type; None if it is unknown, or an import's placeholder."""
     new_type: InstanceType | None
     behavior: UpdateBehavior
+    """What happens to its nodes. Changes that the tool never applies do not count."""
 
     @property
     def name(self) -> str:
@@ -48,7 +51,7 @@ class GroupChange:
     @property
     def replaces_nodes(self) -> bool:
         """Whether all its running nodes are terminated."""
-        return self.behavior is not UpdateBehavior.IN_PLACE
+        return self.behavior.replaces_nodes
 
 
 @dataclass(frozen=True)
@@ -76,13 +79,27 @@ class Transition:
     @cached_property
     def updates(self) -> tuple[FieldUpdate, ...]:
         """How each changed field is applied, without the fields that deploy nothing."""
-        paths = set(self.fields)
-        for group in self.groups:
-            paths.update(f"nodes.pools[{group.name}].{name}" for name in group.fields)
-        before, after = self.before, self.after
-        return tuple(
-            FieldUpdate(path, get_update_behavior(before, after, path)) for path in sorted(paths)
-        )
+        # A design's name is a label. Only an export or a file says that the cluster is renamed.
+        paths = sorted(self.fields - {"name"})
+        kept = set()
+        for old, new in self._pair_groups():
+            group = f"nodes.pools[{old.name}]"
+            if new is None:
+                paths.append(group)
+            else:
+                kept.add(new.name)
+                paths += (f"{group}.{name}" for name in _iter_changed_fields(old, new))
+        added = (pool.name for pool in self.after.nodes.pools if pool.name not in kept)
+        paths += (f"nodes.pools[{name}]" for name in added)
+        return tuple(filter(None, map(self.classify, paths)))
+
+    def classify(self, path: str) -> FieldUpdate | None:
+        """Return how one changed field is applied; None if it needs no step."""
+        if path in self.edit.unwritten_fields:
+            return None
+        if path in self.edit.ignored_fields:
+            return FieldUpdate(path, UpdateBehavior.MANUAL, _IGNORED_EDIT)
+        return classify_field(self.before, self.after, path)
 
     @property
     def unapplied(self) -> tuple[FieldUpdate, ...]:
@@ -99,33 +116,26 @@ class Transition:
     @cached_property
     def behavior(self) -> UpdateBehavior:
         """The most disruptive way in which a part of the change is applied."""
-        if self._needs_new_cluster:
-            return UpdateBehavior.NEW_CLUSTER
-        behaviors = [get_update_behavior(self.before, self.after, path) for path in self.fields]
-        return _choose_most_disruptive(*behaviors, *(group.behavior for group in self.groups))
+        return choose_most_disruptive(
+            *(update.behavior for update in self.updates),
+            *(group.behavior for group in self.groups),
+        )
 
     @cached_property
     def irreversible_fields(self) -> tuple[str, ...]:
         """The changed fields that only a new cluster can have."""
-        before, after = self.before, self.after
-        fields = {
-            path
-            for path in self.fields
-            if get_update_behavior(before, after, path) is UpdateBehavior.NEW_CLUSTER
-        }
-        # Switching the CNI interrupts pod traffic, so the advice is a new cluster (ONE-004).
-        if before.network.cni not in (after.network.cni, Cni.KUBENET):
-            fields.add("network.cni")
-        fields |= self.fields & {"provisioner.tool"}
-        return tuple(sorted(filter(self.is_known, fields)))
+        return tuple(
+            update.path for update in self.updates if update.behavior is UpdateBehavior.NEW_CLUSTER
+        )
+
+    @property
+    def replaces_control_plane(self) -> bool:
+        """Whether control plane or etcd instances are replaced."""
+        return any(update.replaces_control_plane for update in self.updates)
 
     def is_known(self, path: str) -> bool:
         """Return whether the old value of a field is real, and not an import's placeholder."""
         return not is_assumed(self.before.origin.assumed, path)
-
-    @property
-    def _needs_new_cluster(self) -> bool:
-        return bool(self.irreversible_fields)
 
     def _pair_groups(self) -> Iterator[tuple[NodePool, NodePool | None]]:
         old = {pool.name: pool for pool in self.before.nodes.pools}
@@ -139,31 +149,27 @@ class Transition:
 
     def _compare_groups(self, old: NodePool, new: NodePool | None) -> GroupChange:
         fields = frozenset(_iter_changed_fields(old, new) if new else ())
-        if new is None or "name" in fields:
-            behavior = UpdateBehavior.NEW_GROUP
-        else:
-            paths = (f"nodes.pools[{old.name}].{name}" for name in fields)
-            behaviors = [get_update_behavior(self.before, self.after, path) for path in paths]
-            if self._replaces_unchanged_nodes(old, new):
-                behaviors.append(UpdateBehavior.ROLLS)
-            behavior = _choose_most_disruptive(*behaviors)
+        behavior = choose_most_disruptive(*self._list_replacements(old, new))
         old_type = new_type = None
         is_affected = bool(fields) or behavior is not UpdateBehavior.IN_PLACE
         if is_affected and self.is_known(f"nodes.pools[{old.name}].instance_types"):
             old_type, new_type = self._find_instance_type(old), self._find_instance_type(new)
         return GroupChange(old, new, fields, old_type, new_type, behavior)
 
-    def _replaces_unchanged_nodes(self, old: NodePool, new: NodePool) -> bool:
-        """Whether a setting outside the node group replaces its nodes."""
-        removed_zones = set(self.before.placement.zones) - set(self.after.placement.zones)
-        return (
-            old.name in self.edit.replaced_groups
-            or old.name in self.edit.deleted_first
-            or self._needs_new_cluster
-            or not self.fields.isdisjoint(_FIELDS_OF_ALL_NODES)
-            or ("kubernetes.version" in self.fields and new.kubernetes_version is None)
-            or (bool(removed_zones) and not old.zones)
-        )
+    def _list_replacements(self, old: NodePool, new: NodePool | None) -> Iterator[UpdateBehavior]:
+        """Yield how each part of the change replaces the nodes of a group."""
+        for update in self.updates:
+            if update.path.startswith(f"nodes.pools[{old.name}]"):
+                if update.behavior.replaces_nodes:
+                    yield update.behavior
+            elif update.path == "kubernetes.version":
+                if new is not None and new.kubernetes_version is None:
+                    yield UpdateBehavior.ROLLS
+            elif update.replaces_workers and not (update.path == "placement.zones" and old.zones):
+                yield classify_node_replacement(self.before, old)
+        is_replaced_by_edit = old.name in (*self.edit.replaced_groups, *self.edit.deleted_first)
+        if is_replaced_by_edit or self.irreversible_fields:
+            yield UpdateBehavior.ROLLS
 
     def _find_instance_type(self, pool: NodePool | None) -> InstanceType | None:
         if pool is None or pool.kind == PoolKind.FARGATE:
@@ -171,16 +177,12 @@ class Transition:
         return self.catalog.instance_type(pool.instance_types[0])
 
 
-def _choose_most_disruptive(*behaviors: UpdateBehavior) -> UpdateBehavior:
-    return max(behaviors, key=list(UpdateBehavior).index, default=UpdateBehavior.IN_PLACE)
-
-
 def _iter_changed_fields(old: BaseModel, new: BaseModel, prefix: str = "") -> Iterator[str]:
     """Yield the paths that differ. Unlike a comparison of dumps, it skips the large pod shapes."""
     new_values = new.__dict__
     for name, old_value in old.__dict__.items():
         path, new_value = prefix + name, new_values[name]
-        if path in _NOT_DEPLOYED or old_value is new_value:
+        if path in _NOT_COMPARED or old_value is new_value:
             continue
         if isinstance(old_value, BaseModel) and isinstance(new_value, BaseModel):
             yield from _iter_changed_fields(old_value, new_value, f"{path}.")

@@ -120,6 +120,10 @@ class DeclaredNodeGroup(Section):
     """Kubernetes version of the nodes, if it is set to another than that of the cluster."""
     ami_release_date: str | None = None
     """Date in the AMI release version that a managed node group is pinned to or runs."""
+    has_launch_template: bool = False
+    """Whether a managed node group is known to have its own launch template."""
+    has_type_in_launch_template: bool = False
+    """Whether that template sets the instance type."""
     custom_ami: bool | None = None
     """Whether the launch template sets an AMI."""
     amazon_linux_2023: bool = False

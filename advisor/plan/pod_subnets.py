@@ -6,6 +6,7 @@ from functools import lru_cache
 from ipaddress import IPv4Network, ip_network
 from typing import Final
 
+from advisor.addons.capacity import uses_auto_mode
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, PodSubnet
 from advisor.model.vocabulary import Cni, IpFamily, OperatingSystem, PoolKind
@@ -71,3 +72,20 @@ def list_vpc_cidrs(design: Design) -> tuple[str, ...]:
     if added is None or added in cidrs or not supports_pod_subnets(design):
         return cidrs
     return (*cidrs, added)
+
+
+def uses_pod_node_class(design: Design) -> bool:
+    """Return whether Auto Mode needs a custom NodeClass. Its default ignores pod subnets."""
+    return uses_auto_mode(design) and bool(list_pod_subnets(design))
+
+
+def list_new_pod_subnets(design: Design) -> tuple[PodSubnet, ...]:
+    """Return the pod subnets that the export creates."""
+    return tuple(subnet for subnet in list_pod_subnets(design) if subnet.id is None)
+
+
+def get_added_pod_cidr(design: Design) -> str | None:
+    """Return the secondary CIDR that the export associates with the VPC for its pod subnets."""
+    network = design.network
+    is_associated = network.pod_vpc_cidr in (network.vpc_cidr, *network.additional_vpc_cidrs)
+    return None if is_associated or not list_new_pod_subnets(design) else network.pod_vpc_cidr

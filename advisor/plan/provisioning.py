@@ -344,3 +344,9 @@ def uses_guardduty_agent(design: Design) -> bool:
     return not declared.imported or any(
         addon.name == "aws-guardduty-agent" for addon in declared.addons
     )
+
+
+def has_public_endpoint(design: Design) -> bool:
+    """Whether the public API endpoint is enabled; an empty allowlist disables it if possible."""
+    endpoint = design.control_plane.endpoint
+    return endpoint.public and (bool(endpoint.public_cidrs) or not endpoint.private)

@@ -14,7 +14,7 @@ from advisor.update_behavior import (
     is_irreversible,
 )
 
-IN_PLACE, ROLLS, NEW_GROUP, NEW_CLUSTER = UpdateBehavior
+IN_PLACE, ROLLS, NEW_GROUP, UNKNOWN, MANUAL, NEW_CLUSTER = UpdateBehavior
 A, B, C = (f"eu-central-1{letter}" for letter in "abc")
 KEY = "arn:aws:kms:eu-central-1:111122223333:key/%d"
 
@@ -31,7 +31,7 @@ def load_design(tool):
         ("kops", "kubernetes.version", "1.34.1", "1.35.1", ROLLS, NEW_CLUSTER),
         ("kops", "kubernetes.version", "1.35.1", "1.35.2", ROLLS, ROLLS),
         ("eksctl", "security.secrets_encryption", False, True, IN_PLACE, NEW_CLUSTER),
-        ("kops", "security.secrets_encryption", False, True, ROLLS, ROLLS),
+        ("kops", "security.secrets_encryption", False, True, ROLLS, NEW_CLUSTER),
         ("eksctl", "security.kms_key", None, KEY % 1, IN_PLACE, NEW_CLUSTER),
         ("eksctl", "security.kms_key", KEY % 1, KEY % 2, NEW_CLUSTER, NEW_CLUSTER),
         ("eksctl", "identity.eks_auth_mode", "API_AND_CONFIG_MAP", "API", IN_PLACE, NEW_CLUSTER),
@@ -40,9 +40,9 @@ def load_design(tool):
         ("capa", "control_plane.zones", [A, A, B], [A, B, C], ROLLS, ROLLS),
         ("kops", "etcd.volume.encrypted", False, True, NEW_CLUSTER, NEW_CLUSTER),
         ("capa", "etcd.volume.encrypted", False, True, ROLLS, ROLLS),
-        ("eksctl", "network.node_subnets", "public", "private", NEW_GROUP, NEW_GROUP),
+        ("eksctl", "network.node_subnets", "public", "private", NEW_CLUSTER, NEW_CLUSTER),
         ("kops", "network.node_subnets", "public", "private", NEW_CLUSTER, NEW_CLUSTER),
-        ("kops", "network.cni", "calico", "cilium", ROLLS, ROLLS),
+        ("kops", "network.cni", "calico", "cilium", NEW_CLUSTER, NEW_CLUSTER),
         ("terraform", "network.vpc_cidr", "10.0.0.0/16", "10.1.0.0/16", NEW_CLUSTER, NEW_CLUSTER),
     ],
 )

@@ -18,13 +18,6 @@ from advisor.versions import parse_major_minor
 
 _MAX_NAMES: Final = 5
 _FEWEST_MEMBERS_FOR_A_RESTART: Final = 3
-_FIELDS_OF_CONTROL_PLANE_NODES: Final = (
-    "kubernetes.version", "control_plane.instance_type", "control_plane.root.",
-    "control_plane.spot", "control_plane.zones", "identity.authentication",
-    "identity.authorization", "identity.irsa", "security.secrets_encryption", "security.kms_key",
-    "security.audit_log", "network.cni",
-)  # fmt: skip
-_FIELDS_OF_ETCD_NODES: Final = ("etcd.version", "etcd.quota_gib", "etcd.election_timeout_ms")
 
 
 def find_groups_deleted_first(transition: Transition) -> Iterator[Loss]:
@@ -227,11 +220,10 @@ def find_api_downtime(transition: Transition) -> Iterator[Loss]:
     # Cluster API adds the new control plane node before it removes the old one.
     if before.control_plane.managed or before.provisioner.tool == Tool.CAPA:
         return
-    fields: tuple[str, ...] = _FIELDS_OF_CONTROL_PLANE_NODES
-    if before.etcd.topology == EtcdTopology.STACKED:
-        fields += _FIELDS_OF_ETCD_NODES
-    restarts = any(path.startswith(fields) for path in transition.fields)
-    if not restarts or transition.irreversible_fields:
+    causes = [update.path for update in transition.updates if update.replaces_control_plane]
+    if before.etcd.topology != EtcdTopology.STACKED:
+        causes = [path for path in causes if not path.startswith("etcd.")]
+    if not causes or transition.irreversible_fields:
         return
     if not transition.is_known("control_plane.count"):
         return

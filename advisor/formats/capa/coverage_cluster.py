@@ -35,7 +35,6 @@ from advisor.formats.exporting.common_coverage import (
     volume_throughput_verdict,
 )
 from advisor.formats.exporting.draft import has_api_load_balancer, uses_ipv6
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.model.infrastructure import ClusterDns, Etcd, Volume
 from advisor.model.vocabulary import (
     ApiDns,
@@ -55,6 +54,7 @@ from advisor.model.vocabulary import (
     VolumeType,
 )
 from advisor.plan.layout import count_stacked_control_plane_nodes
+from advisor.plan.provisioning import has_public_endpoint
 from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
 
 _KCP: Final = "KubeadmControlPlane.spec"

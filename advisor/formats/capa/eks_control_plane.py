@@ -26,9 +26,9 @@ from advisor.formats.capa.self_managed import build_cluster_object, get_control_
 from advisor.formats.eksctl import addons as eks_addons
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.model.vocabulary import ControlPlaneLog, EksAuthMode, SupportType
 from advisor.plan.layout import zones_in_use
+from advisor.plan.provisioning import has_public_endpoint
 from advisor.versions import parse_major_minor
 
 LOGS: Final = {

@@ -19,7 +19,7 @@ from advisor.formats.aws.reading.node_groups import derive_node_group_name, find
 from advisor.formats.aws.resource_types import EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.resources import AwsResource
 from advisor.formats.aws.values import walk_strings
-from advisor.formats.aws.writing.pod_networking import extends_existing_vpc, list_new_pod_subnets
+from advisor.formats.aws.writing.pod_networking import extends_existing_vpc
 from advisor.formats.cloudformation.reading.functions import EvaluatedResource, IntrinsicEvaluator
 from advisor.formats.cloudformation.reading.names import find_name_usages, find_undefined_names
 from advisor.formats.import_result import ImportedField, ImportResult, Place, ValueOrigin
@@ -38,6 +38,7 @@ from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.design import Design
 from advisor.model.document import emit_yaml
 from advisor.model.vocabulary import Architecture, ControlPlaneTier
+from advisor.plan.pod_subnets import list_new_pod_subnets
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -22,10 +22,6 @@ from advisor.formats.aws.writing.installation import format_kubeconfig_command
 from advisor.formats.aws.writing.stack_template import list_stack_deletion_commands
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, VPC_ENDPOINT, keep_logical_ids
 from advisor.formats.eksctl import instructions
-from advisor.formats.eksctl.capabilities import (
-    has_vpc_in_network_stack,
-    needs_network_stack,
-)
 from advisor.formats.eksctl.cluster import build_cluster_config
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.earlier_records import (
@@ -47,6 +43,7 @@ from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
 from advisor.model.design import Design
+from advisor.plan.eksctl_network import has_vpc_in_network_stack, needs_network_stack
 
 _NETWORK_FIELDS: Final = (
     "network.nat.mode", "network.nat.gateway_id", "network.node_subnets", "network.subnets",

@@ -29,11 +29,7 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.eksctl.addons import format_addon_path
-from advisor.formats.eksctl.capabilities import (
-    has_vpc_in_network_stack,
-    is_fully_private,
-    needs_oidc_provider,
-)
+from advisor.formats.eksctl.capabilities import needs_oidc_provider
 from advisor.formats.eksctl.coverage_network import build_network_coverage
 from advisor.formats.eksctl.coverage_nodes import build_node_coverage
 from advisor.formats.eksctl.draft import EksctlExportContext
@@ -47,7 +43,6 @@ from advisor.formats.exporting.common_coverage import (
     design_metadata_coverage,
     multi_region_coverage,
 )
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.formats.exporting.storage_class import storage_class_coverage
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
@@ -58,6 +53,8 @@ from advisor.model.vocabulary import (
     PrivatePath,
     Tool,
 )
+from advisor.plan.eksctl_network import has_vpc_in_network_stack, is_fully_private
+from advisor.plan.provisioning import has_public_endpoint
 
 
 def build_coverage_table(draft: EksctlExportContext) -> CoverageTable:

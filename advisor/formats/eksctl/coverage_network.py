@@ -20,11 +20,6 @@ from advisor.formats.coverage import (
     only_when,
 )
 from advisor.formats.eksctl.addons import format_addon_path
-from advisor.formats.eksctl.capabilities import (
-    has_vpc_in_network_stack,
-    is_fully_private,
-    list_required_endpoints,
-)
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.extra_endpoints import (
     list_extra_gateway_endpoints,
@@ -35,6 +30,11 @@ from advisor.formats.exporting.common_coverage import api_client_coverage, asses
 from advisor.formats.exporting.draft import has_private_nodes, uses_ipv6
 from advisor.model.infrastructure import Subnet
 from advisor.model.vocabulary import NatMode, SubnetRole, Tool
+from advisor.plan.eksctl_network import (
+    has_vpc_in_network_stack,
+    is_fully_private,
+    list_required_endpoints,
+)
 from advisor.plan.layout import zones_in_use
 from advisor.plan.provisioning import get_effective_nat_mode, nat_zones, with_provisioner
 

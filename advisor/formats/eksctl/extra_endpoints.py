@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.aws.writing.features import uses_existing_vpc
-from advisor.formats.eksctl.capabilities import (
+from advisor.formats.eksctl.network import list_existing_subnets
+from advisor.model.design import Design
+from advisor.plan.eksctl_network import (
     OPTIONAL_ENDPOINTS,
     REQUIRED_ENDPOINTS,
     has_vpc_in_network_stack,
@@ -13,8 +15,6 @@ from advisor.formats.eksctl.capabilities import (
     is_vpc_provided,
     list_required_endpoints,
 )
-from advisor.formats.eksctl.network import list_existing_subnets
-from advisor.model.design import Design
 from advisor.plan.provisioning import uses_existing_endpoints
 
 GATEWAYS: Final = ("s3", "dynamodb")

@@ -38,7 +38,6 @@ from advisor.formats.aws.writing.installation import (
     list_unprotect_commands,
 )
 from advisor.formats.aws.writing.node_class import NODE_CLASS_ROLE_ID
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.stack_template import (
     list_stack_deletion_commands,
     to_stack_name,
@@ -47,11 +46,7 @@ from advisor.formats.aws.writing.vpc import format_endpoint_deletion
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.eksctl.addons import build_core_addons
-from advisor.formats.eksctl.capabilities import (
-    is_fully_private,
-    list_pools_exported_as,
-    needs_network_stack,
-)
+from advisor.formats.eksctl.capabilities import list_pools_exported_as
 from advisor.formats.eksctl.cluster import list_controllers_needing_iam
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.extra_endpoints import (
@@ -90,13 +85,14 @@ from advisor.formats.exporting.conditional_commands import (
 from advisor.formats.exporting.draft import (
     drop_none_values,
 )
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import NODE_POOL_KINDS, EksAuthMode, Interruption
-from advisor.plan.pod_subnets import list_vpc_cidrs
+from advisor.plan.eksctl_network import is_fully_private, needs_network_stack
+from advisor.plan.pod_subnets import list_vpc_cidrs, uses_pod_node_class
+from advisor.plan.provisioning import has_public_endpoint
 
 _FIND_CREATOR: Final = "cidr=${CREATOR_CIDR:-$(curl -fsS https://checkip.amazonaws.com)/32}"
 _ADMIT_CREATOR: Final = (

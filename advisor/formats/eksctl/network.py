@@ -20,21 +20,12 @@ from advisor.formats.aws.writing.api_access import list_api_clients
 from advisor.formats.aws.writing.features import allows_hybrid_nodes, uses_existing_vpc
 from advisor.formats.aws.writing.pod_networking import validate_pod_subnets
 from advisor.formats.aws.writing.stack_network import name_subnets
-from advisor.formats.eksctl.capabilities import (
-    OPTIONAL_ENDPOINTS,
-    REQUIRED_ENDPOINTS,
-    has_vpc_in_network_stack,
-    is_fully_private,
-    is_vpc_provided,
-    needs_network_stack,
-    uses_private_subnets,
-)
+from advisor.formats.eksctl.capabilities import uses_private_subnets
 from advisor.formats.eksctl.draft import EksctlExportContext, EksctlImportContext
 from advisor.formats.eksctl.network_stack import (
     format_output_placeholder,
 )
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes, uses_ipv6
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.formats.reader_context import (
     DocumentView,
     allocate_placeholder_cidrs,
@@ -45,8 +36,17 @@ from advisor.model.api_clients import get_api_client_field
 from advisor.model.design import Design
 from advisor.model.infrastructure import Subnet
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole
+from advisor.plan.eksctl_network import (
+    OPTIONAL_ENDPOINTS,
+    REQUIRED_ENDPOINTS,
+    has_vpc_in_network_stack,
+    is_fully_private,
+    is_vpc_provided,
+    needs_network_stack,
+)
 from advisor.plan.layout import pool_zones, zones_in_use
 from advisor.plan.provisioning import (
+    has_public_endpoint,
     keeps_nat_beside_public_nodes,
     list_eksctl_endpoints,
     uses_existing_endpoints,

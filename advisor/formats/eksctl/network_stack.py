@@ -24,7 +24,6 @@ from advisor.formats.aws.writing.stack_network import (
     name_pod_subnets,
 )
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate
-from advisor.formats.eksctl.capabilities import needs_network_stack
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.conditional_commands import pipe_on_success
 from advisor.formats.exporting.draft import ExportDraft, has_private_nodes
@@ -33,6 +32,7 @@ from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode, Tool
+from advisor.plan.eksctl_network import needs_network_stack
 from advisor.plan.provisioning import get_effective_nat_mode, list_vpc_endpoints, with_provisioner
 
 _RENDER_COMMANDS: Final = r"""

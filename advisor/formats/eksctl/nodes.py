@@ -17,10 +17,7 @@ from advisor.formats.aws.writing.karpenter import (
 )
 from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_fargate_profile_name
 from advisor.formats.eksctl.addons import detect_node_autoscaler
-from advisor.formats.eksctl.capabilities import (
-    has_vpc_in_network_stack,
-    list_pools_exported_as,
-)
+from advisor.formats.eksctl.capabilities import list_pools_exported_as
 from advisor.formats.eksctl.draft import EksctlExportContext, EksctlImportContext
 from advisor.formats.eksctl.network import list_existing_subnets
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes
@@ -35,6 +32,7 @@ from advisor.model.vocabulary import (
     NodeSubnets,
     PoolKind,
 )
+from advisor.plan.eksctl_network import has_vpc_in_network_stack
 from advisor.plan.layout import pool_zones
 
 

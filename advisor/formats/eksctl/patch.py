@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.formats.aws.writing.pod_networking import list_new_pod_subnets
 from advisor.formats.editing.corrected_values import is_az_rebalance_turned_off
-from advisor.formats.eksctl.capabilities import needs_network_stack
 from advisor.formats.reader_context import get_nested, slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import DocumentEdit, apply_edits, compute_three_way_edits
 from advisor.formats.yaml.splice import NotMergedError
+from advisor.plan.eksctl_network import needs_network_stack
+from advisor.plan.pod_subnets import list_new_pod_subnets
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -22,7 +22,6 @@ from advisor.formats.aws.writing.eks_updates import (
 from advisor.formats.aws.writing.features import get_secrets_key_arn
 from advisor.formats.editing.node_group_replacement import select_eksctl_pod_network
 from advisor.formats.eksctl import instructions
-from advisor.formats.eksctl.capabilities import is_fully_private
 from advisor.formats.eksctl.configured_groups import ConfiguredGroup, list_configured_groups
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
@@ -41,6 +40,7 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.model.design import is_imported
 from advisor.model.vocabulary import ControlPlaneLog
+from advisor.plan.eksctl_network import is_fully_private
 from advisor.plan.pod_subnets import list_pod_subnets
 
 FARGATE_PROFILE: Final = "Fargate profile"

@@ -5,12 +5,7 @@ from __future__ import annotations
 from advisor.model.api_clients import list_api_client_cidrs
 from advisor.model.design import Design
 from advisor.model.vocabulary import ApiLoadBalancer, NodeSubnets, PrivatePath, Scheme
-
-
-def has_public_endpoint(design: Design) -> bool:
-    """Whether the public API endpoint is enabled; an empty allowlist disables it if possible."""
-    endpoint = design.control_plane.endpoint
-    return endpoint.public and (bool(endpoint.public_cidrs) or not endpoint.private)
+from advisor.plan.provisioning import has_public_endpoint
 
 
 def is_api_private(design: Design) -> bool:

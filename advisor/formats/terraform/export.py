@@ -21,7 +21,6 @@ from advisor.formats.aws.writing.identities import (
 )
 from advisor.formats.aws.writing.in_cluster import COMPANION_TITLES, build_companion_manifests
 from advisor.formats.aws.writing.installation import resolve_eks_installation
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.resource_selection import (
     needs_interruption_queue,
     needs_oidc_provider,
@@ -37,7 +36,6 @@ from advisor.formats.exporting.header import (
     list_coverage_gaps,
     list_remaining_notes,
 )
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
@@ -84,6 +82,8 @@ from advisor.formats.terraform.writing.teardown import build_unprotect_files, li
 from advisor.formats.terraform.writing.vpc import TerraformNetwork, build_network
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
+from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.plan.provisioning import has_public_endpoint
 
 __all__ = ["coverage", "export"]
 

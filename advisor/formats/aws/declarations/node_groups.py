@@ -67,6 +67,7 @@ def declare_node_group(
         fields["custom_ami"] = False
     # EKS also reports these settings for the launch template that it generates from them.
     if managed and specification.mapping() and not resources.evidence.is_deployed:
+        fields["has_launch_template"] = True
         keys = [key for key in _BESIDE_LAUNCH_TEMPLATE if resource.get(key).is_set]
         fields["beside_launch_template"] = [_BESIDE_LAUNCH_TEMPLATE[key] for key in keys]
         if keys:
@@ -97,6 +98,7 @@ def _describe_launch_template(
     }
     if group.kind != NODEGROUP:
         return fields
+    fields["has_type_in_launch_template"] = data.get("InstanceType").is_set
     if reserved := dict(_find_reserved_settings(group, data)):
         fields["reserved_in_launch_template"] = list(reserved)
         places["reserved_in_launch_template"] = next(iter(reserved.values())).stated

@@ -10,14 +10,11 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.writing.features import allows_hybrid_nodes, uses_existing_vpc
-from advisor.formats.exporting.private_api import (
-    has_public_endpoint,
-    is_api_private,
-    list_private_api_cidrs,
-)
+from advisor.formats.exporting.private_api import is_api_private, list_private_api_cidrs
 from advisor.model.api_clients import get_api_client_field, list_api_client_cidrs
 from advisor.model.design import Design
 from advisor.model.vocabulary import PrivatePath
+from advisor.plan.provisioning import has_public_endpoint
 
 _CONNECTIONS: Final = {
     PrivatePath.VPN: "VPN",

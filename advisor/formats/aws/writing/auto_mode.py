@@ -18,7 +18,6 @@ from advisor.catalog.instance_types import LARGEST_VCPUS
 from advisor.formats.aws.writing.features import BUILT_IN_POOLS
 from advisor.formats.aws.writing.karpenter import build_karpenter_node_pools
 from advisor.formats.aws.writing.node_class import NODE_CLASS_NAME, build_node_class
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.exporting.comments import Documents
 from advisor.formats.exporting.draft import ExportDraft, reserve_name
 from advisor.model.design import Design
@@ -26,7 +25,7 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, PoolKind
 from advisor.plan.instance_ranges import uses_instance_categories
 from advisor.plan.layout import pool_zones
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.pod_subnets import list_pod_subnets, uses_pod_node_class
 
 _DEFAULT_NODE_CLASS: Final = {"group": "eks.amazonaws.com", "kind": "NodeClass", "name": "default"}
 _POD_NODE_CLASS: Final = {**_DEFAULT_NODE_CLASS, "name": NODE_CLASS_NAME}

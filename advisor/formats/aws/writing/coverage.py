@@ -28,7 +28,6 @@ from advisor.formats.coverage import (
 )
 from advisor.formats.exporting.common_coverage import NO_ADDON, manual_install_verdict
 from advisor.formats.exporting.draft import uses_ipv6
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.model.design import Design
 from advisor.model.infrastructure import ClusterDns
 from advisor.model.vocabulary import (
@@ -47,6 +46,7 @@ from advisor.model.vocabulary import (
     Tls,
     UserAuthentication,
 )
+from advisor.plan.provisioning import has_public_endpoint
 
 AddonPathResolver = Callable[[str], str]
 

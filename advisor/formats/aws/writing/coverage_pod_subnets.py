@@ -4,11 +4,6 @@ from __future__ import annotations
 
 from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
 from advisor.formats.aws.writing.features import needs_network_addons
-from advisor.formats.aws.writing.pod_networking import (
-    get_added_pod_cidr,
-    list_new_pod_subnets,
-    uses_pod_node_class,
-)
 from advisor.formats.coverage import (
     INFORMS,
     CoverageTable,
@@ -21,7 +16,12 @@ from advisor.formats.coverage import (
 )
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.infrastructure import PodSubnet
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.pod_subnets import (
+    get_added_pod_cidr,
+    list_new_pod_subnets,
+    list_pod_subnets,
+    uses_pod_node_class,
+)
 from advisor.plan.reserved_enis import uses_eni_configs
 
 

@@ -9,16 +9,21 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from advisor.addons.capacity import uses_auto_mode
-from advisor.formats.aws.writing.pod_networking import (
-    get_added_pod_cidr,
-    list_new_pod_subnets,
-    uses_pod_node_class,
-)
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.layout import subnets
-from advisor.plan.pod_subnets import list_pod_subnets
-from advisor.update_behavior import POD_SUBNET_FIELDS
+from advisor.plan.pod_subnets import (
+    get_added_pod_cidr,
+    list_new_pod_subnets,
+    list_pod_subnets,
+    uses_pod_node_class,
+)
+
+POD_SUBNET_FIELDS: Final = (
+    "network.pod_vpc_cidr",
+    "network.pod_subnets",
+    "network.custom_networking",
+)
 
 _API_ADDRESS_FIELDS: Final = (
     "control_plane.api_load_balancer",

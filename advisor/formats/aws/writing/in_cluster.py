@@ -27,7 +27,6 @@ from advisor.formats.aws.writing.karpenter import (
     list_ami_release_lookups,
 )
 from advisor.formats.aws.writing.node_class import NODE_CLASS_ROLE_OUTPUT
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.resource_selection import (
     filter_pools_by_form,
     uses_termination_handler,
@@ -46,6 +45,7 @@ from advisor.formats.exporting.draft import (
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.design import Design
 from advisor.plan.layout import pool_zones
+from advisor.plan.pod_subnets import uses_pod_node_class
 
 COMPANION_TITLES: Final = {
     "karpenter": "Karpenter NodePools and EC2NodeClasses",

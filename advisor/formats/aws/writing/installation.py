@@ -12,7 +12,6 @@ from advisor.addons.capacity import list_static_pools, uses_auto_mode, uses_karp
 from advisor.addons.target import Credentials, Distribution, Target
 from advisor.formats.aws.writing.auto_mode import list_node_pool_names
 from advisor.formats.aws.writing.features import get_kubernetes_minor, uses_external_dns_addon
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.resource_selection import needs_interruption_queue
 from advisor.formats.exporting.bundle_model.description import (
     ContextGuard,
@@ -25,6 +24,7 @@ from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.exporting.shell import format_command
 from advisor.model.design import Design
 from advisor.model.vocabulary import Cni
+from advisor.plan.pod_subnets import uses_pod_node_class
 from advisor.plan.reserved_enis import count_reserved_enis
 
 _CORE: Final = frozenset({"aws-vpc-cni", "kube-proxy", "coredns", "eks-pod-identity-agent"})

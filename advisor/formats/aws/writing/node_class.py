@@ -14,11 +14,11 @@ from advisor.formats.aws.writing.iam_policies import (
 )
 from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, get_att, sub
 from advisor.formats.aws.writing.karpenter import build_subnet_selector_terms
-from advisor.formats.aws.writing.pod_networking import POD_SUBNET_TAG, uses_pod_node_class
+from advisor.formats.aws.writing.pod_networking import POD_SUBNET_TAG
 from advisor.formats.exporting.bundle_model.description import NODE_CLASS_ROLE
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.design import Design
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.pod_subnets import list_pod_subnets, uses_pod_node_class
 
 NODE_CLASS_NAME: Final = "pod-subnets"
 NODE_CLASS_ROLE_ID: Final = "AutoModeNodeRole"

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Final
 
-from advisor.addons.capacity import uses_auto_mode
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.features import needs_network_addons, uses_existing_vpc
 from advisor.formats.exporting.draft import has_private_nodes
@@ -19,7 +18,9 @@ from advisor.model.infrastructure import PodSubnet
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import PlannedSubnet, deduplicate, pool_zones, subnets
 from advisor.plan.pod_subnets import (
+    get_added_pod_cidr,
     has_separate_pod_addresses,
+    list_new_pod_subnets,
     list_pod_subnets,
     list_vpc_cidrs,
     supports_pod_subnets,
@@ -33,23 +34,6 @@ POD_CIDR_COMMENT: Final = (
     "For pods only. Traffic that leaves the VPC gets the node's address, so other networks need no "
     "route to this CIDR."
 )
-
-
-def uses_pod_node_class(design: Design) -> bool:
-    """Return whether Auto Mode needs a custom NodeClass. Its default ignores pod subnets."""
-    return uses_auto_mode(design) and bool(list_pod_subnets(design))
-
-
-def list_new_pod_subnets(design: Design) -> tuple[PodSubnet, ...]:
-    """Return the pod subnets that the export creates."""
-    return tuple(subnet for subnet in list_pod_subnets(design) if subnet.id is None)
-
-
-def get_added_pod_cidr(design: Design) -> str | None:
-    """Return the secondary CIDR that the export associates with the VPC for its pod subnets."""
-    network = design.network
-    is_associated = network.pod_vpc_cidr in (network.vpc_cidr, *network.additional_vpc_cidrs)
-    return None if is_associated or not list_new_pod_subnets(design) else network.pod_vpc_cidr
 
 
 def extends_existing_vpc(design: Design) -> bool:

@@ -27,10 +27,7 @@ from advisor.formats.aws.writing.pod_networking import (
     POD_CIDR_COMMENT,
     build_pod_subnet_tags,
     find_node_subnet,
-    get_added_pod_cidr,
     list_endpoint_client_cidrs,
-    list_new_pod_subnets,
-    uses_pod_node_class,
     validate_pod_subnets,
 )
 from advisor.formats.aws.writing.stack_template import (
@@ -56,6 +53,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
 from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.pod_subnets import get_added_pod_cidr, list_new_pod_subnets, uses_pod_node_class
 from advisor.plan.provisioning import nat_zones, omits_internet_gateway, with_provisioner
 
 VPC: Final = "Vpc"

@@ -56,9 +56,9 @@ from advisor.formats.exporting.draft import (
     is_windows_pool,
     uses_ipv6,
 )
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.model.vocabulary import EksAuthMode, SubnetRole, SupportType
 from advisor.plan.layout import zones_in_use
+from advisor.plan.provisioning import has_public_endpoint
 
 # Resources that must exist before the cluster.
 

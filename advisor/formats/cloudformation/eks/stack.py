@@ -22,7 +22,6 @@ from advisor.formats.aws.writing.interruptions import build_interruption_queue
 from advisor.formats.aws.writing.intrinsics import Value, get_att, ref
 from advisor.formats.aws.writing.logical_ids import CLUSTER, OIDC, QUEUE
 from advisor.formats.aws.writing.node_class import NODE_CLASS_ROLE_ID, NODE_CLASS_ROLE_OUTPUT
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.pools import reject_windows_on_arm
 from advisor.formats.aws.writing.resource_selection import needs_oidc_provider, uses_access_entries
 from advisor.formats.aws.writing.stack_network import TemplateNetwork, build_network
@@ -37,6 +36,7 @@ from advisor.formats.cloudformation.eks.node_groups import (
     build_ssh_access,
 )
 from advisor.formats.exporting.draft import ExportDraft
+from advisor.plan.pod_subnets import uses_pod_node_class
 
 
 def build_stack(draft: ExportDraft) -> CloudFormationTemplate:

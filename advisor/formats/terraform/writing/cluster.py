@@ -26,7 +26,6 @@ from advisor.formats.aws.writing.resource_selection import (
     uses_access_entries,
 )
 from advisor.formats.exporting.draft import ExportDraft, is_windows_pool, uses_ipv6
-from advisor.formats.exporting.private_api import has_public_endpoint
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     HclFunctionCall,
@@ -42,6 +41,7 @@ from advisor.formats.terraform.writing.iam import (
 )
 from advisor.formats.terraform.writing.vpc import TerraformNetwork
 from advisor.model.vocabulary import EksAuthMode, SupportType
+from advisor.plan.provisioning import has_public_endpoint
 
 _ACCOUNT: Final = HclExpression("data.aws_caller_identity.current.account_id")
 _AUTO_MODE: Final = ("Compute", "BlockStorage", "LoadBalancing", "Networking")

@@ -21,7 +21,6 @@ from advisor.formats.aws.writing.identities import (
 from advisor.formats.aws.writing.logical_ids import CLUSTER, KARPENTER_NODE_ROLE, OIDC, QUEUE
 from advisor.formats.aws.writing.node_class import AUTO_MODE_ACCESS_POLICY, AUTO_MODE_NODE_POLICIES
 from advisor.formats.aws.writing.node_role_policies import select_managed_policies
-from advisor.formats.aws.writing.pod_networking import uses_pod_node_class
 from advisor.formats.aws.writing.resource_selection import filter_pools_by_form, uses_access_entries
 from advisor.formats.exporting.draft import ExportDraft, is_windows_pool
 from advisor.formats.terraform.hcl.writer import (
@@ -35,6 +34,7 @@ from advisor.formats.terraform.hcl.writer import (
 )
 from advisor.formats.terraform.writing.naming import has_marked_name, shorten_name
 from advisor.model.design import Design
+from advisor.plan.pod_subnets import uses_pod_node_class
 
 _LONGEST_PREFIX: Final = 38
 """IAM role names have at most 64 characters, and Terraform appends a 26-character suffix."""

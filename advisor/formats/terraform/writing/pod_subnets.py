@@ -12,9 +12,7 @@ from advisor.formats.aws.writing.pod_networking import (
     describe_vpc_additions,
     extends_existing_vpc,
     find_node_subnet,
-    get_added_pod_cidr,
     get_route_table_id,
-    list_new_pod_subnets,
 )
 from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.bundle_model.description import NetworkStep
@@ -37,6 +35,7 @@ from advisor.formats.terraform.writing.settings import (
 from advisor.model.design import Design
 from advisor.model.infrastructure import PodSubnet
 from advisor.model.vocabulary import SubnetRole
+from advisor.plan.pod_subnets import get_added_pod_cidr, list_new_pod_subnets
 
 NETWORK_MODULE: Final = "network"
 _CIDR_ASSOCIATION: Final = "aws_vpc_ipv4_cidr_block_association"

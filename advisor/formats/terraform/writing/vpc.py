@@ -18,7 +18,6 @@ from advisor.formats.aws.network_record import (
 from advisor.formats.aws.writing.karpenter import DISCOVERY_TAG
 from advisor.formats.aws.writing.pod_networking import (
     list_endpoint_client_cidrs,
-    uses_pod_node_class,
     validate_pod_subnets,
 )
 from advisor.formats.aws.writing.vpc import (
@@ -40,6 +39,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode, NodeAutoscaler, SubnetRole
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
 from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.pod_subnets import uses_pod_node_class
 from advisor.plan.provisioning import omits_internet_gateway
 
 _ANYWHERE: Final = "0.0.0.0/0"

@@ -1,0 +1,33 @@
+"""Classifies how each tool applies a change to a running cluster. See docs/methods/changes.md."""
+
+from advisor.update_behavior.classification import (
+    classify_field,
+    classify_node_replacement,
+    get_update_behavior,
+)
+from advisor.update_behavior.field_update import FieldUpdate, UpdateBehavior, choose_most_disruptive
+from advisor.update_behavior.restrictions import (
+    AUTH_MODE,
+    AUTH_MODE_MIGRATION_REASON,
+    IRREVERSIBLE_FIELDS,
+    explain_missing_kops_setting,
+    is_irreversible,
+    restrict_changes_for_running_cluster,
+    skips_auth_mode_migration,
+)
+
+__all__ = [
+    "AUTH_MODE",
+    "AUTH_MODE_MIGRATION_REASON",
+    "IRREVERSIBLE_FIELDS",
+    "FieldUpdate",
+    "UpdateBehavior",
+    "choose_most_disruptive",
+    "classify_field",
+    "classify_node_replacement",
+    "explain_missing_kops_setting",
+    "get_update_behavior",
+    "is_irreversible",
+    "restrict_changes_for_running_cluster",
+    "skips_auth_mode_migration",
+]
