@@ -9,10 +9,6 @@ from enum import StrEnum
 from typing import Final
 
 from advisor.formats.exporting.result import Command
-from advisor.model.shell import quote_shell_word
-
-_EKSCTL_WAIT_MINUTES: Final = 25
-"""``DefaultWaitTimeout`` in pkg/apis/eksctl.io/v1alpha5/types.go."""
 
 
 class Host(StrEnum):
@@ -65,28 +61,6 @@ def chain_commands(*lines: str, why: str = "") -> UpgradeCommand:
     return UpgradeCommand(" && ".join(lines), why)
 
 
-def format_eksctl_timeout(minutes: float, default_minutes: int) -> str:
-    """Return the ``--timeout`` for an operation that outlasts eksctl's default, or nothing."""
-    return f" --timeout {choose_timeout(minutes)}" if minutes > default_minutes else ""
-
-
 def choose_timeout(minutes: float) -> str:
     """Return twice the estimated duration, in whole hours. PDBs and slow pods prolong a roll."""
     return f"{math.ceil(2 * minutes / 60)}h"
-
-
-def create_node_group_command(file: str, name: str) -> UpgradeCommand:
-    """Return the eksctl command that creates one node group of a config file."""
-    return UpgradeCommand(f"eksctl create nodegroup -f {file} --include {quote_shell_word(name)}")
-
-
-def node_group_replacement_commands(
-    cluster: str, region: str, file: str, old: str, new: str, drain_minutes: float = 0
-) -> tuple[UpgradeCommand, ...]:
-    """Return eksctl commands that create a new node group, then drain and delete the old one."""
-    delete = (
-        f"eksctl delete nodegroup --cluster {cluster} --region {region} "
-        f"--name {quote_shell_word(old)}"
-    ) + format_eksctl_timeout(drain_minutes, _EKSCTL_WAIT_MINUTES)
-    create = create_node_group_command(file, new).line
-    return (chain_commands(create, delete, why="drains the old node group first"),)

@@ -6,13 +6,23 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
+from advisor.catalog import Catalog
 from advisor.formats.aws.writing.resource_selection import NODE_JOIN_SECONDS
+from advisor.formats.eksctl.running_cluster import KUBECTL
+from advisor.formats.exporting.conditional_commands import run_if_missing
+from advisor.formats.exporting.node_capacity import (
+    Successor,
+    define_capacity_functions,
+    select_nodes,
+    wait_for_capacity,
+)
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.charts import KARPENTER_CHART
 from advisor.upgrade.commands import UpgradeCommand, chain_commands
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.versions import parse_version
 
+_GROUP_LABEL: Final = "eks.amazonaws.com/nodegroup"
 _DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
 _REFRESH_PREFERENCES: Final = (
     f"MinHealthyPercentage=100,MaxHealthyPercentage=110,InstanceWarmup={NODE_JOIN_SECONDS}"
@@ -52,28 +62,35 @@ class EksCommands:
         call = f"update-nodegroup-version --cluster-name {self.cluster}{group} {change}"
         return self._update_and_wait(call, group)
 
-    def replace_node_group(self, old: str, new: str, ami_type: str) -> Iterator[UpgradeCommand]:
+    def replace_node_group(
+        self, old: str, new: str, ami_type: str, max_size: int, catalog: Catalog
+    ) -> Iterator[UpgradeCommand]:
         """Yield the commands that replace a managed node group with a copy of another AMI type."""
         before, after = (
             f"--cluster-name {self.cluster} --nodegroup-name {quote_shell_word(name)}{self.options}"
             for name in (old, new)
         )
-        nodes = quote_shell_word(f"eks.amazonaws.com/nodegroup={old}")
-        yield UpgradeCommand(
-            f"SETTINGS=$(aws eks describe-nodegroup {before} --output json "
-            f"| jq '{_NODE_GROUP_SETTINGS}')"
-        )
-        yield UpgradeCommand(
+        old_nodes, new_nodes = (select_nodes(_GROUP_LABEL, [name]) for name in (old, new))
+        create = (
             f'aws eks create-nodegroup {after} --ami-type {ami_type} --cli-input-json "$SETTINGS"'
         )
-        yield chain_commands(
+        lines = (
+            f"GROUP=$(aws eks describe-nodegroup {before} --output json)",
+            f"SETTINGS=$(printf %s \"$GROUP\" | jq '{_NODE_GROUP_SETTINGS}')",
+            run_if_missing(f"aws eks describe-nodegroup {after}", create),
             f"aws eks wait nodegroup-active {after}",
-            self._select_cluster(),
+            f'kubeconfig=$(mktemp) && {self._select_cluster()} --kubeconfig "$kubeconfig"',
+            *define_capacity_functions(KUBECTL),
+            # The copy starts with the old group's current size.
+            *wait_for_capacity(
+                old_nodes, [Successor(new_nodes, max_size)], catalog, others=new_nodes
+            ),
             # Deleting a node group does not wait for PodDisruptionBudgets.
-            f"kubectl drain -l {nodes} {_DRAIN_OPTIONS}",
+            f"{KUBECTL} drain -l {quote_shell_word(old_nodes)} {_DRAIN_OPTIONS}",
             f"aws eks delete-nodegroup {before}",
             f"aws eks wait nodegroup-deleted {before}",
         )
+        return map(UpgradeCommand, lines)
 
     def _update_and_wait(self, call: str, scope: str) -> Iterator[UpgradeCommand]:
         # A waiter on the resource's status returns before an update starts, and after it fails.

@@ -101,7 +101,7 @@ def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_
     (tmp_path / "shop.yaml").write_text(CONFIG)
     said = unwrap(run("advise", "shop.yaml", "--rule", "NODE-076", *AT).err)
     assert "eksctl delete nodegroup --cluster Shop-EU " in said
-    assert 'Set desiredCapacity of node group "web-al2023"' in said
+    assert '--name web-al2023 --wait --nodes "$needed"' in said
     assert "Adapt preBootstrapCommands" in said
 
 

@@ -7,8 +7,8 @@ import pytest
 
 from advisor import api
 from advisor.actions.editing.cluster_files import ClusterFiles
+from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts
-from advisor.actions.fix.eksctl_commands import plan_eksctl_rollout
 from tests.support.existing_clusters import EKSCTL
 
 pytestmark = pytest.mark.slow
@@ -35,10 +35,11 @@ def fix(run, text, *options):
          (f"eksctl utils update-cluster-logging {CLUSTER} --enable-types=audit,authenticator "
           "--approve")),
         ("OBS-005", CONFIG + LOGGING,
-         ("aws logs put-retention-policy --region eu-west-1 --log-group-name "
-          "/aws/eks/Shop-1/cluster --retention-in-days 30")),
+         ("aws logs put-retention-policy --retention-in-days 30 --region eu-west-1 "
+          "--log-group-name /aws/eks/Shop-1/cluster")),
         ("NODE-023", CONFIG.replace("maxSize: 6", "maxSize: 2"),
-         f"eksctl scale nodegroup {CLUSTER} --name web --nodes-max=3"),
+         (f"eksctl scale nodegroup {CLUSTER} --name web --wait --nodes-min 3 --nodes-max 3 "
+          "--nodes 3")),
     ],
 )  # fmt: skip
 def test_a_setting_gets_its_command(run, rule, text, command):
@@ -51,14 +52,14 @@ def test_a_setting_gets_its_command(run, rule, text, command):
 def test_an_addon_is_created_or_updated(added, verb):
     context, text = api.Context.create(at=AT[1]), CONFIG + "addons:\n  - name: vpc-cni\n"
     files = ClusterFiles.from_text("a b.yaml", text, None, context.catalog, context.evaluate)
-    rollout = plan_eksctl_rollout(verify_texts(files, {"a b.yaml": text + added}), "a b.yaml")
+    rollout = plan_rollout(verify_texts(files, {"a b.yaml": text + added}), "a b.yaml")
     assert rollout.commands == (f"eksctl {verb} addon -f 'a b.yaml'",)
 
 
 @pytest.mark.parametrize(
     ("key", "lookup"),
     [
-        ("managedNodeGroups", "eks describe-nodegroup --cluster-name Shop-1 --nodegroup-name web"),
+        ("managedNodeGroups", "--cluster-name Shop-1 --nodegroup-name web"),
         ("nodeGroups", "--stack-name eksctl-Shop-1-nodegroup-web --logical-resource-id NodeGroup"),
     ],
 )
@@ -66,7 +67,7 @@ def test_az_rebalance_is_suspended_without_a_new_node_group(run, key, lookup):
     autoscaled = CONFIG + "    iam: {withAddonPolicies: {autoScaler: true}}\n"
     result, _ = fix(run, autoscaled.replace("managedNodeGroups", key), "--rule", "NODE-005")
     assert "+  - name" not in result["diff"]
-    (command,) = result["commands"]
+    command = " && ".join(result["commands"])
     assert "suspend-processes --region eu-west-1 --scaling-processes AZRebalance" in command
     assert lookup in command
 
@@ -74,10 +75,9 @@ def test_az_rebalance_is_suspended_without_a_new_node_group(run, key, lookup):
 def test_the_control_plane_changes_before_node_groups_are_replaced(run):
     commands = fix(run, AL2)[0]["commands"]
     assert "update-cluster-vpc-config" in commands[0]
-    assert commands[-1] == (
-        "eksctl create nodegroup -f shop.yaml --include web-al2023 && "
-        f"eksctl delete nodegroup {CLUSTER} --name web"
-    )
+    assert "eksctl create nodegroup -f shop.yaml --include web-al2023" in commands
+    assert commands[-2].startswith("wait_for_nodes alpha.eksctl.io/nodegroup-name=web-al2023")
+    assert f"eksctl delete nodegroup {CLUSTER} --name web --wait" in commands[-1]
 
 
 @pytest.mark.parametrize(

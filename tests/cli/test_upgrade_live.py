@@ -15,8 +15,9 @@ from tests.support.live_clusters import (
     scaling_group,
     template,
 )
+from tests.support.tool_models.bash import run_in_shell
 from tests.support.tool_models.eks import EksCluster, NodeGroup
-from tests.support.tool_models.shell import Shell, parse_minor
+from tests.support.tool_models.shell import parse_minor
 
 
 @pytest.fixture
@@ -49,14 +50,14 @@ def test_commands_upgrade_the_running_cluster(plan):
 
 
 def replay(data, cluster):
-    shell = Shell(cluster.execute)
     for step in data["steps"]:
-        for line in step["commands"]:
-            shell.run(line)
+        done = run_in_shell(cluster.execute, step["commands"])
+        assert done.code == 0, done.output
         cluster.check_skew(set())
 
 
 @pytest.mark.slow
+@pytest.mark.needs("jq")
 @pytest.mark.parametrize("control_plane", [32, 33])
 def test_amazon_linux_2_group_is_replaced_and_the_vpc_cni_skips_no_release(plan, control_plane):
     world = World(node_groups=[node_group("web", version="1.32", amiType="AL2_x86_64")])

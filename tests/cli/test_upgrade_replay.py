@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 from itertools import pairwise
 from pathlib import Path
@@ -10,6 +11,11 @@ from random import Random
 
 import pytest
 
+from advisor.actions.export.folder import update_export_directory
+from advisor.catalog import bundled
+from advisor.formats import writing
+from advisor.model.document import write_design
+from tests.support.exported_folders import answer_preset
 from tests.support.tool_models import configurations
 from tests.support.tool_models.bash import run_in_shell
 from tests.support.tool_models.capa import ClusterApi
@@ -50,7 +56,7 @@ def create_cluster(tool: str, seed: int):
 
 
 def run_commands(model, step) -> None:
-    if isinstance(model, CloudFormation | ClusterApi):
+    if isinstance(model, CloudFormation | ClusterApi | Eksctl):
         variables = {"STACK": STACK, "WORKLOAD_KUBECONFIG": "workload"}
         done = run_in_shell(model.execute, step["commands"], variables)
         assert done.code == 0, done.output
@@ -113,3 +119,21 @@ def test_planning_again_after_each_step_upgrades_every_component(run, tool):
         run_commands(model, plan["steps"][0])
         model.check_skew(manual)
     assert_upgraded(model, target, manual)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("tool", "create"), [("eksctl", Eksctl), ("capa", ClusterApi)])
+def test_the_plan_of_a_design_upgrades_the_groups_that_an_export_renamed(run, tool, create):
+    settings = {"provisioner.tool": tool, "provisioner.version": None, "kubernetes.version": "1.35"}
+    for family in ("al2023", "bottlerocket"):
+        design = answer_preset(
+            "eks-standard", settings | {"nodes.pools[workers].image_family": family}
+        )
+        update_export_directory(writing.export(tool, design, bundled()), Path("out"), bundled())
+    Path(FILE).write_text(write_design(design))
+    exported = Path("out/eks-standard.yaml")
+    exported.write_text(re.sub(r"VERSION-OF-[\w-]+", "v1.35.0", exported.read_text()))
+    model = create(str(exported))
+    run_commands(model, plan_upgrade(run, 36)["steps"][0])
+    renamed = [v for name, v in model.list_versions().items() if re.search("-[0-9a-f]{5}$", name)]
+    assert renamed == [36] * 3

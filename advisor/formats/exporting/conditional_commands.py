@@ -39,10 +39,12 @@ def run_if_present(lookup: str, command: str, *, not_found: str = "") -> Command
     )
 
 
-def run_if_missing(lookup: str, command: str, *, not_found: str = "") -> Command:
+def run_if_missing(
+    lookup: str, command: str, *, not_found: str = "", otherwise: str = "true"
+) -> Command:
     """Return ``command``, which runs only if ``lookup`` reports that its subject is missing."""
     return Command(
-        f"if answer=$({lookup} 2>&1); then true; "
+        f"if answer=$({lookup} 2>&1); then {otherwise}; "
         f"elif [[ $answer == {_format_pattern(lookup, not_found)} ]]; then {command}; "
         f"else {_REPORT_FAILURE}; fi"
     )

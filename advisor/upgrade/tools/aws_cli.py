@@ -132,7 +132,13 @@ class AwsCliUpgrade(ToolUpgrade):
         # If the control plane is already past Amazon Linux 2, the group is replaced in the stop.
         first = 1 if _has_ami(group, self.deployment.start) else 0
         if step.number == first:
-            yield from self._eks.replace_node_group(old, new, AL2023_AMI_TYPES[group["ami_type"]])
+            ami_type, size = (
+                AL2023_AMI_TYPES[group["ami_type"]],
+                group["scaling_config"]["max_size"],
+            )
+            yield from self._eks.replace_node_group(
+                old, new, ami_type, size, self.deployment.catalog
+            )
         else:
             yield from self._eks.upgrade_node_group(new, f"--kubernetes-version {step.rung.end}")
 
@@ -147,8 +153,9 @@ class AwsCliUpgrade(ToolUpgrade):
             if group.get("mixed_instances_policy"):
                 # The whole policy is sent back, so that its instance types stay as they are.
                 yield UpgradeCommand(
-                    "POLICY=$(aws autoscaling describe-auto-scaling-groups "
-                    f"--auto-scaling-group-names {name}{self._eks.options} --output json | jq "
+                    "GROUP=$(aws autoscaling describe-auto-scaling-groups "
+                    f"--auto-scaling-group-names {name}{self._eks.options} --output json) && "
+                    'POLICY=$(printf %s "$GROUP" | jq '
                     '--arg version "$TEMPLATE_VERSION" '
                     "'.AutoScalingGroups[0].MixedInstancesPolicy | "
                     ".LaunchTemplate.LaunchTemplateSpecification |= "

@@ -20,6 +20,7 @@ from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
 from advisor.upgrade.commands import Host, UpgradeCommand, convert_steps
+from advisor.upgrade.deployed_names import look_up_deployed_names
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents
 from advisor.upgrade.inventory import Component, ComponentKind
@@ -40,6 +41,9 @@ _Object = Mapping[str, Any]
 
 _CONTROL_PLANES: Final = ("KubeadmControlPlane", "AWSManagedControlPlane")
 _MANAGED_POOL: Final = "AWSManagedMachinePool"
+_LIST_MACHINE_POOLS: Final = (
+    "kubectl get machinepools --no-headers --output custom-columns=NAME:.metadata.name"
+)
 _NEW_TEMPLATE: Final = "apply it together with the version. An AWSMachineTemplate needs a new name"
 
 
@@ -117,6 +121,10 @@ class ClusterApiUpgrade(ToolUpgrade):
         pairs = [
             (old, new) for old, new in zip(change.before, change.after, strict=True) if old != new
         ]
+        # A later export to the design's folder renames only MachinePools.
+        pools = [] if change.files else [new for _, new in pairs if new["kind"] == "MachinePool"]
+        lookups, deployed = look_up_deployed_names(_LIST_MACHINE_POOLS, map(_get_name, pools))
+        yield from lookups
         # Applying all objects at once would let a MachinePool start nodes that are too new.
         for old, new in pairs:
             if new["kind"] in _CONTROL_PLANES and not change.step.rung.stop:
@@ -128,7 +136,9 @@ class ClusterApiUpgrade(ToolUpgrade):
             yield from convert_steps(reading)
             yield UpgradeCommand(apply, "upgrades the workers and add-ons")
         else:
-            yield from (_build_patch_command(o, n) for o, n in pairs if n["kind"] in WORKER_KINDS)
+            for old, new in pairs:
+                if new["kind"] in WORKER_KINDS:
+                    yield _build_patch_command(old, new, deployed.get(_get_name(new), ""))
         deployment = self.deployment
         yield UpgradeCommand(
             describe_cluster(deployment.name, change.after),
@@ -183,18 +193,19 @@ def _format_namespace(document: _Object) -> str:
     return format_option("namespace", str(get_nested(document, "metadata", "namespace") or ""))
 
 
-def _format_object(document: _Object) -> str:
+def _format_object(document: _Object, name_word: str = "") -> str:
     """Name an object with the API version of its manifest, which decides the shape of a patch."""
     group, _, version = str(document.get("apiVersion")).partition("/")
-    name = f"{document['kind'].lower()}s.{version}.{group}/{_get_name(document)}"
-    return quote_shell_word(name) + _format_namespace(document)
+    resource = quote_shell_word(f"{document['kind'].lower()}s.{version}.{group}/")
+    name = name_word or quote_shell_word(_get_name(document))
+    return resource + name + _format_namespace(document)
 
 
-def _build_patch_command(old: _Object, new: _Object) -> UpgradeCommand:
+def _build_patch_command(old: _Object, new: _Object, name_word: str = "") -> UpgradeCommand:
     # Add-on builds for the new version can be installed only after the control plane runs it.
     specs = ({**each.get("spec", {}), "addons": None} for each in (old, new))
     patch = quote_shell_word(json.dumps({"spec": _compute_merge_patch(*specs)}))
-    return UpgradeCommand(f"kubectl patch {_format_object(new)} --type merge -p {patch}")
+    return UpgradeCommand(f"kubectl patch {_format_object(new, name_word)} --type merge -p {patch}")
 
 
 def _compute_merge_patch(old: Any, new: Any) -> Any:

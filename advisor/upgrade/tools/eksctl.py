@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from posixpath import dirname
 from typing import Any, Final
 
-from advisor.formats.aws.network_stack_names import RENDER_SCRIPT, VPC_CIDR_PLACEHOLDER
+from advisor.formats.eksctl.configured_groups import list_configured_groups
+from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
 from advisor.formats.eksctl.node_group_files import adds_node_groups
+from advisor.formats.eksctl.running_cluster import ConfigFile, RunningCluster
+from advisor.formats.exporting.conditional_commands import run_if_missing, run_if_present
+from advisor.formats.exporting.history import History
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.shell import quote_shell_word
@@ -18,9 +21,9 @@ from advisor.upgrade.charts import choose_karpenter_version, describe_karpenter
 from advisor.upgrade.commands import (
     CHECK_NODES,
     UpgradeCommand,
-    format_eksctl_timeout,
-    node_group_replacement_commands,
+    choose_timeout,
 )
+from advisor.upgrade.deployed_names import look_up_deployed_names
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents
 from advisor.upgrade.inventory import CORE_ADDONS, Component, ComponentKind
@@ -42,6 +45,8 @@ _LATEST: Final = "latest"
 _AL2: Final = "AmazonLinux2"
 _UPGRADE_WAIT_MINUTES: Final = 45
 """``upgradeNodegroupTimeout`` in pkg/ctl/upgrade/nodegroup.go."""
+_DRAIN_WAIT_MINUTES: Final = 25
+"""``DefaultWaitTimeout`` in pkg/apis/eksctl.io/v1alpha5/types.go."""
 _VERSION_SUFFIX: Final = re.compile(r"-1-\d\d$")
 _SELF_MANAGED_ADDON_COMMANDS: Final = {
     "vpc-cni": ("update-aws-node", "resets a self-managed aws-node; save its env variables first"),
@@ -64,10 +69,9 @@ class EksctlUpgrade(ToolUpgrade):
         kinds = [None if each in self._parts else each.get("kind") for each in documents]
         self._index = kinds.index("ClusterConfig") if "ClusterConfig" in kinds else 0
         self._config = deployment.documents[self._index]
-        self._cluster = quote_shell_word(deployment.name)
-        self._region = deployment.design.placement.region
-        self._target = f"--cluster {self._cluster} --region {self._region}"
-        self._eks = EksCommands(self._cluster, f" --region {self._region}")
+        region = deployment.design.placement.region
+        self._cluster = RunningCluster(deployment.name, region)
+        self._eks = EksCommands(quote_shell_word(deployment.name), f" --region {region}")
 
     def list_components(self) -> Iterator[Component]:
         for key in (_MANAGED, _SELF_MANAGED):
@@ -160,36 +164,76 @@ class EksctlUpgrade(ToolUpgrade):
 
     def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
         before, after = change.before[self._index], change.after[self._index]
-        minor, file = change.step.rung.end, _format_config_word(next(iter(change.files), ""), after)
+        minor, original = change.step.rung.end, next((f.name for f in self.deployment.files), "")
+        file = ConfigFile(next(iter(change.files), ""), after, original)
         if (karpenter := _get_version(after.get("karpenter"))) != _get_version(
             before.get("karpenter")
         ):
             yield self._eks.upgrade_karpenter(karpenter, with_chart=True)
         yield from self._step_vpc_cni(before, change.step)
-        cluster = f"--name {self._cluster} --region {self._region} --version {minor}"
-        upgrade = f"eksctl upgrade cluster {f'-f {file}' if change.files else cluster}"
-        yield UpgradeCommand(upgrade, "preview the changes", ends_block=True)
-        yield UpgradeCommand(f"{upgrade} --approve")
-        for key in (_MANAGED, _SELF_MANAGED):
-            pairs = zip(list_mappings(before.get(key)), list_mappings(after.get(key)), strict=True)
-            for (_, old), (_, new) in pairs:
-                name = str(old.get("name"))
-                minutes = self.estimate_rollout_minutes(name)
-                if new.get("name") != old.get("name"):
-                    yield from node_group_replacement_commands(
-                        self._cluster, self._region, file, name, new["name"], minutes
-                    )
-                elif key == _MANAGED and not (_has_custom_ami(new) or self.has_local_data(name)):
-                    timeout = format_eksctl_timeout(minutes, _UPGRADE_WAIT_MINUTES)
-                    yield UpgradeCommand(
-                        f"eksctl upgrade nodegroup {self._target} --name {quote_shell_word(name)} "
-                        f"--kubernetes-version {minor}{timeout}",
-                        "fails if its launch template sets an AMI" * ("launchTemplate" in new),
-                    )
-        yield from self._build_addon_commands(after, minor, file if change.files else "")
+        names = {
+            str(old.get("name")): str(new.get("name"))
+            for key in (_MANAGED, _SELF_MANAGED)
+            for (_, old), (_, new) in zip(
+                list_mappings(before.get(key)), list_mappings(after.get(key)), strict=True
+            )
+        }
+        renamed = {old: new for old, new in names.items() if old != new}
+        rolled = {
+            name: group
+            for _, group in list_mappings(before.get(_MANAGED))
+            if (name := str(group.get("name"))) not in renamed
+            and not (_has_custom_ami(group) or self.has_local_data(name))
+        }
+        yield from self._upgrade_in_place(file, rolled, minor)
+        if renamed:
+            yield from self._replace_node_groups(file._replace(config=before), file, renamed)
+        yield from self._build_addon_commands(file, minor)
         if after.get("fargateProfiles"):
             yield from self._eks.restart_fargate_pods()
         yield CHECK_NODES
+
+    def _upgrade_in_place(
+        self, file: ConfigFile, groups: Mapping[str, _Config], minor: str
+    ) -> Iterator[UpgradeCommand]:
+        """Yield the commands for the control plane, and then for some managed node groups."""
+        cluster = self._cluster
+        upgrade = f"eksctl upgrade cluster --name {self._eks.cluster}{self._eks.options}"
+        upgrade = (
+            file.format_eksctl("upgrade cluster") if file.path else f"{upgrade} --version {minor}"
+        )
+        listing = cluster.format_eks("list-nodegroups", query="nodegroups[].[@]")
+        lookups, words = look_up_deployed_names(
+            listing, () if self.deployment.has_files else groups
+        )
+        yield UpgradeCommand(upgrade, "preview the changes", ends_block=True)
+        yield from lookups
+        yield UpgradeCommand(f"{upgrade} --approve")
+        for name, group in groups.items():
+            timeout = _list_timeout(self.estimate_rollout_minutes(name), _UPGRADE_WAIT_MINUTES)
+            options = (
+                words.get(name, quote_shell_word(name)),
+                "--kubernetes-version",
+                minor,
+                *timeout,
+            )
+            yield UpgradeCommand(
+                " ".join((cluster.format_eksctl("upgrade nodegroup", "--name"), *options)),
+                "fails if its launch template sets an AMI" * ("launchTemplate" in group),
+            )
+
+    def _replace_node_groups(
+        self, before: ConfigFile, after: ConfigFile, renamed: Mapping[str, str]
+    ) -> Iterator[UpgradeCommand]:
+        catalog, history = self.deployment.catalog, History()
+        old, new = (list_configured_groups([file], {}, catalog) for file in (before, after))
+        NodeGroupPlanner(self._cluster, old, history, catalog)
+        planner = NodeGroupPlanner(self._cluster, new, History(history.entries), catalog)
+        timeout = _list_timeout(
+            max(map(self.estimate_rollout_minutes, renamed)), _DRAIN_WAIT_MINUTES
+        )
+        commands = (*planner.create_and_update(renamed), *planner.remove(renamed, options=timeout))
+        return map(UpgradeCommand, commands)
 
     def _step_vpc_cni(self, config: _Config, step: Step) -> Iterator[UpgradeCommand]:
         minor = step.rung.start
@@ -199,26 +243,28 @@ class EksctlUpgrade(ToolUpgrade):
             if addon.get("name") == "vpc-cni" and newest:
                 yield from self._eks.step_vpc_cni(pinned, newest, minor, has_role=True)
 
-    def _build_addon_commands(
-        self, config: _Config, minor: str, file: str
-    ) -> Iterator[UpgradeCommand]:
+    def _build_addon_commands(self, file: ConfigFile, minor: str) -> Iterator[UpgradeCommand]:
+        config, cluster = file.config, self._cluster
         listed = [str(addon.get("name")) for _, addon in list_mappings(config.get("addons"))]
-        if listed and file:
-            yield UpgradeCommand(f"eksctl update addon -f {file}")
+        if listed and file.path:
+            yield UpgradeCommand(file.format_eksctl("update addon"))
         # Without a config file, eksctl rejects an add-on that has Pod Identity associations.
         has_identities = get_nested(config, "addonsConfig", "autoApplyPodIdentityAssociations")
-        for name in () if file else listed:
+        for name in () if file.path else listed:
             yield from self._eks.upgrade_addon(name, minor, has_role=True)
         for name in _list_implicit_addons(config):
-            update = f"eksctl update addon {self._target} --name {name} --version {_LATEST}"
             if has_identities and name == "vpc-cni":
                 yield from self._eks.upgrade_addon(name, minor, has_role=True)
-            elif name in _SELF_MANAGED_ADDON_COMMANDS:
+                continue
+            # An older cluster lacks the add-on, or has it as plain Kubernetes objects.
+            lookup = cluster.format_eks("describe-addon", "--addon-name", name)
+            update = cluster.format_eksctl("update addon", "--name", name, "--version", _LATEST)
+            if name in _SELF_MANAGED_ADDON_COMMANDS:
                 command, warning = _SELF_MANAGED_ADDON_COMMANDS[name]
-                fallback = f"eksctl utils {command} {self._target}"
-                yield UpgradeCommand(f"{update} || {fallback} --approve", warning)
+                fallback = cluster.format_eksctl(f"utils {command}", "--approve")
+                yield UpgradeCommand(run_if_missing(lookup, fallback, otherwise=update), warning)
             else:
-                yield UpgradeCommand(f"{update} || true", "older clusters do not have it")
+                yield UpgradeCommand(run_if_present(lookup, update))
 
 
 def _get_version(section: Any) -> str:
@@ -238,9 +284,6 @@ def _list_implicit_addons(config: _Config) -> list[str]:
     return [name for name in (*core, "metrics-server") if name not in listed]
 
 
-def _format_config_word(file: str, config: _Config) -> str:
-    """Return the shell word for ``-f``, with the outputs of an exported network stack filled in."""
-    if get_nested(config, "vpc", "cidr") != VPC_CIDR_PLACEHOLDER:
-        return quote_shell_word(file)
-    script = f"{dirname(file) or '.'}/{RENDER_SCRIPT}"
-    return f"<({quote_shell_word(script)} {quote_shell_word(file)})"
+def _list_timeout(minutes: float, default_minutes: int) -> tuple[str, ...]:
+    """Return the ``--timeout`` for an operation that outlasts eksctl's default, or nothing."""
+    return ("--timeout", choose_timeout(minutes)) if minutes > default_minutes else ()

@@ -58,6 +58,9 @@ class ClusterApi:
         match words:
             case ["kubectl", "--kubeconfig", _, *rest]:
                 return self._answer_for_nodes(rest)
+            case ["kubectl", "get", "machinepools", *_]:
+                keys = (key.partition("/") for key in self._objects)
+                return "\n".join(name for kind, _, name in keys if kind == "machinepools")
             case ["kubectl", "get", subject, *rest]:
                 return f"node-of-{self._find_short(*subject.split('/'), rest).partition('/')[2]}"
             case ["kubectl", "apply", "-f", file]:

@@ -9,12 +9,18 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
+from tests.support.fake_tools.call import ToolError
 from tests.support.tool_models.shell import CommandError, parse_flags, parse_minor, require
 
 LAST_AL2_MINOR = 32
 _MAX_SKEW = 3
 _NEWEST_VPC_CNI = 23
 _OLDEST_KARPENTER = {31: (1, 0), 32: (1, 2), 33: (1, 5), 34: (1, 6), 35: (1, 9), 36: (1, 13)}
+
+
+def _require_found(is_found: bool) -> None:
+    if not is_found:
+        raise ToolError("An error occurred (ResourceNotFoundException)")
 
 
 @dataclass
@@ -44,6 +50,7 @@ class EksCluster:
     fargate: dict[str, int] = field(default_factory=dict)
     karpenter: tuple[int, ...] | None = None
     is_current_context: bool = False
+    kubeconfig: str = ""
 
     def update_version(self, minor: int) -> None:
         require(minor == self.minor + 1, f"cannot update from 1.{self.minor} to 1.{minor}")
@@ -97,19 +104,21 @@ class EksCluster:
                 return self._call_eks(operation, rest)
             case ["aws", "autoscaling", operation, *rest]:
                 return self._call_autoscaling(operation, rest)
+            case ["kubectl", "--kubeconfig", file, *rest]:
+                require(file == self.kubeconfig, "kubectl may point to another cluster")
+                return self._call_kubectl(rest)
             case ["kubectl", "get", *_]:
                 return None
             case ["kubectl", "drain", "-l", "eks.amazonaws.com/compute-type=fargate", *_]:
                 require(self.is_current_context, "kubectl may point to another cluster")
                 self.fargate = dict.fromkeys(self.fargate, self.minor)
-            case ["kubectl", "drain", "-l", selector, *_]:
-                require(self.is_current_context, "kubectl may point to another cluster")
-                self.groups[selector.removeprefix("eks.amazonaws.com/nodegroup=")].drained = True
             case ["mktemp", "-d"]:
                 return "/charts"
             case ["helm", "pull", "oci://public.ecr.aws/karpenter/karpenter", *rest]:
                 parse_flags(rest, "--version --untardir", "--untar")
-            case ["kubectl", "apply", "--server-side", *_, "/charts/karpenter/crds"]:
+            case ["kubectl", "apply", "--server-side", *_, crds] if crds.endswith(
+                "/karpenter/crds"
+            ):
                 require(self.is_current_context, "kubectl may point to another cluster")
             case ["helm", "upgrade", "karpenter", "oci://public.ecr.aws/karpenter/karpenter", *r]:
                 flags = parse_flags(r, "--version --namespace", "--reset-then-reuse-values --wait")
@@ -119,12 +128,24 @@ class EksCluster:
                 raise CommandError(f"unknown command: {words}")
         return None
 
+    def _call_kubectl(self, words: list[str]) -> str | None:
+        """Each node group has one node."""
+        match words:
+            case ["drain", "-l", selector, *_]:
+                self.groups[selector.partition("=")[2]].drained = True
+            case ["get", "nodes", "--selector", selector, *rest]:
+                if selector.partition("=")[2] in self.groups:
+                    return "1 1Gi" if "--output" in rest else "node Ready"
+            case _:
+                raise CommandError(f"unknown command: {words}")
+        return None
+
     def _call_eks(self, operation: str, words: list[str]) -> str | None:
         flags = parse_flags(
             words,
             "--name --cluster-name --region --query --output --addon-name --addon-version "
             "--kubernetes-version --resolve-conflicts --nodegroup-name --update-id "
-            "--service-account-role-arn --ami-type --cli-input-json",
+            "--service-account-role-arn --ami-type --cli-input-json --kubeconfig",
         )
         if operation == "describe-addon-versions":
             release = re.search(r"'v(1\.\d+)\.'", flags["--query"])
@@ -133,8 +154,14 @@ class EksCluster:
             return f"v{release[1] if release else newest}.0-eksbuild.1"
         self.require_target(flags.get("--name") or flags["--cluster-name"], flags.get("--region"))
         match operation:
+            case "list-nodegroups":
+                return "\n".join(name for name, group in self.groups.items() if group.managed)
+            case "describe-nodegroup":
+                _require_found(flags["--nodegroup-name"] in self.groups)
+                return '{"nodegroup": {}}'
             case "update-kubeconfig":
-                self.is_current_context = True
+                self.kubeconfig = flags.get("--kubeconfig", self.kubeconfig)
+                self.is_current_context |= "--kubeconfig" not in flags
             case "update-cluster-version":
                 self.update_version(parse_minor(flags["--kubernetes-version"]))
             case "update-nodegroup-version":
@@ -146,6 +173,9 @@ class EksCluster:
                 require(flags.get("--service-account-role-arn") == role, "the role is lost")
                 self.update_addon(flags["--addon-name"], flags["--addon-version"])
             case "describe-addon":
+                _require_found(
+                    flags["--addon-name"] in self.addons.keys() - self.self_managed_addons
+                )
                 return self.addon_roles.get(flags["--addon-name"], "")
             case "describe-update":
                 return "Successful"
@@ -161,7 +191,7 @@ class EksCluster:
         elif operation == "delete-nodegroup":
             require(self.groups.pop(name).drained, "PodDisruptionBudgets are ignored")
         else:
-            require(operation in ("wait", "describe-nodegroup"), f"unknown: {operation}")
+            require(operation == "wait", f"unknown: {operation}")
             require(name in self.groups or flags[""] == "nodegroup-deleted", f"no group {name}")
 
     def _call_autoscaling(self, operation: str, words: list[str]) -> str:

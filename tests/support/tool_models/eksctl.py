@@ -39,7 +39,7 @@ class Eksctl:
         )
         cluster.addons = dict.fromkeys([*listed, *defaults], cluster.minor)
         for addon in config.get("addons", ()):
-            if addon["name"] == "vpc-cni" and addon["version"] != "latest":
+            if addon["name"] == "vpc-cni" and addon.get("version", "latest") != "latest":
                 cluster.vpc_cni_releases.append(parse_minor(addon["version"]))
         if created_before_0_184:
             cluster.self_managed_addons = set(defaults) - set(listed)
@@ -54,7 +54,7 @@ class Eksctl:
 
     def execute(self, words: list[str]) -> str | None:
         if words[0] != "eksctl":
-            return self.cluster.execute(words)
+            return self._execute_other_tool(words)
         match words[1:]:
             case ["upgrade", "cluster", *rest]:
                 self._upgrade_cluster(
@@ -84,6 +84,17 @@ class Eksctl:
             case _:
                 raise CommandError(f"unknown command: {words}")
         return None
+
+    def _execute_other_tool(self, words: list[str]) -> str | None:
+        match words:
+            case ["aws", "cloudformation", *rest]:
+                stack = rest[rest.index("--stack-name") + 1]
+                name = stack.removeprefix(f"eksctl-{self.cluster.name}-nodegroup-")
+                require(name in self.cluster.groups, f"no stack {stack}")
+                return name
+            case ["aws", "autoscaling", "describe-auto-scaling-groups", *_]:
+                return "1"
+        return self.cluster.execute(words)
 
     def _update_listed_addons(self, addons: list[dict[str, str]] | None) -> None:
         require(addons, "no addons specified")

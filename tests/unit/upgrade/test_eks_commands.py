@@ -6,8 +6,9 @@ import subprocess
 
 import pytest
 
-from advisor.upgrade.commands import node_group_replacement_commands
+from advisor.catalog import bundled
 from advisor.upgrade.eks_commands import EksCommands
+from tests.support.pasting import join_block
 
 pytestmark = pytest.mark.skipif(not shutil.which("bash"), reason="needs Bash")
 
@@ -15,7 +16,7 @@ EKS = EksCommands("shop", " --region eu-west-1")
 
 
 def paste(functions, commands):
-    script = "\n".join([functions, "sleep() { :; }", *(each.line for each in commands)])
+    script = "\n".join([functions, "sleep() { :; }", join_block(each.line for each in commands)])
     return subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=False)
 
 
@@ -28,10 +29,13 @@ def test_waiting_reports_how_an_update_ended(tmp_path, status, code):
 
 
 def test_old_node_group_stays_if_the_new_one_cannot_be_created():
-    commands = node_group_replacement_commands("shop", "eu-west-1", "eks.yaml", "old", "new")
-    assert paste("eksctl() { echo $1; false; }", commands).stdout == "create\n"
-    failing = "aws() { echo $2 >&2; [ $2 != wait ]; }; jq() { :; }; kubectl() { echo $1 >&2; }"
-    done = paste(failing, EKS.replace_node_group("old", "new", "AL2023_x86_64_STANDARD"))
+    failing = (
+        "aws() { echo $2 >&2; [ $2$6 = describe-nodegroupnew ] && echo NotFound && return 1; "
+        "[ $2 != wait ]; }; jq() { :; }; kubectl() { echo $1 >&2; }"
+    )
+    done = paste(
+        failing, EKS.replace_node_group("old", "new", "AL2023_x86_64_STANDARD", 3, bundled())
+    )
     assert done.stderr.split() == ["describe-nodegroup", "create-nodegroup", "wait"]
 
 
@@ -49,6 +53,6 @@ def test_new_node_group_copies_only_what_can_be_set_at_creation():
     kept = {"subnets": ["subnet-0a"], "diskSize": 80, "scalingConfig": {"minSize": 0}}
     tags = {"Team": "web", "aws:cloudformation:stack-name": "shop"}
     group = {**kept, "tags": tags, "labels": {}, "releaseVersion": "1.32.0-1", "status": "ACTIVE"}
-    lookup = next(EKS.replace_node_group("old", "new", "AL2023_x86_64_STANDARD"))
+    commands = list(EKS.replace_node_group("old", "new", "AL2023_x86_64_STANDARD", 3, bundled()))
     aws = f"aws() {{ echo '{json.dumps({'nodegroup': group})}'; }}; trap 'echo \"$SETTINGS\"' EXIT"
-    assert json.loads(paste(aws, [lookup]).stdout) == {**kept, "tags": {"Team": "web"}}
+    assert json.loads(paste(aws, commands[:2]).stdout) == {**kept, "tags": {"Team": "web"}}
