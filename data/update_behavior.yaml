@@ -369,6 +369,9 @@ rows:
   - group_fields: [min, desired, max, rollout, auto_repair, az_rebalance]
     how: in place
     source: eks-node-group
+  - fields: [NodePool.limits]  # of a manifest, which only compare --base lists
+    how: in place
+    source: karpenter
   - group_fields: [instance_types, instance_categories]
     when: [node-pool, was-set, not removes-items]
     how: in place

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -13,7 +13,7 @@ from advisor.changes import Change
 from advisor.decisions.geographies import suggest_second_region
 from advisor.decisions.region_changes import default_zones
 from advisor.model.assumed_fields import is_assumed
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.existing_egress import list_fixed_subnets
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import ApplicationVolume, LoadBalancerKind
@@ -23,6 +23,7 @@ from advisor.plan.provisioning import uses_single_nat_gateway
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.plan.traffic import worker_zones
 from advisor.plan.zone_capacity import loses_autoscaler
+from advisor.update_behavior import get_update_behavior
 
 _ZONES: Final = 3
 _MEMBERS: Final = 3
@@ -71,12 +72,15 @@ def _iter_layout_remedies(design: Design, catalog: Catalog) -> Iterator[Remedy]:
     if not design.network.subnets:  # listed subnets would have to be created first
         zones = deduplicate([*zones, *default_zones(region, min(_ZONES, offered))])
         zones = zones[: max(_ZONES, len(set(design.placement.zones)))]
+        if _has_fixed_zones(design, zones):
+            zones = deduplicate(design.placement.zones)
     spread = {"placement.zones": list(zones)} if set(zones) != set(design.placement.zones) else {}
     if len(worker_zones(design)) < min(_ZONES, len(zones)):
         pinned: dict[str, Any] = {
             f"nodes.pools[{pool.name}].zones": [] for pool in design.nodes.pools if pool.zones
         }
-        yield Remedy("three AZs" if len(zones) >= _ZONES else "two AZs", spread | pinned)
+        count = "three" if len(zones) >= _ZONES else "two"
+        yield Remedy(f"{count} AZs" if spread else f"nodes in {count} AZs", spread | pinned)
     elif any(loses_autoscaler(design, (zone,)) for zone in zones):
         host = list_static_pools(design)[0]
         nodes = build_minimum_size_remedy(host, max(2, host.min), design).values
@@ -97,6 +101,15 @@ def _iter_layout_remedies(design: Design, catalog: Catalog) -> Iterator[Remedy]:
         second = (*(design.regions.backup_regions or ()), suggest_second_region(region))[0]
         standby = {"regions.mode": "warm-standby", "regions.additional": [second]}
         yield Remedy(f"a warm standby in {second}", standby)
+
+
+def _has_fixed_zones(design: Design, zones: Sequence[str]) -> bool:
+    """Whether an existing cluster already spans AZs, and only a new one could have ``zones``."""
+    if not is_imported(design) or len(set(design.placement.zones)) < 2:
+        return False
+    placement = design.placement.model_copy(update={"zones": tuple(zones)})
+    wider = design.model_copy(update={"placement": placement})
+    return get_update_behavior(design, wider, "placement.zones").is_never_applied
 
 
 def _iter_network_remedies(design: Design) -> Iterator[Remedy]:

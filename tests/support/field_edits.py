@@ -162,7 +162,11 @@ def _read_yaml(file, text):
             defaults = {k: v.get("Default") for k, v in document.get("Parameters", {}).items()}
             for name, resource in document["Resources"].items():
                 kind = resource["Type"].removeprefix("AWS::")
-                found[kind, name] = _fill_parameters(resource.get("Properties"), defaults)
+                if "Workers" in name and kind.endswith(("LaunchTemplate", "AutoScalingGroup")):
+                    kind = f"Worker{kind}"
+                # The boot script of a self-managed instance is in the resource's metadata.
+                settings = {**resource.get("Properties", {}), "Metadata": resource.get("Metadata")}
+                found[kind, name] = _fill_parameters(settings, defaults)
             continue
         kind = document.get("kind", "file")
         for key in ("managedNodeGroups", "nodeGroups", "addons"):

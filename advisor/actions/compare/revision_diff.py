@@ -15,12 +15,19 @@ from advisor.actions.loading.load import Cluster
 from advisor.evaluate import Evaluation, check_design_transition
 from advisor.formats.network_resources import list_network_resources
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed, split_field_path
+from advisor.model.assumed_fields import is_assumed, is_path_prefix, split_field_path
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
 from advisor.rules import Finding
 from advisor.rules.order import sort_findings
-from advisor.update_behavior import UpdateBehavior, get_update_behavior, is_irreversible
+from advisor.update_behavior import (
+    FieldUpdate,
+    UpdateBehavior,
+    choose_most_disruptive,
+    classify_field,
+    get_update_behavior,
+    is_irreversible,
+)
 
 _HIDING_KINDS: Final = (GapKind.MODULE, GapKind.VARIABLE, GapKind.VALUE, GapKind.OBJECT)
 _NODE_GROUPS: Final = "nodes.pools"
@@ -37,10 +44,12 @@ class FieldChange(NamedTuple):
     behavior: UpdateBehavior
     irreversible: str = ""
     """Why the change cannot be made or undone on a running cluster; empty if it can."""
+    instruction: str = ""
+    """What the change takes if the tool never applies it."""
 
     @property
     def is_disruptive(self) -> bool:
-        """Whether the change replaces instances, a node group or the cluster."""
+        """Whether the change is permanent, or not known to be made in place."""
         return self.behavior is not UpdateBehavior.IN_PLACE or bool(self.irreversible)
 
 
@@ -140,8 +149,14 @@ class ClusterChange:
 
     @property
     def resolved_findings(self) -> tuple[Finding, ...]:
-        """Findings of the base that no longer occur."""
-        return tuple(each for each in self._former_findings if each.rule not in self._silent_rules)
+        """Findings of the base that no longer occur once the change is applied."""
+        return tuple(each for each in self._passing_findings if each not in self.unapplied_findings)
+
+    @cached_property
+    def unapplied_findings(self) -> tuple[Finding, ...]:
+        """Findings that the files no longer have, but that a running cluster keeps."""
+        unapplied = [field.path for field in self.fields if field.behavior.is_never_applied]
+        return tuple(each for each in self._passing_findings if _concerns_any(each, unapplied))
 
     @property
     def unchecked_findings(self) -> tuple[Finding, ...]:
@@ -155,7 +170,7 @@ class ClusterChange:
             return ()
         old, new = self.before.cluster, self.after.cluster
         return (
-            *_iter_field_changes(old.design, new.design),
+            *iter_field_changes(old.design, new.design),
             *_iter_node_version_changes(old.design, new.design),
             *_iter_setting_changes(old, new),
         )
@@ -177,10 +192,22 @@ class ClusterChange:
             return ()
         return tuple(_subtract_findings(self.before.findings, self.after.findings))
 
+    @property
+    def _passing_findings(self) -> tuple[Finding, ...]:
+        return tuple(each for each in self._former_findings if each.rule not in self._silent_rules)
+
     @cached_property
     def _silent_rules(self) -> set[str]:
         findings = self.evaluations[-1].findings
         return {*findings.left_out, *(f.rule for f in (*findings.waived, *findings.not_evaluated))}
+
+
+def _concerns_any(finding: Finding, changed: Sequence[str]) -> bool:
+    # A file that its tool rejects was never deployed.
+    if not finding.path or finding.refused_by:
+        return False
+    subject = split_field_path(finding.path)
+    return any(is_path_prefix(subject, split_field_path(path)) for path in changed)
 
 
 def _subtract_findings(findings: Sequence[Finding], others: Sequence[Finding]) -> Iterator[Finding]:
@@ -202,15 +229,19 @@ def _subtract_findings(findings: Sequence[Finding], others: Sequence[Finding]) -
             yield replace(finding, elements=tuple(unknown)) if finding.elements else finding
 
 
-def _iter_field_changes(old: Design, new: Design) -> Iterator[FieldChange]:
+def iter_field_changes(old: Design, new: Design) -> Iterator[FieldChange]:
+    """Yield the node groups and the fields that differ, with the class of each change."""
     old_groups, new_groups = ([pool.name for pool in each.nodes.pools] for each in (old, new))
     for name in dict.fromkeys([*old_groups, *new_groups]):
         path, title = f"{_NODE_GROUPS}[{name}]", f'Node group "{name}"'
-        if name not in new_groups:
+        if name in old_groups and name in new_groups:
+            continue
+        behavior = get_update_behavior(old, new, path)
+        if name in old_groups:
             reason = "Its nodes are drained and deleted."
-            yield FieldChange(path, title, "present", "removed", UpdateBehavior.NEW_GROUP, reason)
-        elif name not in old_groups:
-            yield FieldChange(path, title, "absent", "added", UpdateBehavior.IN_PLACE)
+            yield FieldChange(path, title, "present", "removed", behavior, reason)
+        else:
+            yield FieldChange(path, title, "absent", "added", behavior)
     for path, before, after in paths.list_changed_fields(old, new):
         steps = split_field_path(path)
         group = steps[2][1:-1] if path.startswith(f"{_NODE_GROUPS}[") else None
@@ -236,7 +267,11 @@ def _iter_node_version_changes(old: Design, new: Design) -> Iterator[FieldChange
             if first != second:
                 path = f"{_NODE_GROUPS}[{name}].kubernetes_version"
                 title = f"Kubernetes version ({name})"
-                yield FieldChange(path, title, first, second, UpdateBehavior.ROLLS)
+                # The design lacks the name of a group that was merged with others.
+                behavior = choose_most_disruptive(
+                    UpdateBehavior.ROLLS, get_update_behavior(old, new, path)
+                )
+                yield FieldChange(path, title, first, second, behavior)
 
 
 def _get_version(design: Design) -> str:
@@ -249,7 +284,8 @@ def _iter_setting_changes(old: Cluster, new: Cluster) -> Iterator[FieldChange]:
     for path, setting in (before | after).items():
         values = [side[path].value if path in side else None for side in (before, after)]
         if values[0] != values[1]:
-            yield FieldChange(path, setting.title, values[0], values[1], UpdateBehavior.IN_PLACE)
+            behavior = get_update_behavior(old.design, new.design, path)
+            yield FieldChange(path, setting.title, values[0], values[1], behavior)
 
 
 def _iter_network_changes(old: Cluster, new: Cluster) -> Iterator[ResourceChange]:
@@ -272,11 +308,10 @@ def _iter_network_changes(old: Cluster, new: Cluster) -> Iterator[ResourceChange
 def _build_field_change(
     designs: tuple[Design, Design], path: str, group: str | None, old: Any, new: Any
 ) -> FieldChange:
+    update = classify_field(*designs, path) or FieldUpdate(path, UpdateBehavior.IN_PLACE)
     if path == "name":
-        return FieldChange(
-            path, "Cluster name", old, new, UpdateBehavior.NEW_CLUSTER, _RENAME_REASON
-        )
+        return FieldChange(path, "Cluster name", old, new, update.behavior, _RENAME_REASON)
     decision = decisions.find_decision_by_path(path)
     title = path if decision is None else f"{decision.title} ({group})" if group else decision.title
     reason = decision.one_way if decision and is_irreversible(designs[0], path) else ""
-    return FieldChange(path, title, old, new, get_update_behavior(*designs, path), reason)
+    return FieldChange(path, title, old, new, update.behavior, reason, update.instruction)

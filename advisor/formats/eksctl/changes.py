@@ -93,6 +93,7 @@ def plan_change(
         [*deleted, *steps.removals],
         renamed,
         guard=_guard_network_stack(draft.design),
+        fixed_fields=("network.subnet_layout",) if moves_vpc else (),
     )
 
 

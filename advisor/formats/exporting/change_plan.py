@@ -34,6 +34,8 @@ class ChangePlan:
     guard: CreationGuard | None = None
     kubectl: str = "kubectl"
     """The command that reaches the exported cluster."""
+    fixed_fields: tuple[str, ...] = ()
+    """The fields that need a new cluster because an earlier release exported them otherwise."""
 
 
 ChangePlanner = Callable[[Mapping[str, str], History], ChangePlan]

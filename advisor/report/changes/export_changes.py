@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
-from advisor.actions.export.changes import describe_new_cluster
+from advisor.actions.export.changes import ExportChanges, describe_new_cluster
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.result import Detail
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER
+from advisor.update_behavior import UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate
@@ -38,11 +39,22 @@ def describe_changes(update: FolderUpdate) -> Iterator[str]:
         yield from (Detail(change.describe()) for change in fields[:_MAX_FIELDS])
         if len(fields) > _MAX_FIELDS:
             yield Detail(f"and {format_count(len(fields) - _MAX_FIELDS, 'more field')}")
-    if changes.replaced_groups or changes.losses:
+    if not changes.fixed_fields and (effects := list(_describe_effects(changes))):
         yield "On a running cluster:"
-        for name in changes.replaced_groups:
-            yield Detail(f'the nodes of node group "{name}" are replaced or removed')
-        yield from (Detail(loss.message) for loss in changes.losses)
+        yield from map(Detail, effects)
+
+
+def _describe_effects(changes: ExportChanges) -> Iterator[str]:
+    if any(update.replaces_control_plane for update in changes.updates):
+        yield "control plane or etcd instances are replaced"
+    for name in changes.replaced_groups:
+        yield f'the nodes of node group "{name}" are replaced or removed'
+    for update in changes.updates:
+        if update.behavior is UpdateBehavior.MANUAL:
+            yield f"no command applies {update.path}. {update.instruction}"
+        elif update.behavior is UpdateBehavior.UNKNOWN:
+            yield f"the effect of {update.path} is unknown"
+    yield from (loss.message for loss in changes.losses)
 
 
 def list_apply_steps(update: FolderUpdate) -> tuple[str, ...]:

@@ -174,6 +174,7 @@ def serialize_change(change: ClusterChange) -> dict[str, Any]:
         **sides,
         "new_findings": [finding_data(each) for each in change.new_findings],
         "resolved_findings": [finding_data(each) for each in change.resolved_findings],
+        "unapplied_findings": [finding_data(each) for each in change.unapplied_findings],
         "unchecked_findings": [finding_data(each) for each in change.unchecked_findings],
         "changes": [
             {
@@ -272,7 +273,10 @@ def _describe_change(change: ClusterChange) -> str:
         if change.network_changes and not change.fields:
             count = format_count(len(change.network_changes), "network resource")
             effect = f"changes {count}. It {effect}"
-        return f"Compared with {base}, {label} {effect}. {capitalize_first(new)}{resolved}."
+        text = f"Compared with {base}, {label} {effect}. {capitalize_first(new)}{resolved}."
+        if any(field.behavior.is_never_applied for field in change.fields):
+            text += " Applying the files does not make all of this change on a running cluster."
+        return text
     total = format_total(change.evaluations[0].bill, format_dollars)
     if before:
         return f"{label} was deleted. At {base}, it cost {total}/month."
@@ -305,6 +309,7 @@ def _locate_finding(change: ClusterChange, finding: Finding) -> str:
 def _list_former_findings(change: ClusterChange) -> list[tuple[str, Sequence[Finding]]]:
     sections = (
         ("Resolved findings", change.resolved_findings),
+        ("Fixed in the files, but not on a running cluster", change.unapplied_findings),
         ("No longer checked (waived, excluded or missing a value)", change.unchecked_findings),
     )
     return [(title, findings) for title, findings in sections if findings]
@@ -328,6 +333,8 @@ def _describe_field(field: FieldChange) -> str:
     text = f"{title}: {old} -> {new}"
     if field.irreversible:
         return f"{text} ({describe_rollout(field.behavior)}). Irreversible: {field.irreversible}"
+    if field.instruction:
+        return f"{text} ({describe_rollout(field.behavior)}). {field.instruction}"
     return f"{text} ({describe_rollout(field.behavior)})" if field.is_disruptive else text
 
 
