@@ -8,6 +8,18 @@ from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.aws.writing.change_sets import (
+    CLUSTER_STACK,
+    EXECUTE_CHANGE_SET,
+    REVIEW_CHANGE_SET,
+    Stack,
+    find_changed_defaults,
+    format_template_flags,
+    list_required_parameters,
+    look_up_stack,
+    require_values,
+    select_resources,
+)
 from advisor.formats.aws.writing.fixed_fields import (
     find_fixed_control_plane_fields,
     find_fixed_network_fields,
@@ -20,18 +32,6 @@ from advisor.formats.aws.writing.stack_template import (
     to_stack_name,
 )
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, keep_logical_ids
-from advisor.formats.cloudformation.change_sets import (
-    CLUSTER_STACK,
-    EXECUTE_CHANGE_SET,
-    REVIEW_CHANGE_SET,
-    Stack,
-    find_changed_defaults,
-    format_template_flags,
-    list_required_parameters,
-    look_up_stack,
-    require_values,
-    select_resources,
-)
 from advisor.formats.cloudformation.node_counts import (
     ScaledGroup,
     keep_live_counts,

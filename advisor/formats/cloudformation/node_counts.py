@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
-from advisor.formats.cloudformation.change_sets import Stack, select_resources
+from advisor.formats.aws.writing.change_sets import Stack, select_resources
 from advisor.formats.cloudformation.stack_update import evaluate_resources
 from advisor.formats.exporting.live_counts import format_clamp, format_count_lookup
 from advisor.formats.exporting.result import Command

@@ -7,6 +7,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from advisor.catalog import Catalog
 from advisor.changes import LossKind
 from advisor.changes.guards import run_guards
+from advisor.formats.aws.writing.change_sets import (
+    EXECUTE_CHANGE_SET,
+    REVIEW_CHANGE_SET,
+    Stack,
+    format_template_flags,
+)
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
 from advisor.formats.editing.node_group_replacement import (
     find_node_group_replacements,
@@ -21,6 +27,7 @@ from advisor.formats.eksctl.planner import ClusterState, plan_steps
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
 from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
 from advisor.formats.yaml.documents import Tree, parse_documents
@@ -45,7 +52,7 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     kept = _find_groups_with_data(edit, before, after)
     plan_steps(before, history, {})
     plan = plan_steps(after, History(history.entries), renamed, kept)
-    steps = [*_deploy_network_stack(old, new, after), *plan.access, *plan.updates, *plan.removals]
+    steps = [*_deploy_network_stack(edit, new, after), *plan.access, *plan.updates, *plan.removals]
     while steps and not isinstance(steps[-1], Command):
         steps.pop()  # it introduces no command
     if steps and (obstacle := _find_obstacle(edit, list(new.values()))):
@@ -80,15 +87,17 @@ def _read_state(documents: Mapping[str, Tree], design: Design, catalog: Catalog)
 
 
 def _deploy_network_stack(
-    old: Mapping[str, Tree], new: Mapping[str, Tree], state: ClusterState
+    edit: EditedFiles, documents: Mapping[str, Tree], state: ClusterState
 ) -> Iterator[str]:
-    for path, document in new.items():
-        if is_network_stack(document) and document != old.get(path):
-            yield state.cluster.format_aws(
-                "cloudformation deploy",
-                *("--stack-name", get_network_stack_name(state.draft.design)),
-                *("--template-file", path, "--no-fail-on-empty-changeset"),
-            )
+    name = quote_shell_word(get_network_stack_name(state.draft.design))
+    stack = Stack(name, format_option("region", state.cluster.region))
+    for path, document in documents.items():
+        if is_network_stack(document) and edit.after[path] != edit.before[path]:
+            flags = format_template_flags(edit.after[path], document)
+            yield from stack.begin_update()
+            yield from stack.preview_file(quote_shell_word(path), flags, {})
+            yield f"{REVIEW_CHANGE_SET} {EXECUTE_CHANGE_SET}"
+            yield stack.execute()
 
 
 def _find_obstacle(edit: EditedFiles, documents: Sequence[Tree]) -> str:

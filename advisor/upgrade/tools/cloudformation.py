@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.resources import AwsResource
-from advisor.formats.cloudformation.change_sets import (
+from advisor.formats.aws.writing.change_sets import (
     CLUSTER_STACK,
     Stack,
     find_changed_defaults,

@@ -9,10 +9,10 @@ from typing import Any
 
 from advisor.changes import Loss
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.stack_template import BUCKET_OPTION, to_stack_name
-from advisor.formats.cloudformation.change_sets import (
+from advisor.formats.aws.writing.change_sets import (
     Stack,
 )
+from advisor.formats.aws.writing.stack_template import BUCKET_OPTION, to_stack_name
 from advisor.formats.cloudformation.changes import (
     describe_review,
 )
