@@ -41,12 +41,12 @@ def is_fallback_release() -> bool:
 
 
 def remove_newer_keys(exported: str) -> str:
-    """Return an exported config as the selected release can read it.
+    """Return an exported config as the selected release can read it."""
+    return remove_keys_after_0_215(exported) if is_fallback_release() else exported
 
-    This edits the text, so that eksctl still parses our own quoting.
-    """
-    if not is_fallback_release():
-        return exported
+
+def remove_keys_after_0_215(exported: str) -> str:
+    """Edit the text and not the tree, so that eksctl still parses our own quoting."""
     removed = "".join(_REMOVED_BLOCK.findall(exported))
     assert not removed or strangers(config(removed)) == [], removed
     return _REMOVED_BLOCK.sub("", exported)

@@ -24,6 +24,7 @@ KUBEADM_VERSION: Final = "1.36.8"
 KOPS_MODFILES: Final = {"1.36": "go.mod", "1.37": "kops-1.37.mod"}
 
 _KOPS: Final = "k8s.io/kops"
+_EKSCTL_PROGRAM: Final = "github.com/weaveworks/eksctl/cmd/eksctl"
 _OPTIONAL_ORACLES: Final = {"eksctl-0.230": "github.com/weaveworks/eksctl", "kops-1.36": _KOPS}
 """The module of each oracle whose release some module proxies refuse. All others must build."""
 _REFUSAL: Final = re.compile(r"(\S+@v\S+): reading \S+: (?:403|404|410) ")
@@ -53,6 +54,7 @@ _BUILD_COMMANDS: Final = {
     "capa": ("build",),
     "eksctl-0.230": ("build",),
     "eksctl-0.215": ("build", "-modfile=eksctl-0.215.mod", "-tags=eksctl0215"),
+    "eksctl-cli": ("build", "-modfile=eksctl-cli.mod"),
     "karpenter": ("build",),
     **{
         f"kops-{release}": ("test", "-c", "-vet=off", f"-modfile={modfile}")
@@ -169,7 +171,8 @@ def build_oracle(name: str) -> Path:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if name == "kops-1.37":
             _copy_kops_without_spotinst()
-        run_go(name.partition("-")[0], *_BUILD_COMMANDS[name], *flags, "-o", str(binary), ".")
+        package = _EKSCTL_PROGRAM if name == "eksctl-cli" else "."
+        run_go(name.partition("-")[0], *_BUILD_COMMANDS[name], *flags, "-o", str(binary), package)
     return binary
 
 

@@ -12,7 +12,7 @@ import re
 import subprocess
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
@@ -21,11 +21,11 @@ _EKS_CREDENTIAL_SCOPE = re.compile(r"/(?P<region>[a-z0-9-]+)/eks/aws4_request")
 
 
 @contextmanager
-def run_mock_aws() -> Iterator[str]:
+def run_mock_aws(module: str = __name__, *arguments: str) -> Iterator[str]:
     """Start the mock and yield its URL. It runs in a subprocess because moto's state is global."""
     settings = {"MOTO_IAM_LOAD_MANAGED_POLICIES": "true", "AWS_EC2_METADATA_DISABLED": "true"}
     with subprocess.Popen(
-        [sys.executable, "-m", __name__],
+        [sys.executable, "-m", module, *arguments],
         cwd=Path(__file__).parents[2],
         env=os.environ | settings,
         stdin=subprocess.PIPE,
@@ -72,16 +72,14 @@ def _correct_moto() -> None:
     FakeAutoScalingGroup.update = update_group_and_keep_policy
 
 
-def _serve() -> None:
+def serve_mock_aws(eks_in_region: Callable, settle: Callable[[], None] = lambda: None) -> None:
+    """Answer requests until the parent exits. ``settle`` runs after each one."""
     from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_backend_app
     from werkzeug.serving import make_server
     from werkzeug.wrappers import Request, Response
 
-    from tests.support.mock_eks import MockEks
-
     _correct_moto()
     moto = DomainDispatcherApplication(create_backend_app)
-    eks_in_region = cache(MockEks)
     lock = threading.Lock()  # moto's backends are not thread-safe
 
     @Request.application
@@ -90,8 +88,11 @@ def _serve() -> None:
             return Response("Tests must not reach other hosts.", status=403)
         with lock:
             if scope := _EKS_CREDENTIAL_SCOPE.search(request.headers.get("Authorization", "")):
-                return eks_in_region(scope["region"]).respond(request)
-            return Response.from_app(moto, request.environ, buffered=True)
+                response = eks_in_region(scope["region"]).respond(request)
+            else:
+                response = Response.from_app(moto, request.environ, buffered=True)
+            settle()
+            return response
 
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     server = make_server("127.0.0.1", 0, respond, threaded=True)
@@ -102,4 +103,6 @@ def _serve() -> None:
 
 
 if __name__ == "__main__":
-    _serve()
+    from tests.support.mock_eks import MockEks
+
+    serve_mock_aws(cache(MockEks))

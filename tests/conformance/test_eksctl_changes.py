@@ -1,0 +1,250 @@
+"""The real eksctl, AWS CLI and kubectl run the README's blocks against an AWS mock on loopback.
+
+eksctl sleeps for about a minute while it creates a cluster, so each test has several at once.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+
+from advisor.actions.export.folder import update_export_directory
+from advisor.catalog import bundled
+from advisor.formats import writing
+from tests.conformance.sample_sizes import FULL
+from tests.support.control_plane import run_control_plane
+from tests.support.eksctl_oracle import remove_keys_after_0_215
+from tests.support.exported_folders import answer_preset
+from tests.support.go_oracles import build_oracle
+from tests.support.mock_aws import connect_to_mock, run_mock_aws
+from tests.support.programs import require_program
+
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
+    pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl"),
+]
+
+REGION = "eu-central-1"
+WORKERS = {
+    "name": "workers", "kind": "managed-node-group", "image_family": "al2023",
+    "instance_types": ["m6a.xlarge"], "min": 3, "desired": 3, "max": 12, "group_per_zone": False,
+    "labels": {"team": "red", "tier": "web"}, "auto_repair": True,
+    "taints": [{"key": "web", "value": "yes", "effect": "PreferNoSchedule"}],
+}  # fmt: skip
+BATCH = WORKERS | {"name": "batch", "min": 0, "desired": 1, "max": 4}
+BASE = {
+    "nodes.pools": [WORKERS, BATCH],
+    "network.prefix_delegation": False,
+    "network.endpoints": [],
+    "identity.irsa": False,
+    "security.secrets_encryption": False,
+    "control_plane.logs": [],
+    "control_plane.deletion_protection": False,
+}
+
+
+def edit_workers(**settings: Any) -> dict[str, Any]:
+    return {"nodes.pools": [WORKERS | settings, BATCH]}
+
+
+NEW_LABELS = {
+    "labels": {"team": "blue"},
+    "taints": [{"key": "jobs", "value": "yes", "effect": "PreferNoSchedule"}],
+}
+EDITS = {
+    "type": edit_workers(instance_types=["m7a.xlarge"]),
+    "volume": edit_workers(root={"size_gib": 120}),
+    "labels": {"nodes.pools": [WORKERS, BATCH | NEW_LABELS]},
+    "rollout": edit_workers(rollout={"max_unavailable": 2}, auto_repair=False),
+    "sizes": edit_workers(min=4, desired=5, max=18),
+    "zonal": edit_workers(group_per_zone=True),
+    "added": {"nodes.pools": [WORKERS, BATCH, WORKERS | {"name": "search"}]},
+    "removed": {"nodes.pools": [WORKERS]},
+    "prefixes": {"network.prefix_delegation": True},
+    "autoscaler": {"autoscaling.engine": "none"},
+}
+REPLACES = {"type", "volume", "zonal", "removed", "prefixes"}
+GROUP_SETTINGS = (
+    "instanceTypes", "amiType", "capacityType", "scalingConfig", "labels", "taints", "updateConfig",
+)  # fmt: skip
+
+
+class Account(NamedTuple):
+    folder: Path
+    variables: dict[str, str]
+    clients: dict[str, Any]
+
+
+@pytest.fixture(scope="module")
+def account(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("eksctl")
+    (folder / "bin").mkdir()
+    (folder / "bin/eksctl").symlink_to(build_oracle("eksctl-cli"))
+    for name in ("aws", "kubectl"):
+        (folder / "bin" / name).symlink_to(require_program(name))
+    with ExitStack() as stack:
+        kubeconfig = stack.enter_context(run_control_plane()).kubeconfig
+        url = stack.enter_context(run_mock_aws("tests.support.mock_eks_clusters", str(kubeconfig)))
+        variables = {
+            "PATH": f"{folder / 'bin'}:/usr/bin:/bin",
+            "AWS_ACCESS_KEY_ID": "testing",
+            "AWS_SECRET_ACCESS_KEY": "testing",
+            "AWS_EC2_METADATA_DISABLED": "true",
+            "AWS_ENDPOINT_URL": url,
+            # The mock rejects a request for any other host.
+            "HTTPS_PROXY": url,
+            "HTTP_PROXY": url,
+            "NO_PROXY": "127.0.0.1",
+        }
+        services = ("autoscaling", "cloudformation", "ec2", "eks")
+        clients = {s: stack.enter_context(connect_to_mock(s, url, REGION)) for s in services}
+        yield Account(folder, variables, clients)
+
+
+class Cluster:
+    """An exported folder, and the cluster that its README creates."""
+
+    def __init__(self, account: Account, name: str, changes: dict[str, Any]) -> None:
+        self._account, self._name, self._home = account, name, account.folder / name
+        self._home.mkdir()
+        created = self._run("Step 2", changes)
+        assert created.returncode == 0, created.stdout
+
+    def change(self, changes: dict[str, Any]) -> subprocess.CompletedProcess[str]:
+        return self._run("Change the cluster", changes)
+
+    def _run(self, heading: str, changes: dict[str, Any]) -> subprocess.CompletedProcess[str]:
+        design = answer_preset("eks-standard", BASE | changes | {"name": self._name})
+        export, folder = writing.export("eksctl", design, bundled()), self._home / "export"
+        update_export_directory(export, folder, bundled(), overwrite=True)
+        config = folder / export.file
+        config.write_text(remove_keys_after_0_215(config.read_text()))
+        for script in folder.rglob("*.sh"):  # these need charts and running pods
+            script.write_text("#!/bin/sh\n")
+        section = (folder / "README.md").read_text().split(f"\n## {heading}")[1].split("\n## ")[0]
+        (block,) = re.findall(r"(?s)```sh\n(.*?)```", section)
+        home = dict.fromkeys(("HOME", "TMPDIR"), str(self._home))
+        return subprocess.run(
+            ["bash", "-c", f"exec 2>&1\n{block}"],
+            cwd=folder,
+            env=self._account.variables | home,
+            stdout=subprocess.PIPE,
+            text=True,
+            timeout=1800,
+            check=False,
+        )
+
+    def list_groups(self) -> dict[str, Any]:
+        eks, cluster = self._account.clients["eks"], {"clusterName": self._name}
+        names = eks.list_nodegroups(**cluster)["nodegroups"]
+        return {n: eks.describe_nodegroup(**cluster, nodegroupName=n)["nodegroup"] for n in names}
+
+    def autoscale(self, group: str, count: int) -> None:
+        name = self.list_groups()[group]["resources"]["autoScalingGroups"][0]["name"]
+        scaling = self._account.clients["autoscaling"]
+        scaling.set_desired_capacity(AutoScalingGroupName=name, DesiredCapacity=count)
+
+    def count_nodes(self) -> dict[str, int]:
+        groups = self.list_groups().items()
+        return self._drop_names({n: each["scalingConfig"]["desiredSize"] for n, each in groups})
+
+    def describe(self) -> dict[str, Any]:
+        """Return the stacks, node groups and add-ons, apart from their names."""
+        eks, cluster = self._account.clients["eks"], {"clusterName": self._name}
+        pages = self._account.clients["cloudformation"].get_paginator("describe_stacks").paginate()
+        stacks = pages.search(
+            f"Stacks[?contains(StackName, '{self._name}-')].[StackName, StackStatus]"
+        )
+        addons = {
+            name: eks.describe_addon(**cluster, addonName=name)["addon"].get("configurationValues")
+            for name in eks.list_addons(**cluster)["addons"]
+        }
+        groups = [self._describe_group(group) for _, group in sorted(self.list_groups().items())]
+        state = {"stacks": sorted(stacks), "groups": groups, "addons": addons}
+        assert all(state.values()), f"There is nothing to compare: {state}"
+        return self._drop_names(state)
+
+    def _describe_group(self, group: dict[str, Any]) -> dict[str, Any]:
+        ec2, scaling = self._account.clients["ec2"], self._account.clients["autoscaling"]
+        names = [each["name"] for each in group["resources"]["autoScalingGroups"]]
+        (asg,) = scaling.describe_auto_scaling_groups(AutoScalingGroupNames=names)[
+            "AutoScalingGroups"
+        ]
+        versions = ec2.describe_launch_template_versions(
+            LaunchTemplateId=group["launchTemplate"]["id"]
+        )
+        template = versions["LaunchTemplateVersions"][0]["LaunchTemplateData"]
+        return {key: group.get(key) or None for key in GROUP_SETTINGS} | {
+            "repair": group.get("nodeRepairConfig", {}).get("enabled", False),
+            "volumes": template["BlockDeviceMappings"],
+            "zones": sorted(asg["AvailabilityZones"]),
+            "suspended": [each["ProcessName"] for each in asg.get("SuspendedProcesses", ())],
+            "tags": {t["Key"]: t["Value"] for t in asg["Tags"] if "eksctl.io" not in t["Key"]},
+        }
+
+    def _drop_names(self, value: Any) -> Any:
+        text = json.dumps(value).replace(self._name, "cluster")
+        return json.loads(re.sub(r'-[0-9a-f]{5}"', '"', text))
+
+
+@pytest.fixture(scope="module")
+def clusters(account, request):
+    """Futures for the clusters of the selected edits: one before each, and one after."""
+    calls = (item.callspec for item in request.session.items if hasattr(item, "callspec"))
+    edits = [call.params["edit_name"] for call in calls if "edit_name" in call.params]
+    with ThreadPoolExecutor(6) as pool:
+        yield {
+            name: (
+                pool.submit(Cluster, account, f"a-{name}", {}),
+                pool.submit(Cluster, account, f"b-{name}", EDITS[name]),
+            )
+            for name in edits
+        }
+
+
+@pytest.mark.parametrize("edit_name", EDITS)
+def test_a_changed_cluster_equals_a_new_one(clusters, edit_name):
+    changed, new = (future.result() for future in clusters[edit_name])
+    assert changed.describe() != new.describe()
+    groups = changed.list_groups().keys()
+    for _ in range(2):  # the block is safe to repeat
+        done = changed.change(EDITS[edit_name])
+        assert done.returncode == 0, done.stdout
+        assert changed.describe() == new.describe()
+    assert bool(groups - changed.list_groups().keys()) == (edit_name in REPLACES)
+
+
+def test_a_rolled_back_group_costs_no_old_one(account):
+    from tests.support.mock_eks_clusters import SOLD_OUT_TYPE
+
+    cluster = Cluster(account, "rollback", {})
+    groups = cluster.list_groups()
+    for message in ("failed to create nodegroups", "Cannot confirm that node group workers-"):
+        done = cluster.change(edit_workers(instance_types=[SOLD_OUT_TYPE]))
+        assert done.returncode != 0
+        assert message in done.stdout
+        assert cluster.list_groups() == groups
+    done = cluster.change(EDITS["type"])
+    assert done.returncode == 0, done.stdout
+    assert {status for _, status in cluster.describe()["stacks"]} == {"CREATE_COMPLETE"}
+
+
+def test_an_autoscaled_group_keeps_its_capacity(account):
+    cluster = Cluster(account, "busy", {})
+    cluster.autoscale("workers", 11)
+    for settings, count in (
+        ({"max": 18}, 11),
+        ({"max": 9}, 9),
+        ({"max": 20, "instance_types": ["m7a.large"]}, 18),
+    ):
+        done = cluster.change(edit_workers(**settings))
+        assert done.returncode == 0, done.stdout
+        assert cluster.count_nodes() == {"workers": count, "batch": 1}
