@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from advisor.actions.problem_order import accepts_outage, list_failed_scenarios
 from advisor.actions.repair import assess_changes
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.vocabulary import Environment
 from advisor.plan import has_known_instances
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
 from advisor.session import Session
@@ -35,33 +34,13 @@ class Outage(NamedTuple):
     """Whether the user's answers say that the cluster does not have to survive it."""
 
 
-def list_failed_scenarios(evaluation: Evaluation) -> list[ScenarioResult]:
-    """Return the missed requirements and the outages, those that stop the workloads first."""
-    missed = [result for result in evaluation.scenarios.missed if not result.is_undecided]
-    down = [
-        result
-        for result in evaluation.scenarios
-        if result.outcome is Outcome.DOWN
-        and result not in missed
-        and result.scenario.id is not ScenarioId.REGION
-    ]
-    return sorted(
-        (*missed, *down),
-        key=lambda result: (
-            -result.workloads.outcome.rank,
-            -result.api.outcome.rank,
-            result.scenario.id is not ScenarioId.ZONE,  # its fix includes most of the others
-        ),
-    )
-
-
 def find_outages(session: Session) -> Iterator[Outage]:
     """Yield the failed scenarios, then the single points of failure that no scenario covers."""
     evaluation = session.evaluation
     if not has_known_instances(evaluation.design):
         return
     required = {result.scenario.id for result in evaluation.scenarios.required}
-    failed = list_failed_scenarios(evaluation)
+    failed = list_failed_scenarios(evaluation.scenarios)
     failures = [simulate_scenario(evaluation, result.scenario.id) for result in failed]
     for failure in (*failures, *_iter_other_single_points(evaluation, failed)):
         scenario = failure.scenario.scenario.id if failure.scenario else None
@@ -69,17 +48,8 @@ def find_outages(session: Session) -> Iterator[Outage]:
             failure,
             _find_mitigation(session, failure),
             is_required=scenario in required,
-            is_accepted=scenario not in required and accepts_outage(evaluation, scenario),
+            is_accepted=accepts_outage(evaluation.scenarios, scenario),
         )
-
-
-def accepts_outage(evaluation: Evaluation, scenario: ScenarioId | None) -> bool:
-    """Return whether the user has said that this failure may stop the cluster."""
-    goals, assumed = evaluation.design.goals, evaluation.design.origin.assumed
-    if goals.environment != Environment.PRODUCTION and not is_assumed(assumed, "goals.environment"):
-        return True
-    is_answered = not is_assumed(assumed, "goals.survive_zone_loss")
-    return scenario is ScenarioId.ZONE and is_answered and not goals.survive_zone_loss
 
 
 def _iter_other_single_points(

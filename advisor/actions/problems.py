@@ -1,24 +1,25 @@
-"""Merge outages, findings and savings into one list with one row for each cause, worst first.
+"""Add fixes and savings to the ranked problems, and merge those that one change removes.
 
-The fixes come from ``whatif``, ``propose_fix`` and ``savings``. This module only groups and orders.
+The order comes from ``problem_order``, and the fixes from ``whatif``, ``propose_fix`` and
+``savings``. A merged row keeps the place and the name of its first problem.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from enum import IntEnum
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from advisor.actions.finding_fix import (
     NEEDS_MANUAL_DECISION,
     NEEDS_UPGRADE_PLAN,
     changes_minor_version,
 )
+from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
 from advisor.actions.repair import FixProposer, Repair
 from advisor.changes import Loss
 from advisor.errors import AdvisorError
-from advisor.rules import Finding, Findings, Severity
+from advisor.rules import Finding, Findings
 from advisor.rules.architecture import ENVIRONMENT_PATH
 from advisor.savings import Saving, SavingsList
 from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
@@ -27,27 +28,9 @@ if TYPE_CHECKING:
     from advisor.actions.outages import Outage
     from advisor.evaluate import Evaluation
     from advisor.model.design import Design
+    from advisor.scenarios import ScenarioResult
 
-
-class ProblemKind(IntEnum):
-    """What a problem does to the cluster, worst first."""
-
-    BLOCKER = 0
-    """The cluster cannot be created or started, or a tool rejects it."""
-    OUTAGE = 1
-    ERROR = 2
-    WARNING = 3
-    ADVICE = 4
-    ACCEPTED_OUTAGE = 5
-    SAVING = 6
-    WAIVED = 7
-
-
-_KINDS: Final = {
-    Severity.ERROR: ProblemKind.ERROR,
-    Severity.WARNING: ProblemKind.WARNING,
-    Severity.ADVICE: ProblemKind.ADVICE,
-}
+__all__ = ["Problem", "ProblemFix", "ProblemKind", "iter_problem_lists"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +46,7 @@ class ProblemFix:
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """One cause, with everything that reports it. The first outage or finding names it."""
+    """One cause, with everything that reports it."""
 
     id: str
     kind: ProblemKind
@@ -73,6 +56,8 @@ class Problem:
     fix: ProblemFix | None = None
     no_fix_reason: str = ""
     """Why ``fix`` is None. It is empty while the fix has not been looked for."""
+    failure: ScenarioResult | None = None
+    """The scenario that names the problem, if it is ranked as an outage."""
 
     @property
     def is_pending(self) -> bool:
@@ -97,7 +82,8 @@ def iter_problem_lists(
     """
     from advisor.actions.outages import find_outages  # it imports networkx
 
-    problems = _merge_outages(session, find_outages(session), findings)
+    ranked = rank_problems(session.evaluation, findings)
+    problems = _merge_causes(session, _build_problems(session, ranked, list(find_outages(session))))
     yield _sort(problems)
     problems = _merge_same_fixes(_add_fix(p, session, propose_fix) for p in problems)
     yield _sort(problems)
@@ -106,43 +92,65 @@ def iter_problem_lists(
     yield _sort(problems)
 
 
-def classify_finding(finding: Finding) -> ProblemKind:
-    """Return the place of an active finding in the list."""
-    stops_cluster = finding.blocks_startup or bool(finding.refused_by)
-    if stops_cluster and finding.severity is Severity.ERROR:
-        return ProblemKind.BLOCKER
-    return _KINDS[finding.severity]
-
-
 def _sort(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     return tuple(sorted(problems, key=lambda problem: problem.kind))
 
 
-def _merge_outages(
-    session: Session, outages: Iterable[Outage], findings: Findings
-) -> list[Problem]:
+def _build_problems(
+    session: Session, ranked: Iterable[RankedProblem], outages: Sequence[Outage]
+) -> tuple[Problem, ...]:
     """Return a problem for each cause of outages, and one for each rule that reports none."""
-    causes = _merge_same_fixes(_build_outage_problem(session, outage) for outage in outages)
-    others: dict[str, Problem] = {}
-    for finding in (*findings.fired, *findings.waived):
-        is_waived = finding in findings.waived
-        kind = ProblemKind.WAIVED if is_waived else classify_finding(finding)
-        position = None if kind is ProblemKind.BLOCKER else _find_cause(session, causes, finding)
-        if position is not None:
-            causes[position] = _add_finding(causes[position], finding, kind)
+    problems: dict[str, Problem] = {}
+    unranked = {_identify_outage(outage): outage for outage in outages}
+    for entry in ranked:
+        if entry.failures:
+            ids = [f"outage:{result.scenario.id}" for result in entry.failures]
+            own = tuple(unranked.pop(name) for name in ids if name in unranked)
+            problem = Problem(ids[0], entry.kind, own, entry.findings, failure=entry.failures[0])
+            problems[problem.id] = _add_mitigation(session, problem)
         else:
-            known = others.get(finding.rule, Problem(finding.rule, kind))
-            others[finding.rule] = _add_finding(known, finding, kind)
-    return [*(_apply_waivers(cause, findings) for cause in causes), *others.values()]
+            rule = entry.findings[0].rule
+            known = problems.get(rule, Problem(rule, entry.kind))
+            problems[rule] = replace(known, findings=known.findings + entry.findings)
+    # Only the simulation of pods or the dependency graph finds these, and `check` runs neither.
+    for name, outage in unranked.items():
+        kind = ProblemKind.ACCEPTED_OUTAGE if outage.is_accepted else ProblemKind.WARNING
+        for problem in problems.values():
+            if problem.failure and problem.failure.cause == outage.failure.impact.cause:
+                problems[problem.id] = replace(problem, outages=(*problem.outages, outage))
+                break
+        else:
+            problems[name] = _add_mitigation(session, Problem(name, kind, (outage,)))
+    return _sort(problems.values())
 
 
-def _build_outage_problem(session: Session, outage: Outage) -> Problem:
-    failure, mitigation = outage.failure, outage.mitigation
-    name = failure.scenario.scenario.id.value if failure.scenario else failure.lost[0].name
-    kind = ProblemKind.ACCEPTED_OUTAGE if outage.is_accepted else ProblemKind.OUTAGE
-    problem = Problem(f"outage:{name}", kind, outages=(outage,))
+def _identify_outage(outage: Outage) -> str:
+    failure = outage.failure
+    return f"outage:{failure.scenario.scenario.id if failure.scenario else failure.lost[0].name}"
+
+
+def _merge_causes(session: Session, problems: Iterable[Problem]) -> list[Problem]:
+    """Add each finding to an earlier outage whose fix also resolves it."""
+    merged: list[Problem] = []
+    for problem in _merge_same_fixes(problems):
+        is_open = problem.is_pending and not problem.outages and problem.kind < ProblemKind.WAIVED
+        position = _find_cause(session, merged, problem.findings[0]) if is_open else None
+        if position is None:
+            merged.append(problem)
+        else:
+            cause = merged[position]
+            merged[position] = replace(cause, findings=cause.findings + problem.findings)
+    return merged
+
+
+def _add_mitigation(session: Session, problem: Problem) -> Problem:
+    """Use the first mitigation of the outages. Without one, the fix of a finding is looked for."""
+    outages = tuple(sorted(problem.outages, key=lambda outage: outage.mitigation is None))
+    problem = replace(problem, outages=outages)
+    mitigation = outages[0].mitigation if outages else None
     if mitigation is None:
-        return replace(problem, no_fix_reason="no change to the design helps")
+        reason = "" if problem.findings else "no change to the design helps"
+        return replace(problem, no_fix_reason=reason)
     if not mitigation.changes:
         return replace(problem, no_fix_reason="the change belongs in your manifests")
     values = dict(mitigation.changes)
@@ -177,18 +185,6 @@ def _resolves(session: Session, fix: ProblemFix, finding: Finding) -> bool:
 def _assume_production(design: Design) -> Design:
     """The rule behind a risk "if this is production" fires, and can be fixed, only there."""
     return apply_changes(design, {ENVIRONMENT_PATH: "production"})
-
-
-def _add_finding(problem: Problem, finding: Finding, kind: ProblemKind) -> Problem:
-    return replace(problem, kind=min(problem.kind, kind), findings=(*problem.findings, finding))
-
-
-def _apply_waivers(cause: Problem, findings: Findings) -> Problem:
-    """A waiver of every finding about a cause accepts its outage, unless it misses a goal."""
-    is_waived = cause.findings and all(finding in findings.waived for finding in cause.findings)
-    if is_waived and not any(outage.is_required for outage in cause.outages):
-        return replace(cause, kind=ProblemKind.WAIVED)
-    return cause
 
 
 def _add_fix(problem: Problem, session: Session, propose_fix: FixProposer | None) -> Problem:

@@ -20,6 +20,7 @@ from advisor.cli.output import (
     json_line,
 )
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details
 
 
 @click.command("availability", hidden=True)
@@ -60,17 +61,17 @@ def print_downtime(
 def _render(cluster: api.Cluster, *, verbose: bool) -> dict[str, str]:
     from advisor.report.failures.availability import (
         availability_data,
-        availability_text,
+        format_downtime_details,
         summarize_availability,
     )
 
     evaluation = cluster.context.without_rules().evaluate(cluster.design)
     screen, deployment = detect_screen(), cluster.input.deployment
+    summary = summarize_availability(
+        evaluation, screen, deployment.environment if deployment else ""
+    )
+    details = format_downtime_details(evaluation, screen) if verbose else ()
     return {
-        "text": availability_text(evaluation, cluster.reference, screen)
-        if verbose
-        else summarize_availability(
-            evaluation, screen, deployment.environment if deployment else ""
-        ),
+        "text": append_details(summary, details, screen),
         "json": json_line(availability_data(evaluation, cluster.reference) | input_data(cluster)),
     }

@@ -12,10 +12,12 @@ from advisor.actions.reconcile_bill import reconcile_bill, save_measured_usage
 from advisor.cli.common import input_data
 from advisor.cli.output import detect_screen, print_report, print_status, write_json
 from advisor.report.cost.reconciliation import (
+    format_small_charges,
     format_usage_command,
     render_reconciliation,
     serialize_reconciliation,
 )
+from advisor.report.layout.details import append_details
 from advisor.store.designs import DesignStore
 
 
@@ -49,8 +51,9 @@ def print_bill(
     else:
         screen = detect_screen()
         command = () if saved else format_usage_command(result, screen)
-        text = render_reconciliation(result, screen, verbose=verbose)
-        print_report(text + "".join(f"{line}\n" for line in command))
+        text = render_reconciliation(result, screen) + "".join(f"{line}\n" for line in command)
+        details = format_small_charges(result.reconciliation, screen) if verbose else ()
+        print_report(append_details(text, details, screen))
     if saved:
         values = ", ".join(f"{name}={value}" for name, value in result.measured_usage.items())
         restore = f"k8s-advisor designs restore {shlex.quote(cluster.reference)}"

@@ -13,7 +13,7 @@ from advisor import api
 from advisor.cli.common import (
     CommonOptions,
     cluster_options,
-    describe_loading,
+    format_cluster_sources,
     input_data,
     report_input,
     report_loading,
@@ -36,8 +36,9 @@ from advisor.cli.output import (
     write_json,
 )
 from advisor.cli.output_formats import choose_format
-from advisor.cli.scheduling import describe_scheduling, scheduling_data
+from advisor.cli.scheduling import scheduling_data
 from advisor.errors import AdvisorError, ExitCode
+from advisor.report.layout.details import append_details
 from advisor.report.layout.text import format_count
 
 if TYPE_CHECKING:
@@ -78,8 +79,7 @@ class _CheckedInput(NamedTuple):
     "-v",
     "--verbose",
     is_flag=True,
-    help="Show every finding and gap in full, with reasons, sources and the rules that were not "
-    "evaluated.",
+    help="Add the reasons, the sources and the rules that were not evaluated.",
 )
 @click.option("--baseline", metavar="FILE", help="Ignore the findings listed in FILE.")
 @click.option(
@@ -170,9 +170,11 @@ def _check_cached(
 ) -> int:
     from advisor.cli.cached_results import CachedCommand
 
-    summarize = None if variant == "json" else partial(_summarize, common=common)
-    render = partial(_render, common=common)
-    command = CachedCommand("check", render, common, use_cache=use_cache, summarize=summarize)
+    summarize = None if variant == "json" else partial(_summarize, variant=variant, common=common)
+    render = partial(_render, variant=variant, common=common)
+    command = CachedCommand(
+        f"check {variant}", render, common, use_cache=use_cache, summarize=summarize
+    )
     results = command.print_results(designs, variant)
     if command.has_unreadable_input:
         return ExitCode.USAGE
@@ -180,11 +182,11 @@ def _check_cached(
     return ExitCode.FINDINGS if fails else ExitCode.OK
 
 
-def _render(cluster: api.Cluster, common: CommonOptions) -> dict[str, str]:
-    """Render every variant, so that one cache entry serves any --format, -v and --fail-on."""
+def _render(cluster: api.Cluster, variant: str, common: CommonOptions) -> dict[str, str]:
+    """Render one variant, as a cache entry that serves any --fail-on."""
     result = api.check(cluster)
     return {
-        **{variant: _render_result(result, variant, common) for variant in _PER_CLUSTER_VARIANTS},
+        variant: _render_result(result, variant, common),
         "fails_at": " ".join(filter(result.fails, SEVERITIES)),
         "fail_on": cluster.context.settings.fail_on,
     }
@@ -194,47 +196,62 @@ def _summarize(
     whole: ResolvedInput,
     clusters: Sequence[api.Cluster],
     failures: Sequence[UnreadableCluster],
+    variant: str,
     common: CommonOptions,
 ) -> dict[str, str]:
     """Like ``_render``, for all clusters of an input."""
     checked = _CheckedInput(whole, [api.check(cluster) for cluster in clusters], failures)
     failing = (level for level in SEVERITIES if any(r.fails(level) for r in checked.results))
     return {
-        **{variant: _render_several(checked, variant, common) for variant in ("text", "verbose")},
+        variant: _render_several(checked, variant, common),
         "fails_at": " ".join(failing),
         "fail_on": clusters[0].context.settings.fail_on,
     }
 
 
-def _render_several(checked: _CheckedInput, variant: str, common: CommonOptions) -> str:
-    from advisor.report.layout.screen import join_blocks
-    from advisor.report.summary.many_clusters import format_check_overview, summarize_checks
+def _render_several(
+    checked: _CheckedInput, variant: str, common: CommonOptions, note: str = ""
+) -> str:
+    from advisor.report.check.details import format_coverage_details, format_finding_details
+    from advisor.report.summary.many_clusters import summarize_checks
+    from advisor.report.summary.overview import format_unread_details
 
+    screen, options = detect_screen(), [*common.list_value_options(), *common.list_rule_options()]
+    text, listed = summarize_checks(*checked, screen, options)
     if variant == "text":
-        options = [*common.list_value_options(), *common.list_rule_options()]
-        return summarize_checks(*checked, detect_screen(), options)
-    details = []
+        return text + note
+    details = list(format_finding_details(listed, screen))
+    details.append(
+        format_unread_details(checked.whole, [r.cluster for r in checked.results], screen)
+    )
     for result in checked.results:
-        sources = filter(
-            None, (result.cluster.input.describe_files(), *describe_loading(result.cluster))
-        )
-        lines = [line for text in sources for line in detect_screen().wrap(text)]
-        details.append(join_blocks([_render_result(result, variant, common).rstrip("\n")], lines))
-    return "\n".join((join_blocks(*format_check_overview(*checked, detect_screen())), *details))
+        details.append(format_cluster_sources(result.cluster))
+        details += format_coverage_details(result.cluster, screen)
+    return append_details(text + note, details, screen)
 
 
-def _render_result(result: api.CheckResult, variant: str, common: CommonOptions) -> str:
-    if variant == "text":
-        from advisor.report.summary.check import summarize_check
-
-        return summarize_check(result, detect_screen(), common.list_rule_options())
-    from advisor.report.check.result import check_data, check_text
-
+def _render_result(
+    result: api.CheckResult, variant: str, common: CommonOptions, note: str = ""
+) -> str:
+    cluster, screen = result.cluster, detect_screen()
     if variant == "json":
-        return json_line(
-            check_data(result) | scheduling_data(result.cluster) | input_data(result.cluster)
-        )
-    return check_text(result, detect_screen()) + describe_scheduling(result.cluster)
+        from advisor.report.check.result import check_data
+
+        return json_line(check_data(result) | scheduling_data(cluster) | input_data(cluster))
+    from advisor.report.summary.check import summarize_check
+
+    text, listed = summarize_check(result, screen, common.list_rule_options())
+    if variant == "text":
+        return text + note
+    from advisor.report.check.details import format_coverage_details, format_finding_details
+    from advisor.report.wording.gaps import format_minor_gaps
+
+    details = (
+        *format_finding_details(listed, screen),
+        format_minor_gaps(cluster.design, screen),
+        *format_coverage_details(cluster, screen),
+    )
+    return append_details(text + note, details, screen)
 
 
 def _check_each(
@@ -312,14 +329,17 @@ def _print_with_baseline(
         return
     texts = []
     for checked in inputs:
-        if checked.results[1:] or checked.failures:
-            texts.append(_render_several(checked, variant, common))
-        else:
-            texts.append(_render_result(checked.results[0], variant, common))
+        note = ""
         if count := sum(len(result.baselined) for result in checked.results):
             ignored = format_count(count, "known finding")
-            note = f"Ignored {ignored} listed in {format_path(Path(baseline))}."
-            texts.append("".join(f"{line}\n" for line in detect_screen().wrap(note)))
+            lines = detect_screen().wrap(
+                f"Ignored {ignored} listed in {format_path(Path(baseline))}."
+            )
+            note = "\n".join(["", *lines, ""])
+        if checked.results[1:] or checked.failures:
+            texts.append(_render_several(checked, variant, common, note))
+        else:
+            texts.append(_render_result(checked.results[0], variant, common, note))
     print_report("\n".join(texts))
 
 

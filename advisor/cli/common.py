@@ -298,17 +298,36 @@ def report_outdated_values(cluster: api.Cluster) -> None:
             print_status(notice)
 
 
-def report_gaps(*clusters: api.Cluster, verbose: bool = True) -> None:
+def format_cluster_sources(cluster: api.Cluster) -> list[str]:
+    """Format the heading of the details of one of several clusters, and what it was read from."""
+    from advisor.report.summary.cluster_heading import title_cluster
+
+    screen, sources = detect_screen(), (cluster.input.describe_files(), *describe_loading(cluster))
+    return screen.format_heading(title_cluster(cluster)) + screen.wrap_each(filter(None, sources))
+
+
+def report_gaps(*clusters: api.Cluster, in_full: bool = True) -> None:
     """Print the gaps to stderr, for a command whose output is a file or a diff.
 
-    Unless ``verbose``, the minor ones share one line.
+    Unless ``in_full``, the minor ones share one line.
     """
     from advisor.report.wording.gaps import describe_gaps, summarize_gaps
 
     gaps, screen = [gap for cluster in clusters for gap in cluster.gaps], detect_screen(stderr=True)
-    major, minor = (describe_gaps(gaps), "") if verbose else summarize_gaps(gaps, screen.width)
+    major, minor = (describe_gaps(gaps), "") if in_full else summarize_gaps(gaps, screen.width)
     for line in screen.wrap_each(f"Warning: {text}" for text in (*major, minor) if text):
         print_status(line)
+
+
+def report_details(cluster: api.Cluster, *details: Sequence[str]) -> None:
+    """Print to stderr what ``-v`` adds after a file or a diff: ``details`` and the minor gaps."""
+    from advisor.report.layout.details import format_details
+    from advisor.report.wording.gaps import describe_minor_gaps
+
+    screen = detect_screen(stderr=True)
+    gaps = screen.wrap_each(describe_minor_gaps(cluster.gaps))
+    if text := format_details((*details, gaps), screen):
+        print_status(text.removesuffix("\n"))
 
 
 def input_data(*clusters: api.Cluster) -> dict[str, Any]:

@@ -23,6 +23,7 @@ from advisor.cli.output import (
 )
 from advisor.cli.output_formats import choose_format
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details
 
 _FORMATS = ("text", "json", "markdown", "html")
 
@@ -119,18 +120,19 @@ def print_line_item_changes(pair: Sequence[str], output_format: str, common: Com
 
 
 def _print_comparison(result: api.ComparisonResult, output_format: str, *, verbose: bool) -> None:
-    from advisor.report.comparison import comparison_data, comparison_text
+    from advisor.report.comparison import comparison_data, format_comparison_details
     from advisor.report.summary.comparison import render_comparison_markdown, summarize_comparison
 
-    details = (result.comparison, result.names, result.resized)
     if output_format == "json":
-        write_json(comparison_data(*details) | input_data(*result.clusters))
+        data = comparison_data(result.comparison, result.names, result.resized)
+        write_json(data | input_data(*result.clusters))
     elif output_format == "markdown":
         click.echo(render_comparison_markdown(result), nl=False)
-    elif verbose:
-        print_report(comparison_text(*details, detect_screen()))
     else:
-        print_report(summarize_comparison(result, detect_screen()))
+        screen = detect_screen()
+        summary = summarize_comparison(result, screen)
+        details = format_comparison_details(result.comparison, result.names, summary, screen)
+        print_report(append_details(summary, details if verbose else (), screen))
 
 
 def _compare_with_base(
@@ -144,6 +146,7 @@ def _compare_with_base(
 ) -> int:
     from advisor.actions.compare.revision import compare_with_revision
     from advisor.report.summary.revision import (
+        iter_change_details,
         render_change_comment,
         serialize_change,
         summarize_changes,
@@ -164,7 +167,10 @@ def _compare_with_base(
     elif output_format == "markdown":
         click.echo(render_change_comment(changes), nl=False)
     else:
-        print_report(summarize_changes(changes, detect_screen(), verbose=verbose))
+        screen = detect_screen()
+        summary = summarize_changes(changes, screen)
+        details = iter_change_details(changes, screen) if verbose else ()
+        print_report(append_details(summary, details, screen))
     if any(change.error and not change.base_error for change in changes):
         return ExitCode.USAGE
     fails = any(each.fails(fail_on or context.settings.fail_on) for each in changes)

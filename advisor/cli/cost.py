@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 import click
 
 from advisor import api
-from advisor.cli.common import CommonOptions, cluster_options, describe_loading, input_data
+from advisor.cli.common import (
+    CommonOptions,
+    cluster_options,
+    format_cluster_sources,
+    input_data,
+)
 from advisor.cli.options import (
     DESIGN,
     cache_option,
@@ -24,6 +29,7 @@ from advisor.cli.output import (
 )
 from advisor.cli.scheduling import describe_scheduling, has_pending_pods, scheduling_data
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details, omit_repeats
 
 if TYPE_CHECKING:
     from advisor.actions.loading.load import UnreadableCluster
@@ -165,8 +171,8 @@ def cost(
         cluster = common.load(designs[0], for_writing=save)
         print_bill(estimate(cluster), bills, output_format, save=save, verbose=verbose)
         return ExitCode.OK
-    wants_summary = output_format == "text" and not (verbose or by or sources)
-    has_table = output_format == "text" and not about and (verbose or wants_summary)
+    wants_summary = output_format == "text" and not (by or sources)
+    has_table = wants_summary and not about
 
     unschedulable: list[bool] = []
 
@@ -179,7 +185,7 @@ def cost(
         if about is not None:
             return _render_analysis(result, about, output_format)
         if wants_summary:
-            return _render_summary(result, per)
+            return _render_summary(result, per, verbose=verbose)
         text = _render_estimate(result, output_format, by or "category", per, sources=sources)
         return text + describe_scheduling(priced) if output_format == "text" else text
 
@@ -193,11 +199,10 @@ def cost(
         priced = (replace(result.cluster, design=result.evaluation.design) for result in results)
         unschedulable.extend(map(has_pending_pods, priced))
         options = common.list_value_options()
-        table = summarize_costs(
-            whole, results, failures, Period(per), detect_screen(), options, verbose=verbose
-        )
-        details = (render_result(r) + _describe_sources(r.cluster) for r in results if verbose)
-        return {"text": "\n".join((table, *details))}
+        screen = detect_screen()
+        table = summarize_costs(whole, results, failures, Period(per), screen, options)
+        details = _iter_cluster_details(whole, results, per, table) if verbose else ()
+        return {"text": append_details(table, details, screen)}
 
     view = (output_format, verbose, by, per, sources, about)
     key = repr(("cost", *view, workload, fit, sorted(assumptions.items())))
@@ -255,17 +260,34 @@ def _parse_assumption(text: str) -> tuple[str, float]:
     return name.strip(), value
 
 
-def _describe_sources(cluster: api.Cluster) -> str:
-    """Name what one of several clusters was read from."""
-    texts = filter(None, (cluster.input.describe_files(), *describe_loading(cluster)))
-    return "".join(f"{line}\n" for text in texts for line in detect_screen().wrap(text))
-
-
-def _render_summary(result: api.CostResult, per: str) -> str:
+def _iter_cluster_details(
+    whole: ResolvedInput, results: Sequence[api.CostResult], per: str, summary: str
+) -> Iterator[list[str]]:
     from advisor.cost.views import Period
-    from advisor.report.summary.cost import summarize_cost
+    from advisor.report.summary.cost import format_line_items, list_total_notes
+    from advisor.report.summary.overview import format_unread_details
 
-    return summarize_cost(result, Period(per), detect_screen())
+    screen = detect_screen()
+    yield format_unread_details(whole, [result.cluster for result in results], screen)
+    for result in results:
+        yield format_cluster_sources(result.cluster)
+        yield screen.wrap_each(omit_repeats(list_total_notes(result), summary))
+        yield format_line_items(result, Period(per), screen)
+        priced = replace(result.cluster, design=result.evaluation.design)
+        yield describe_scheduling(priced).strip().splitlines()
+
+
+def _render_summary(result: api.CostResult, per: str, *, verbose: bool) -> str:
+    from advisor.cost.views import Period
+    from advisor.report.summary.cost import format_line_items, summarize_cost
+    from advisor.report.wording.gaps import format_minor_gaps
+
+    screen = detect_screen()
+    summary = summarize_cost(result, Period(per), screen)
+    if not verbose:
+        return summary
+    gaps = format_minor_gaps(result.evaluation.design, screen)
+    return append_details(summary, (gaps, format_line_items(result, Period(per), screen)), screen)
 
 
 def _render_estimate(
@@ -306,7 +328,7 @@ def _render_estimate(
             return bill_markdown(evaluation, reference, result.usage)
     notes = (
         describe_assumed_usage(result.usage),
-        *list_outlook_notes(result.bill, result.forecast()),
+        *list_outlook_notes(evaluation, result.forecast()),
     )
     remarks = list(filter(None, notes))
     if result.resized is not None:

@@ -28,6 +28,7 @@ from advisor.cli.scheduling import describe_scheduling, has_pending_pods, schedu
 from advisor.errors import ExitCode, NotFoundError
 from advisor.model.text import printable
 from advisor.model.vocabulary import NodeAutoscaler
+from advisor.report.layout.details import append_details
 
 if TYPE_CHECKING:
     from advisor.actions.explore import ExplorationResult
@@ -112,15 +113,15 @@ def explore(
     from advisor.actions.explore import explore_savings
     from advisor.model.design import is_imported
     from advisor.report.search.progress import make_progress_reporter
-    from advisor.report.search.results import explore_result_data, explore_result_text
+    from advisor.report.search.results import explore_result_data, format_exploration_details
     from advisor.report.summary.search import summarize_exploration
 
     cluster = common.load(design, for_sizing=True, for_writing=take is not None and output is None)
-    needs_designs = verbose or output_format == "json" or take or free or regions
+    needs_designs = output_format == "json" or take or free or regions
     try:
-        if is_imported(cluster.design) and not needs_designs:
-            result = explore_savings(cluster, hold=hold)
-        else:
+        is_brief = is_imported(cluster.design) and not needs_designs
+        result = brief = explore_savings(cluster, hold=hold) if is_brief else None
+        if result is None or (verbose and result.complete):
             result = search(
                 cluster,
                 free=free,
@@ -137,12 +138,12 @@ def explore(
         write_json(explore_result_data(current, result, design) | verdict | input_data(cluster))
     else:
         screen = detect_screen()
-        text = (
-            explore_result_text(current, result, design, screen)
-            if verbose
-            else summarize_exploration(cluster, result, screen, is_filtered=bool(free or hold))
+        summary = summarize_exploration(
+            cluster, brief or result, screen, is_filtered=bool(free or hold)
         )
-        print_report(text + (_describe_shortfall(cluster) if cluster.manifests else ""))
+        summary += _describe_shortfall(cluster) if cluster.manifests else ""
+        details = format_exploration_details(current, result, summary, screen) if verbose else ()
+        print_report(append_details(summary, details, screen))
     if take is not None and not result.complete:
         print_status(
             "Nothing was saved, because design numbers can change when the search completes."

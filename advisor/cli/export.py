@@ -9,7 +9,13 @@ from typing import TYPE_CHECKING
 import click
 
 from advisor import api
-from advisor.cli.common import CommonOptions, cluster_options, describe_undo, report_gaps
+from advisor.cli.common import (
+    CommonOptions,
+    cluster_options,
+    describe_undo,
+    report_details,
+    report_gaps,
+)
 from advisor.cli.options import (
     DESIGN,
     TARGET,
@@ -69,7 +75,7 @@ def export(
 
     check_target(target)
     cluster = common.load(design)
-    report_gaps(cluster, verbose=verbose)
+    report_gaps(cluster, in_full=False)
     return print_export(
         cluster, target, output, tool_version, force=force, overwrite=overwrite, verbose=verbose
     )
@@ -87,7 +93,7 @@ def print_export(
 ) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
     from advisor.actions.export.design import is_directory_output
-    from advisor.report.export import ExportView, describe_unwritten_files
+    from advisor.report.export import ExportView, describe_unwritten_files, format_approximations
 
     write_back = _plan_write_back(cluster, target, output, tool_version, overwrite=overwrite)
     if write_back is not None and write_back.source.text is None:
@@ -97,7 +103,7 @@ def print_export(
         result = replace(result, warning="", risks=())
     if not _report_problems(result, force=force):
         return ExitCode.FINDINGS
-    view = ExportView(detect_screen(stderr=True), verbose, cluster.imported is None)
+    view = ExportView(detect_screen(stderr=True), cluster.imported is None)
     if write_back is not None:
         for line in view.screen.wrap(describe_unwritten_files(result.export.files)):
             print_status(line)
@@ -106,6 +112,8 @@ def print_export(
         _write_folder(cluster, result, Path(output), view, overwrite=overwrite)
     else:
         _write_main_file(result, output, view)
+    if verbose:
+        report_details(cluster, format_approximations(result.export, view))
     return ExitCode.OK
 
 

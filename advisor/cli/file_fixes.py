@@ -10,7 +10,13 @@ from typing import Any, Final, NamedTuple
 import click
 
 from advisor import api
-from advisor.cli.common import describe_undo, input_data, report_gaps, report_outdated_values
+from advisor.cli.common import (
+    describe_undo,
+    input_data,
+    report_details,
+    report_gaps,
+    report_outdated_values,
+)
 from advisor.cli.output import detect_screen, print_report, print_status, write_json
 
 SUCCESSORS: Final = ("kops", "eksctl", "terraform")
@@ -61,7 +67,7 @@ def run_file_fixes(
 
     savings, target, selects_findings, in_place, output, output_format, *_ = options
     if output_format == "text":
-        report_gaps(cluster, verbose=options.verbose)
+        report_gaps(cluster, in_full=False)
         report_outdated_values(cluster)
     if needs_migration(cluster):
         if in_place or selects_findings or savings:
@@ -90,6 +96,10 @@ def run_file_fixes(
         _save_advice(result, output)
     elif result.edits and cluster.imported is not None and cluster.input.path is not None:
         print_status("Nothing was written. To apply the diff, add --in-place.")
+    if options.verbose and output_format == "text":
+        from advisor.report.wording.repairs import format_changed_settings
+
+        report_details(cluster, format_changed_settings(result.repairs, detect_screen(stderr=True)))
     return result
 
 
@@ -103,9 +113,7 @@ def _print_advice(result: api.AdviceResult, options: FileFixOptions) -> None:
     from advisor.report.changes.advice import format_edit_reasons
 
     screen = detect_screen(stderr=True)
-    reasons = format_edit_reasons(
-        result, screen, verbose=options.verbose, rule_ids=options.rule_ids
-    )
+    reasons = format_edit_reasons(result, screen, rule_ids=options.rule_ids)
     _print_edits(result, reasons, {}, options)
 
 

@@ -11,6 +11,7 @@ from advisor.cli.common import (
     cluster_options,
     describe_undo,
     input_data,
+    report_details,
     report_gaps,
 )
 from advisor.cli.file_fixes import FileFixOptions, run_file_fixes, saving_option, successor_option
@@ -129,13 +130,15 @@ def fix(
     if output_format == "json":
         write_json(repairs_data(result.repairs, design) | input_data(cluster))
     else:
-        report_gaps(cluster, verbose=verbose)
-        _print_fixes(result, verbose=verbose, to_stderr=destination == STDOUT)
+        report_gaps(cluster, in_full=False)
+        _print_fixes(result, to_stderr=destination == STDOUT)
         _print_environment_hint(result, rules)
     if destination == STDOUT:
         click.echo(result.design_text(STDOUT), nl=False)
     elif destination is not None:
         _save(result, destination)
+    if verbose and output_format == "text":
+        report_details(cluster)
     return ExitCode.FINDINGS if result.fails() else ExitCode.OK
 
 
@@ -150,7 +153,7 @@ def _fix_files(
     return ExitCode.OK if result is None or result.complete else ExitCode.FINDINGS
 
 
-def _print_fixes(result: FixResult, *, verbose: bool, to_stderr: bool) -> None:
+def _print_fixes(result: FixResult, *, to_stderr: bool) -> None:
     """Print the verdict to stderr, and then the fixes."""
     from advisor.report.layout.screen import Style, join_blocks
     from advisor.report.wording import findings, repairs, scenarios
@@ -166,7 +169,7 @@ def _print_fixes(result: FixResult, *, verbose: bool, to_stderr: bool) -> None:
         lines += screen.wrap(f"Cost: {total}; {maximum} with all node groups at maximum size.")
         for required in result.evaluation.scenarios.required:
             lines += screen.wrap(f"Required scenario {scenarios.describe_requirement(required)}.")
-    view = repairs.RepairView(detect_screen(stderr=to_stderr), verbose)
+    view = repairs.RepairView(detect_screen(stderr=to_stderr))
     blocks = list(repairs.format_repairs(result.repairs, view))
     print_status("\n".join(lines) + "\n" * bool(blocks))
     if blocks:

@@ -22,6 +22,7 @@ from advisor.cli.output import (
     write_json,
 )
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details
 
 _SOURCES = ("terraform", "kops", "eksctl", "cloudformation", "capa", "kubeadm", "kube-aws")
 """The built-in readers, repeated so that ``--help`` need not look for plug-ins."""
@@ -143,22 +144,20 @@ def _print_report(
     cluster: api.Cluster, output_format: str, *, verbose: bool, to_stderr: bool
 ) -> None:
     from advisor.actions.import_ import add_rule_errors
-    from advisor.report.import_report import import_report_data, import_report_text
-    from advisor.report.layout.screen import Style, join_blocks
+    from advisor.report.import_report import format_import_details, import_report_data
     from advisor.report.summary.imports import summarize_import
-    from advisor.report.wording.gaps import describe_design_gaps
+    from advisor.report.wording.gaps import format_minor_gaps
 
     imported = add_rule_errors(cluster)
     if output_format == "json":
         write_json(import_report_data(imported) | input_data(cluster))
         return
     screen, name = detect_screen(stderr=to_stderr), cluster.input.name
-    if not verbose:
-        print_report(summarize_import(imported, name, screen, cluster.design), stderr=to_stderr)
-        return
-    details = import_report_text(imported, name, verbose=True, screen=screen).splitlines()
-    gaps = (screen.wrap(text, Style.WARNING) for text in describe_design_gaps(cluster.design))
-    print_report(join_blocks(details, *gaps), stderr=to_stderr)
+    text = summarize_import(imported, name, screen, cluster.design)
+    if verbose:
+        gaps = format_minor_gaps(cluster.design, screen)
+        text = append_details(text, (*format_import_details(imported, screen), gaps), screen)
+    print_report(text, stderr=to_stderr)
 
 
 def _save(cluster: api.Cluster, destination: str, *, overwrite: bool) -> None:

@@ -124,7 +124,7 @@ format_option = click.option(
 )
 
 verbose_option = click.option(
-    "-v", "--verbose", is_flag=True, help="Show full details instead of the summary."
+    "-v", "--verbose", is_flag=True, help="Add details below the summary."
 )
 
 color_option = click.option(

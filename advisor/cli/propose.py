@@ -26,6 +26,7 @@ from advisor.cli.output import (
 from advisor.cli.quantities import MEMORY_GIB, POD_SIZE, VCPUS
 from advisor.cli.vpc_options import VpcOptions, vpc_options
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details
 
 _TOOLS = ("kops", "eksctl", "cloudformation", "terraform", "capa", "kubeadm")
 
@@ -234,7 +235,7 @@ def propose(
         )
     from advisor.actions.propose import save_proposals
     from advisor.report.search.progress import make_progress_reporter
-    from advisor.report.search.proposals import proposals_data, proposals_text
+    from advisor.report.search.proposals import format_proposal_details, proposals_data
     from advisor.report.search.workload import describe_workload, workload_data
     from advisor.report.summary.proposals import summarize_proposals
     from advisor.store.designs import DesignStore
@@ -278,11 +279,13 @@ def propose(
         data = proposals_data(*outcome, context.today, workload_data(result.workload))
         data["notes"] += selection.list_notes() if selection else []
         write_json(data)
-    elif not verbose:
-        print_report(summarize_proposals(result, detect_screen(), saved=save is not None))
     else:
-        remarks = describe_workload(result.workload)
-        print_report(proposals_text(*outcome, remarks, detect_screen(), saved=save is not None))
+        screen, remarks = detect_screen(), describe_workload(result.workload)
+        summary = summarize_proposals(result, screen, saved=save is not None)
+        details = format_proposal_details(
+            result.requirements, result.proposals, remarks, summary, screen
+        )
+        print_report(append_details(summary, details if verbose else (), screen))
     if save is not None:
         # All are saved before the first is named, because a closed pipe ends the command.
         for saved in list(save_proposals(result, save, DesignStore())):

@@ -38,8 +38,8 @@ def report(
 ) -> None:
     """Write a decision record for DESIGN.
 
-    The record opens with a summary, the architecture diagram and the findings, followed by cost,
-    availability and decisions. An appendix holds the alternatives, line items and manual steps.
+    The record opens with the worst problems, followed by the architecture diagram, all findings,
+    cost, availability and decisions. An appendix holds alternatives, line items and manual steps.
 
     The HTML page is self-contained: it has no scripts and loads no external resources.
     To include a comparison with another design, run `compare OTHER DESIGN -o review.html`.

@@ -13,6 +13,7 @@ from advisor.cli.common import (
     CommonOptions,
     cluster_options,
     input_data,
+    report_details,
     report_gaps,
     report_input,
     report_outdated_values,
@@ -156,15 +157,19 @@ def upgrade(
         aws_profile=profile,
     )
     if step is not None or output is not None or saved_name is not None:
-        report_gaps(cluster, verbose=verbose)
+        report_gaps(cluster, in_full=False)
     report_outdated_values(cluster)
     if saved_name is not None:
-        return _save_replacement(cluster, result, saved_name, overwrite=overwrite)
-    if step is not None:
-        return _print_step(cluster, result, step, in_place=in_place)
-    if output is not None:
-        return _write_steps(result, Path(output), overwrite=overwrite)
-    return _print_plan(cluster, result, output_format, verbose=verbose)
+        code = _save_replacement(cluster, result, saved_name, overwrite=overwrite)
+    elif step is not None:
+        code = _print_step(cluster, result, step, in_place=in_place)
+    elif output is not None:
+        code = _write_steps(result, Path(output), overwrite=overwrite)
+    else:
+        return _print_plan(cluster, result, output_format, verbose=verbose)
+    if verbose:
+        report_details(cluster)
+    return code
 
 
 def _reject_option_conflicts(

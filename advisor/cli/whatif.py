@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 import click
@@ -22,6 +21,7 @@ from advisor.cli.output import (
 )
 from advisor.cli.scheduling import describe_scheduling, has_pending_pods
 from advisor.errors import ExitCode
+from advisor.report.layout.details import append_details
 
 if TYPE_CHECKING:
     from advisor.actions.whatif import FailureResult
@@ -139,7 +139,7 @@ def _render_failure(
     result: FailureResult, output_format: str, *, drill: bool = False, verbose: bool = False
 ) -> str:
     from advisor.report.failures.whatif import whatif_data
-    from advisor.report.summary.whatif import summarize_failure
+    from advisor.report.summary.whatif import iter_failure_details, summarize_failure
 
     cluster, evaluation = result.cluster, result.cluster.design_evaluation
     if drill:
@@ -149,33 +149,21 @@ def _render_failure(
     if output_format == "json":
         data = whatif_data(result.impact, result.find_mitigations(), evaluation, cluster.reference)
         return json_line(data | input_data(cluster))
-    if verbose:
-        return _render_details(cluster, [result])
-    return summarize_failure(result, detect_screen())
+    screen = detect_screen()
+    details = iter_failure_details(result, screen) if verbose else ()
+    return append_details(summarize_failure(result, screen), details, screen)
 
 
 def _render_scenarios(cluster: api.Cluster, output_format: str, *, verbose: bool) -> str:
     """Render the table of scenarios. JSON and -v have one full result per scenario."""
     from advisor.actions.whatif import list_scenario_fixes, simulate_scenario
-    from advisor.report.summary.whatif import summarize_scenarios
+    from advisor.report.summary.whatif import iter_scenario_details, summarize_scenarios
     from advisor.scenarios import ScenarioId
 
     results = (simulate_scenario(cluster, scenario) for scenario in ScenarioId)
     if output_format == "json":
         return "".join(_render_failure(result, output_format) for result in results)
-    summary = summarize_scenarios(cluster, list_scenario_fixes(cluster), detect_screen())
-    return f"{summary}\n{_render_details(cluster, results)}" if verbose else summary
-
-
-def _render_details(cluster: api.Cluster, results: Iterable[FailureResult]) -> str:
-    from advisor.report.failures.whatif import whatif_text
-    from advisor.report.layout.screen import join_blocks
-    from advisor.report.wording.findings import format_design_header
-
     screen = detect_screen()
-    header = format_design_header(cluster.design_evaluation, cluster.reference, screen=screen)
-    details = (
-        whatif_text(result.impact, result.find_mitigations(), cluster.design, screen)
-        for result in results
-    )
-    return "\n".join((join_blocks(header), *details))
+    summary = summarize_scenarios(cluster, list_scenario_fixes(cluster), screen)
+    details = iter_scenario_details(list(results), screen) if verbose else ()
+    return append_details(summary, details, screen)

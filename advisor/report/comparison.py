@@ -18,18 +18,17 @@ from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.recommend import choose_design
-from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP
-from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style, join_blocks
+from advisor.report.layout.details import omit_repeats
+from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import (
     format_count,
     label_with_colon,
 )
+from advisor.report.summary.comparison import list_whole_decisions
 from advisor.report.summary.comparison_table import (
     build_scenario_rows,
-    describe_steps,
-    describe_verdict,
 )
 from advisor.report.wording import downtime
 from advisor.report.wording.findings import SEVERITY_HEADINGS
@@ -56,43 +55,25 @@ _DOWNTIME_LABELS: Final = {
 """Display labels, in display order, for row labels that are also JSON keys."""
 
 
-def comparison_text(
-    comparison: Comparison,
-    names: Sequence[str] = (),
-    larger: Sequence[Evaluation | None] = (),
-    screen: Screen = DEFAULT_SCREEN,
-) -> str:
-    """Render the verdict, then every scenario, figure and decision in which the designs differ.
-
-    ``names`` label the designs (default: their names). ``larger`` holds a resized evaluation for
-    each undersized design.
-    """
-    labels = [printable(name) for name in names or _list_design_names(comparison)]
-    evaluations = comparison.evaluations
+def format_comparison_details(
+    comparison: Comparison, names: Sequence[str], summary: str, screen: Screen
+) -> Iterator[list[str]]:
+    """Yield the causes, figures and decisions that ``summary`` leaves out."""
+    labels, evaluations = [printable(name) for name in names], comparison.evaluations
     notes = describe_compared_totals(labels, evaluations)
     notes += (
         f"{name}: {failover}"
         for name, evaluation in zip(labels, evaluations, strict=True)
         if (failover := downtime.describe_failover(evaluation))
     )
-    notes += (
-        f"{name}: {describe_undersizing(now, fitted)}"
-        for name, now, fitted in zip(labels, evaluations, larger, strict=False)
-        if fitted is not None
-    )
-    tables = _list_numeric_tables(comparison).items()
-    return join_blocks(
-        screen.wrap(f"{', '.join(labels)}; evaluated as of {evaluations[0].today}", Style.DIM),
-        screen.wrap(describe_verdict(choose_design(evaluations, labels), labels), Style.BOLD),
-        *map(screen.wrap, describe_steps(labels, evaluations)),
-        _format_scenario_differences(comparison, labels, screen),
-        *map(screen.wrap, notes),
-        *(_format_numeric_table(title, labels, rows, screen) for title, rows in tables),
-        *_format_decision_differences(comparison, labels, screen),
-        _format_irreversible_decisions(comparison, screen),
-        _format_rollout_impact(comparison, screen),
-        *_format_transition_risks(comparison, labels, screen),
-    )
+    yield _format_scenario_differences(comparison, labels, screen)
+    yield from map(screen.wrap, omit_repeats(notes, summary))
+    for title, rows in _list_numeric_tables(comparison).items():
+        yield _format_numeric_table(title, labels, rows, screen)
+    yield from _format_decision_differences(comparison, labels, screen)
+    yield _format_irreversible_decisions(comparison, screen)
+    yield _format_rollout_impact(comparison, screen)
+    yield from _format_transition_risks(comparison, labels, screen)
 
 
 def _list_numeric_tables(comparison: Comparison) -> dict[str, Sequence[ComparisonRow]]:
@@ -105,9 +86,6 @@ def _list_numeric_tables(comparison: Comparison) -> dict[str, Sequence[Compariso
         "Estimated downtime (from assumed failure rates)": [row for rows in totals for row in rows],
         f"{downtime.DESIGN_SHARE_LABEL} (excludes Region outages and common causes)": [
             rows[0] for rows in shares
-        ],
-        "Operational overhead": [
-            ComparisonRow("Self-managed components", comparison.own_work.values)
         ],
         "Instances" + " in the primary cluster" * is_replicated: comparison.machines,
         "Findings": [
@@ -127,9 +105,6 @@ def _format_costs(comparison: Comparison) -> list[ComparisonRow]:
             ComparisonRow(row.label, tuple(f"at least {usd}" if gap else usd for gap, usd in cells))
         )
     rows.append(ComparisonRow("Total", tuple(map(format_total, bills))))
-    assumed = [sum_assumed_usage(each.bill, each.design) for each in comparison.evaluations]
-    if any(assumed):
-        rows.append(ComparisonRow("Of which assumed usage", tuple(map(format_usd, assumed))))
     return rows
 
 
@@ -224,21 +199,22 @@ def _format_decision_differences(
     comparison: Comparison, names: Sequence[str], screen: Screen
 ) -> Iterator[list[str]]:
     """Yield the heading, and a block for each step of the wizard that has differences."""
-    lines = screen.format_heading("Decisions that differ")
-    if comparison.one_way_doors:
+    shown = list_whole_decisions(comparison)
+    differences = [row for row in comparison.differences if row.title not in shown]
+    if not differences:
+        return
+    lines = screen.format_heading("More decisions that differ")
+    if any(row.one_way for row in differences):
         lines += screen.wrap(
             "! = irreversible on a running cluster (reasons below)", indent=_MARGIN
         )
-    if not comparison.differences:
-        yield [*lines, f"{_MARGIN}none"]
-        return
     question = min(34, (screen.width - len(_MARGIN)) // 3)
     answer = (screen.width - len(_MARGIN) - question) // len(names) - len(GAP)
     widths = [question, *(answer for _ in names)] if answer >= _MIN_VALUE_WIDTH else None
     yield lines + (screen.format_table(("", *names), [], (), _MARGIN, widths) if widths else [])
     for step in STEPS:
         lines = []
-        for row in (row for row in comparison.differences if row.step is step.step):
+        for row in (row for row in differences if row.step is step.step):
             cells = (_format_decision_label(row), *map(_format_decision_cell, row.answers))
             lines += (
                 screen.format_table((), [cells], (), _MARGIN, widths)

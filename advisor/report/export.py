@@ -22,7 +22,6 @@ class ExportView(NamedTuple):
     """How to describe an export."""
 
     screen: Screen
-    verbose: bool = False
     has_design_fields: bool = True
     """False if the input is another tool's files, whose reader does not know the field names."""
 
@@ -44,14 +43,20 @@ def format_file_export(exported: Export, verdict: str, view: ExportView) -> str:
         _format_fields(f"{subject} does not cover {count}:", lost, view),
     ]
     note = ""
-    if view.verbose:
-        blocks.append(_format_fields(f"{subject} approximates these settings:", approximated, view))
-    elif approximated:
+    if approximated:
         count = format_count(len(approximated), "setting")
         note = f"{subject} approximates {count}. Add -v for the details."
     others = () if exported.is_single_file else (*exported.files, *exported.deployment_files)
     blocks.append(screen.format_notes([note, Cell(describe_unwritten_files(others))]))
     return join_blocks(*blocks) if any(blocks) else ""
+
+
+def format_approximations(exported: Export, view: ExportView) -> list[str]:
+    """List the settings that the summary of an export only counts."""
+    fields = [each for each in exported.coverage if each.state is State.APPROXIMATED]
+    return _format_fields(
+        f"The {exported.target} export approximates these settings:", fields, view
+    )
 
 
 def describe_unwritten_files(files: Sequence[ExportFile]) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from advisor.formats.import_result import ImportedField, ImportResult, ValueOrigin
@@ -11,12 +11,9 @@ from advisor.formats.registry import get_reader
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.report.layout.screen import DEFAULT_SCREEN, DEFAULT_WIDTH, Cell, Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import (
     file_location_data,
     finding_data,
-    finding_lines,
-    format_position,
 )
 
 _MAX_UNRESOLVED_SETTINGS: Final = 8
@@ -44,32 +41,21 @@ _LIVE_CLUSTER_HEADINGS: Final = {ValueOrigin.NOT_UNDERSTOOD: "Not modeled (remai
 """Heading overrides for an import from a running cluster."""
 
 
-def import_report_text(
-    imported: ImportResult, name: str, *, verbose: bool = False, screen: Screen = DEFAULT_SCREEN
-) -> str:
-    """Render the import report. ``verbose`` adds the values that were read directly."""
-    lines = screen.wrap(_summarize_import(imported, name))
+def format_import_details(imported: ImportResult, screen: Screen) -> Iterator[list[str]]:
+    """Yield every value by its origin, and the migration plan of a retired format."""
+    margin = _NARROW_MARGIN if imported.running else _MARGIN
     for how, heading in _HEADINGS.items():
-        readings = [*imported.of(how)]
-        if readings and (verbose or how is not ValueOrigin.READ):
+        if readings := [*imported.of(how)]:
             words = _get_heading_overrides(imported).get(how, heading)
-            lines += ["", *screen.wrap(words.format(source=imported.source), Style.BOLD), ""]
-            margin = _NARROW_MARGIN if imported.running else _MARGIN
-            lines += [
+            yield screen.wrap(words.format(source=imported.source), Style.BOLD)
+            yield [
                 line for each in readings for line in _format_imported_field(each, margin, screen)
             ]
-    if imported.findings:
-        subject = "cluster" if imported.running else "file"
-        lines += ["", screen.paint(f"Findings in the {subject}", Style.BOLD)]
-    for each in imported.findings:
-        place = f"File: {format_position(each.mark)}"
-        lines += ["", *finding_lines(each.finding, place=place, screen=screen)]
     if imported.source == _RETIRED_FORMAT:
         from advisor.formats.kube_aws.migration import build_migration_plan
         from advisor.report.wording.repairs import migration_lines
 
-        lines += ["", *migration_lines(build_migration_plan(imported), screen)]
-    return "\n".join(lines) + "\n"
+        yield list(migration_lines(build_migration_plan(imported), screen))
 
 
 def _get_heading_overrides(imported: ImportResult) -> Mapping[ValueOrigin, str]:
@@ -79,31 +65,6 @@ def _get_heading_overrides(imported: ImportResult) -> Mapping[ValueOrigin, str]:
         {}
         if get_reader(imported.source).keeps_source and imported.source != _RETIRED_FORMAT
         else _READ_ONLY_FORMAT_HEADINGS
-    )
-
-
-def _summarize_import(imported: ImportResult, name: str) -> str:
-    amounts = [
-        f"{format_count(sum(1 for _ in imported.of(ValueOrigin.READ)), 'field')} read",
-        f"{sum(1 for _ in imported.of(ValueOrigin.INFERRED))} inferred",
-        f"{sum(1 for _ in imported.of(ValueOrigin.DEFAULTED))} from {imported.source} defaults",
-        f"{sum(1 for _ in imported.of(ValueOrigin.ASSUMED))} assumed",
-        (
-            f"{format_count(sum(1 for _ in imported.of(ValueOrigin.NOT_UNDERSTOOD)), 'setting')} "
-            "not modeled"
-        ),
-    ]
-    note = "Fields that the input does not set are assumed. Rules ignore them until you set them."
-    if imported.running:
-        missing = format_count(sum(1 for _ in imported.of(ValueOrigin.UNREADABLE)), "item")
-        return (
-            f"Imported {printable(name, 200)} (running cluster): {', '.join(amounts)}; {missing} "
-            f"unreadable. {note}"
-        )
-    found = format_count(len(imported.findings), "finding")
-    return (
-        f"Imported {printable(name, 200)} ({imported.source}): {', '.join(amounts)}; {found} in "
-        f"the file. {note}"
     )
 
 

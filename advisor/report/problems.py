@@ -13,28 +13,15 @@ from advisor.model.text import printable
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import capitalize_first, lowercase_first
 from advisor.report.search.savings import summarize_risk
+from advisor.report.wording.outages import name_damage, name_outage
 from advisor.report.wording.scenarios import name_failure
-from advisor.scenarios import Outcome, ScenarioId
+from advisor.scenarios import Outcome
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage
     from advisor.rules import Finding
 
 _MAX_TEXT_LENGTH: Final = 1_000
-_FAILURES: Final = {
-    ScenarioId.NODE: "Losing one node",
-    ScenarioId.CONTROL_PLANE_NODE: "Losing one control plane node",
-    ScenarioId.ZONE: "An AZ outage",
-    ScenarioId.ZONE_DEGRADED: "A degraded AZ",
-    ScenarioId.NAT_GATEWAY: "Losing one NAT gateway",
-    ScenarioId.LOAD_BALANCER_NODE: "Losing one load balancer node",
-    ScenarioId.NO_LAUNCHES: "An EC2 launch outage",
-    ScenarioId.STS: "An STS outage",
-    ScenarioId.IMAGE_PULLS: "An image pull outage",
-    ScenarioId.SPOT: "A Spot interruption",
-    ScenarioId.DNS: "A VPC DNS outage",
-    ScenarioId.REGION: "An impaired Region",
-}
 _FIX_NAMES: Final = {
     ("security.ssh_cidrs", "none"): "Close the SSH port",
     ("etcd.clusters", "main, events"): "Add an etcd cluster for events",
@@ -48,10 +35,12 @@ _FIX_NAMES: Final = {
 
 def name_problem(problem: Problem) -> str:
     """Return the title of a problem, which says what goes wrong or what can be saved."""
+    if problem.failure:
+        return name_outage(problem.failure)
+    if problem.findings:
+        return printable(problem.findings[0].message, _MAX_TEXT_LENGTH)
     if problem.outages:
         return _name_outage(problem.outages[0])
-    if problem.findings:
-        return printable(problem.findings[0].title, _MAX_TEXT_LENGTH)
     assert problem.saving is not None, "every problem has a source"
     return _format_arrows(printable(problem.saving.candidate.title, _MAX_TEXT_LENGTH))
 
@@ -59,25 +48,21 @@ def name_problem(problem: Problem) -> str:
 def _name_outage(outage: Outage) -> str:
     failure = outage.failure
     if failure.scenario:
-        subject = _FAILURES[failure.scenario.scenario.id]
-    else:
-        subject = f"Losing the {printable(_continue_sentence(failure.lost[0].title))}"
-    worst = failure.impact.outcome
-    impacts = (("workloads", failure.workloads), ("the API", failure.api))
-    affected = " and ".join(name for name, impact in impacts if impact.outcome is worst)
-    return f"{subject} {'stops' if worst is Outcome.DOWN else 'degrades'} {affected}"
+        return name_outage(failure.scenario)
+    component = printable(_continue_sentence(failure.lost[0].title))
+    return f"Losing the {component} {name_damage(failure.workloads, failure.api)}"
 
 
 def name_fix(problem: Problem) -> str:
     """Return the fix in a few words, or "" if there is none. For a saving, return its risk."""
     if problem.needs_upgrade:
         return "Plan the upgrade"
-    if problem.outages:
-        mitigation = problem.outages[0].mitigation
-        return capitalize_first(printable(mitigation.title, _MAX_TEXT_LENGTH)) if mitigation else ""
+    if problem.outages and (mitigation := problem.outages[0].mitigation):
+        return capitalize_first(printable(mitigation.title, _MAX_TEXT_LENGTH))
     if problem.findings:
         return _name_main_change(problem.fix, problem.findings[0]) if problem.fix else ""
-    assert problem.saving is not None, "every problem has a source"
+    if problem.saving is None:
+        return ""
     risk = summarize_risk(problem.saving)
     if risk.startswith("worse: "):
         return f"Worse if: {risk.removeprefix('worse: ')}"
@@ -134,7 +119,7 @@ def describe_causes(problem: Problem) -> Iterator[str]:
     for finding in problem.findings:
         yield printable(finding.message, _MAX_TEXT_LENGTH)
     for position, outage in enumerate(problem.outages):
-        if problem.findings and not position and not outage.is_required:
+        if problem.failure and problem.findings and not position and not outage.is_required:
             continue  # the title and the finding have said it
         cause = printable(outage.failure.impact.cause, _MAX_TEXT_LENGTH)
         note = " This misses a requirement." if outage.is_required else ""

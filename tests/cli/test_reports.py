@@ -18,11 +18,11 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.compare import compare
 from advisor.evaluate import Evaluation, evaluate
-from advisor.report.comparison import comparison_text
+from advisor.report.comparison import format_comparison_details
 from advisor.report.cost.estimate import bill_text
-from advisor.report.failures.availability import availability_text
-from advisor.report.layout.screen import Screen
-from advisor.report.wording.findings import findings_text
+from advisor.report.failures.availability import format_downtime_details
+from advisor.report.layout.screen import Screen, join_blocks
+from advisor.report.wording.findings import summarize_finding_counts
 from advisor.rules import (
     Finding,
     Findings,
@@ -33,6 +33,7 @@ from advisor.rules import (
     State,
     build_rule_environment,
 )
+from tests.support.findings import render_findings
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "cli"
 
@@ -72,23 +73,18 @@ def judged(name: str) -> Evaluation:
     return replace(evaluation, findings=NONE)
 
 
-def _findings(*, verbose: bool = False) -> str:
-    return findings_text(replace(judged("dev"), findings=FINDINGS), "dev.yaml", verbose=verbose)
-
-
 def _comparison(*names: str, width: int) -> str:
-    return comparison_text(compare([judged(name) for name in names]), screen=Screen(width))
+    comparison = compare([judged(name) for name in names])
+    return join_blocks(*format_comparison_details(comparison, names, "", Screen(width)))
 
 
 TALK = ("2016-true-ha", "2018-kops", "ha-kops")
 FIVE = ("2016-single-master", *TALK, "eks-auto")
 
 REPORTS: dict[str, Callable[[], str]] = {
-    "check": _findings,
-    "check-verbose": lambda: _findings(verbose=True),
-    "check-nothing-found": lambda: findings_text(judged("dev"), "dev"),
+    "check-verbose": lambda: render_findings(FINDINGS),
     "cost": lambda: bill_text(judged("dev"), "dev"),
-    "availability": lambda: availability_text(judged("dev"), "dev", Screen()),
+    "availability": lambda: join_blocks(*format_downtime_details(judged("dev"), Screen())),
     "compare-three": lambda: _comparison(*TALK, width=80),
     "compare-three-wide": lambda: _comparison(*TALK, width=120),
     "compare-five": lambda: _comparison(*FIVE, width=80),
@@ -105,11 +101,12 @@ def test_report(name: str) -> None:
 
 
 def test_singular_and_plural() -> None:
-    text = _findings()
-    assert "1 error, 2 warnings, 1 advice item; 1 rule passed, 1 not evaluated." in text
     assert (
-        "No errors, no warnings, no advice items; no rules passed."
-        in REPORTS["check-nothing-found"]()
+        summarize_finding_counts(FINDINGS)
+        == "1 error, 2 warnings, 1 advice item; 1 rule passed, 1 not evaluated"
+    )
+    assert (
+        summarize_finding_counts(NONE) == "no errors, no warnings, no advice items; no rules passed"
     )
 
 

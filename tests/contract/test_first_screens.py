@@ -147,7 +147,7 @@ def test_a_crowded_screen_names_every_finding_and_details_every_error(run, refer
     details = "".join(show(run, f"check {reference} -v").split())
     for finding in fired:
         remedy = "".join(finding["remedy"].split())
-        assert remedy in details
+        assert remedy.replace("`", "") in details
         if finding["severity"] == "error" or finding.get("assumes_production"):
             assert remedy.replace("`", "") in "".join(text.split())
 
@@ -156,12 +156,12 @@ def test_stock_advice_takes_one_line_below_the_findings_about_this_cluster(run):
     findings = list(filter(FINDING.match, show(run, "check one").splitlines()))
     assert findings[-1].startswith("WARN  General advice: restrict API access (CP-009)")
     assert all(rule in findings[-1] for rule in ("IAM-003", "UPG-015", "TF-008"))
-    assert "a risk if this is production" in " ".join(findings[:-1])
+    assert findings[0].startswith("INFO  NODE-028 Every worker node is a Spot Instance")
 
 
 def test_stock_advice_that_the_settings_make_an_error_is_shown_in_full(run, home):
     (home / "settings.toml").write_text('[severity]\nCP-009 = "error"\n')
-    assert "ERROR CP-009   Kubernetes API endpoint is open" in show(run, "check one")
+    assert "ERROR CP-009   The public API endpoint accepts" in show(run, "check one")
 
 
 @pytest.mark.slow(except_first=True)
@@ -194,7 +194,6 @@ def test_the_hint_for_several_clusters_is_short_and_selects_one(run):
 
 def test_a_finding_shows_its_source_line(run):
     assert '      cluster.yaml:6 | version: "1.34"\n' in show(run, "check cluster.yaml")
-    assert '      | version: "1.34"\n' in show(run, "check cluster.yaml -v")
 
 
 def test_a_cluster_whose_name_is_unknown_is_called_by_its_folder(run):

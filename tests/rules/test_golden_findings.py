@@ -6,7 +6,6 @@ Renew the texts with UPDATE_GOLDEN=1 and read the difference as the one who gets
 from __future__ import annotations
 
 import os
-import re
 from pathlib import Path
 
 import pytest
@@ -14,18 +13,16 @@ import pytest
 from advisor import presets
 from advisor.evaluate import Evaluation, compute_fix_changes
 from advisor.model import paths
-from advisor.report.wording.findings import findings_text
 from advisor.rules.rule import Severity
 from tests.rules.rule_file import judged, whole_book
+from tests.support.findings import render_findings
 
 GOLDEN = Path(__file__).parent.parent / "golden" / "findings"
 
 
 @pytest.mark.parametrize("preset", presets.names())
 def test_findings_of_a_preset(preset: str) -> None:
-    said = findings_text(judged(whole_book(), presets.load(preset)), verbose=True)
-    # Or each new rule would change all of them.
-    said = re.sub(r"\d+ rules passed", "N rules passed", said)
+    said = render_findings(judged(whole_book(), presets.load(preset)).findings)
     file = GOLDEN / f"{preset}.txt"
     if os.environ.get("UPDATE_GOLDEN"):
         file.parent.mkdir(exist_ok=True)

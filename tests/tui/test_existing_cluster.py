@@ -55,7 +55,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         await pilot.press("p")
         text = await wait_for_problems(pilot)
         assert app.work.is_saved, "quitting now asks nothing"
-        assert "▸ ✖ An AZ outage stops workloads" in text
+        assert "▸ ! An AZ outage stops workloads" in text
         assert "-    availabilityZones: [eu-west-1a]" in text
         assert app.screen.views.problems.list.rows[-2].symbol[0] == "$", "savings come last"
         await pilot.press("enter", "w")

@@ -81,9 +81,9 @@ def test_a_risk_in_production_shares_the_row_of_its_outage(load):
 
 
 @pytest.mark.slow
-def test_a_risk_in_production_without_an_outage_row_has_its_fix(load, monkeypatch):
+def test_a_risk_in_production_without_a_mitigation_has_its_fix(load, monkeypatch):
     monkeypatch.setattr("advisor.actions.outages.find_outages", lambda _: ())
-    problem = next(p for p in list_problems(load(SINGLE_NAT)) if p.id == "NET-021")
+    problem = next(p for p in list_problems(load(SINGLE_NAT)) if p.id == "outage:zone")
     assert problem.fix.values == {"network.nat.mode": "per-zone"}
 
 

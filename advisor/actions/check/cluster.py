@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
 from advisor.actions.loading.load import Cluster
+from advisor.actions.problem_order import RankedProblem, rank_problems
 from advisor.errors import (
     AdvisorError,
 )
@@ -96,6 +97,15 @@ def check(cluster: Cluster) -> CheckResult:
     """Check the cluster's design against the rules, and its files against the tool's validation."""
     findings = cluster.evaluation.findings
     return CheckResult(cluster, findings.fired, findings.waived, findings.not_evaluated)
+
+
+def list_open_problems(result: CheckResult) -> list[RankedProblem]:
+    """Return the outages and findings that are not accepted, waived or in the baseline."""
+    evaluation = result.cluster.evaluation
+    findings = replace(
+        evaluation.findings, fired=result.findings, waived=result.waived + result.baselined
+    )
+    return [problem for problem in rank_problems(evaluation, findings) if problem.is_open]
 
 
 def meets_fail_threshold(finding: Finding, fail_on: str) -> bool:

@@ -117,7 +117,7 @@ def _format_shared_edit(shared: SharedEdit, screen: Screen) -> Iterator[str]:
 
 
 def format_edit_reasons(
-    advice: AdviceResult, screen: Screen, *, verbose: bool, rule_ids: Sequence[str] = ()
+    advice: AdviceResult, screen: Screen, *, rule_ids: Sequence[str] = ()
 ) -> Iterator[list[str]]:
     """Yield blocks: the losses, the verdict, each edit, and each finding that remains.
 
@@ -131,7 +131,7 @@ def format_edit_reasons(
         f'{key.mark.line} to "{key.rename}".'
         for key in advice.renamed_keys
     )
-    view = RepairView(screen, verbose, has_diff=True, with_losses=bool(advice.upgrade))
+    view = RepairView(screen, has_diff=True, with_losses=bool(advice.upgrade))
     yield from format_repairs(advice.repairs, view)
     lines = []
     for check_result in advice.remaining_file_findings:

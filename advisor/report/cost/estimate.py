@@ -26,7 +26,7 @@ from advisor.report.cost.prices import label_price_kind
 from advisor.report.import_report import format_assumed_values, get_assumed_values
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP, measure_columns
-from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
+from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style, join_blocks
 from advisor.report.wording.findings import format_design_header
 from advisor.report.wording.gaps import describe_design_gaps
 from advisor.report.wording.totals import (
@@ -134,22 +134,26 @@ def bill_text(
     remarks: Sequence[str] = (),
     screen: Screen = DEFAULT_SCREEN,
 ) -> str:
-    """Render the line items and formulas by section, followed by notes on the prices.
-
-    ``remarks`` are paragraphs about the design, printed before those notes.
-    """
+    """Render the total and the line items, for ``--by`` and ``--sources``."""
     bill, view = evaluation.bill, view or CostViewOptions()
+    lines = format_design_header(evaluation, reference, screen)
+    lines += ["", *format_exact_total(bill, view, screen)]
+    lines += screen.wrap_each(describe_total(bill, names_gaps=False))
+    return join_blocks(lines, format_cost_details(evaluation, view, remarks, screen))
+
+
+def format_cost_details(
+    evaluation: Evaluation, view: CostViewOptions, remarks: Sequence[str], screen: Screen
+) -> list[str]:
+    """Format the line items with their formulas, then ``remarks`` and notes on the prices."""
+    bill = evaluation.bill
     total, parts = view.total(bill.lines, bill), group_cost_lines(bill, view.by)
     numbers = (
         number_price_sources(line for part in parts.values() for line in part)
         if view.sources
         else {}
     )
-    lines = [*format_design_header(evaluation, reference, screen), ""]
-    lines += screen.wrap(_format_total_sentence(total, bill, view), Style.BOLD)
-    for note in describe_total(bill, names_gaps=False):
-        lines += screen.wrap(note)
-    lines += format_assumed_values(evaluation.design, screen)
+    lines = format_assumed_values(evaluation.design, screen)
     for name, section in parts.items():
         amount = view.total(section, bill)
         sums = view.format_amount(amount) + _format_share_of_total(amount, total)
@@ -180,7 +184,7 @@ def bill_text(
             )
         if not view.sources:
             lines += screen.wrap("Add --sources to list the source and date of every price.")
-    return "\n".join(lines) + "\n"
+    return lines[1:]  # each part starts with a blank line
 
 
 def _format_line_items(rows: Sequence[tuple[str, str, str]], screen: Screen) -> list[str]:
@@ -197,11 +201,12 @@ def _format_line_items(rows: Sequence[tuple[str, str, str]], screen: Screen) -> 
     return lines
 
 
-def _format_total_sentence(total: Decimal, bill: Bill, view: CostViewOptions) -> str:
-    """Return the opening sentence, which marks a total with unpriced lines as a lower bound."""
-    said = f"{view.format_amount(total)}/{view.per} in {bill.region} ({describe_price_basis(bill)})"
-    return (
-        f"Estimated cost: at least {said}." if bill.is_lower_bound else f"Estimated cost: {said}."
+def format_exact_total(bill: Bill, view: CostViewOptions, screen: Screen) -> list[str]:
+    """Format the sum of the line items, which is a lower bound if one has no price."""
+    bound = "at least " if bill.is_lower_bound else ""
+    total = f"{bound}{view.format_amount(view.total(bill.lines, bill))}/{view.per}"
+    return screen.wrap(
+        f"Estimated cost: {total} in {bill.region} ({describe_price_basis(bill)}).", Style.BOLD
     )
 
 

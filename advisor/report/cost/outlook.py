@@ -20,6 +20,7 @@ from advisor.model.gaps import GapKind
 from advisor.plan.address_table import describe_shortage, has_known_addresses
 from advisor.plan.addresses import plan_addresses
 from advisor.plan.capacity import ClusterCapacity
+from advisor.plan.required_sizes import is_workload_assumed
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.sizing import ResourceAmounts
 from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS
@@ -38,21 +39,36 @@ _SUGGESTED_TERM_YEARS: Final = 1
 """Term, in years, used to show what a commitment could save."""
 
 
-def list_outlook_notes(bill: Bill, outlook: CostOutlook) -> list[str]:
+def list_outlook_notes(evaluation: Evaluation, outlook: CostOutlook) -> list[str]:
     """Return one paragraph per topic, such as support dates, scaling, capacity and commitments."""
     return [
-        *_describe_estimate_scope(bill, outlook),
-        *_describe_eks_support_fee(outlook),
-        *map(_describe_support_deadline, outlook.steps),
-        *filter(None, [describe_peak_cost(bill, outlook)]),
-        *_describe_scaling_range(bill, outlook),
-        *_describe_scheduled_shutdown(outlook),
-        *_describe_capacity(bill, outlook),
-        *_describe_unit_costs(bill, outlook),
-        *_describe_commitments(outlook),
-        *_describe_spot_interruptions(outlook),
-        *map(_describe_vpc_endpoint_savings, outlook.endpoints),
+        *(_describe_support_deadline(step) for step in outlook.steps if not step.upgraded),
+        *filter(None, [describe_peak_cost(evaluation.bill, outlook)]),
+        *_describe_scaling_range(evaluation.bill, outlook),
+        *_iter_other_notes(evaluation, outlook),
     ]
+
+
+def list_outlook_details(evaluation: Evaluation, outlook: CostOutlook) -> list[str]:
+    """Return the topics that the summary of an estimate does not have."""
+    bill = evaluation.bill
+    can_shrink = outlook.fleet.at_minimum < bill.total
+    scaling = _describe_scaling_range(bill, outlook) if can_shrink else ()
+    return [*scaling, *_iter_other_notes(evaluation, outlook)]
+
+
+def _iter_other_notes(evaluation: Evaluation, outlook: CostOutlook) -> Iterator[str]:
+    bill, design = evaluation.bill, evaluation.design
+    yield from _describe_estimate_scope(bill, outlook)
+    yield from _describe_eks_support_fee(outlook)
+    yield from (_describe_support_deadline(step) for step in outlook.steps if step.upgraded)
+    yield from _describe_scheduled_shutdown(outlook)
+    if not is_workload_assumed(design):
+        yield from _describe_capacity(bill, outlook)
+        yield from _describe_unit_costs(bill, outlook)
+    yield from _describe_commitments(outlook)
+    yield from _describe_spot_interruptions(outlook)
+    yield from map(_describe_vpc_endpoint_savings, outlook.endpoints)
 
 
 def _describe_estimate_scope(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
@@ -273,14 +289,15 @@ def _describe_vpc_endpoint_savings(case: EndpointSavings) -> str:
     gb = format_plain_number(case.gb_month)
     if case.gateway:
         return (
-            f"A gateway VPC endpoint for {case.service} is free. It would remove {gb} GB/month of "
-            f"NAT traffic and save {format_usd(case.saved_usd)}/month."
+            f"A gateway VPC endpoint for {case.service} is free. It would remove an estimated "
+            f"{gb} GB/month of NAT traffic and save {format_usd(case.saved_usd)}/month."
         )
     amount = f"{format_usd(abs(case.saved_usd))}/month"
     result = f"save {amount}" if case.saved_usd > 0 else f"cost {amount} more than NAT"
     return (
         f"An interface VPC endpoint for {case.service} breaks even at "
-        f"{format_plain_number(case.break_even_gb)} GB/month. At {gb} GB/month, it would {result}."
+        f"{format_plain_number(case.break_even_gb)} GB/month. At an estimated {gb} GB/month, "
+        f"it would {result}."
     )
 
 

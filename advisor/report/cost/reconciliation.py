@@ -25,7 +25,7 @@ _UNMATCHED_SHOWN: Final = 5
 _SMALL_AMOUNT: Final = Decimal("0.5")
 
 
-def render_reconciliation(result: BillResult, screen: Screen, *, verbose: bool) -> str:
+def render_reconciliation(result: BillResult, screen: Screen) -> str:
     """Render the verdict, each charge, and the sums of the bill."""
     comparison, cluster = result.reconciliation, result.cost.cluster
     billed = [charge for charge in comparison.charges if charge.billed is not None]
@@ -38,9 +38,7 @@ def render_reconciliation(result: BillResult, screen: Screen, *, verbose: bool) 
         *screen.wrap_each(_list_cautions(comparison), Style.WARNING),
         *screen.wrap_each(describe_design_gaps(result.cost.evaluation.design), Style.WARNING),
     ]
-    shown = [charge for charge in comparison.charges if verbose or _is_noticeable(charge)]
-    titles = ("Per month", "Estimate", "Billed", "Difference", "Cause")
-    table = screen.format_table(titles, [_build_row(charge) for charge in shown], (1, 2, 3))
+    shown = [charge for charge in comparison.charges if _is_noticeable(charge)]
     label = "These clusters" if comparison.has_several_clusters else _SCOPE_LABELS[Scope.CLUSTER]
     labels = _SCOPE_LABELS | {Scope.CLUSTER: label}
     sums: list[Row] = [(labels[scope], format_usd(usd)) for scope, usd in comparison.sums.items()]
@@ -48,11 +46,19 @@ def render_reconciliation(result: BillResult, screen: Screen, *, verbose: bool) 
     sums.append((Cell("Total of the bill", Style.BOLD), Cell(total, Style.BOLD)))
     return join_blocks(
         header,
-        table,
+        _format_charges(shown, screen),
         screen.format_table((f"Billed {result.period}", ""), sums, (1,)),
-        _format_unmatched(comparison.unmatched, screen, verbose=verbose),
+        _format_unmatched(comparison.unmatched, screen),
         screen.wrap_each(_list_notes(comparison, len(comparison.charges) - len(shown)), Style.DIM),
     )
+
+
+def format_small_charges(comparison: Reconciliation, screen: Screen) -> Iterator[list[str]]:
+    """Yield the charges and items that the summary only counts."""
+    if small := [charge for charge in comparison.charges if not _is_noticeable(charge)]:
+        yield _format_charges(small, screen)
+    if rest := comparison.unmatched[len(_select_largest(comparison.unmatched)) :]:
+        yield screen.format_table(("Also not compared", ""), list(map(_build_item_row, rest)), (1,))
 
 
 def format_usage_command(result: BillResult, screen: Screen) -> list[str]:
@@ -151,12 +157,22 @@ def _describe_cause(charge: ChargeComparison) -> str:
     return str(charge.cause)
 
 
-def _format_unmatched(items: Sequence[BilledItem], screen: Screen, *, verbose: bool) -> list[str]:
-    shown = items if verbose else [item for item in items[:_UNMATCHED_SHOWN] if round(item.cost, 2)]
-    rows = [
-        (printable(f"{item.service} {item.usage_type}".strip(), 200), format_usd(item.cost))
-        for item in shown
-    ]
+def _format_charges(charges: Sequence[ChargeComparison], screen: Screen) -> list[str]:
+    titles = ("Per month", "Estimate", "Billed", "Difference", "Cause")
+    return screen.format_table(titles, list(map(_build_row, charges)), (1, 2, 3))
+
+
+def _select_largest(items: Sequence[BilledItem]) -> list[BilledItem]:
+    return [item for item in items[:_UNMATCHED_SHOWN] if round(item.cost, 2)]
+
+
+def _build_item_row(item: BilledItem) -> tuple[str, str]:
+    return printable(f"{item.service} {item.usage_type}".strip(), 200), format_usd(item.cost)
+
+
+def _format_unmatched(items: Sequence[BilledItem], screen: Screen) -> list[str]:
+    shown = _select_largest(items)
+    rows = list(map(_build_item_row, shown))
     if rest := items[len(shown) :]:
         amount = format_usd(sum((item.cost for item in rest), Decimal(0)))
         rows.append((f"{format_count(len(rest), 'other item')} (-v lists them)", amount))

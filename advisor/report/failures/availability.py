@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from advisor.availability import (
@@ -20,8 +20,10 @@ from advisor.report.import_report import format_assumed_values, get_assumed_valu
 from advisor.report.layout.lists import format_list, join_sentences
 from advisor.report.layout.screen import Row, Screen, Style, join_blocks
 from advisor.report.wording import downtime
-from advisor.report.wording.findings import format_design_header
-from advisor.report.wording.gaps import summarize_design_gaps
+from advisor.report.wording.gaps import (
+    format_minor_gaps,
+    summarize_design_gaps,
+)
 from advisor.report.wording.scenarios import describe_result, name_failure, scenario_data
 from advisor.scenarios import ScenarioResults
 
@@ -84,33 +86,22 @@ def summarize_availability(evaluation: Evaluation, screen: Screen, environment: 
     )
 
 
-def availability_text(evaluation: Evaluation, reference: str, screen: Screen) -> str:
-    """Render the headline, target, downtime by cause, self-managed components and SLAs."""
-    estimates = get_downtime_estimates(evaluation)
-    basis = (
-        "This estimate rests on assumed failure rates, and most of it is the same for every "
-        f"design. {_USE_SCENARIOS}"
-    )
-    legend = (
+def format_downtime_details(evaluation: Evaluation, screen: Screen) -> Iterator[list[str]]:
+    """Yield the ranges, the causes that the summary omits, the team's own work and the SLAs."""
+    yield format_minor_gaps(evaluation.design, screen)
+    yield format_assumed_values(evaluation.design, screen=screen)[1:]
+    yield screen.wrap(
         "All figures are estimates for the base case; ranges run from the optimistic to the "
-        "pessimistic case. Each cause shows its downtime, its frequency and duration, and the "
-        "basis of the estimate."
+        "pessimistic case. Each cause ends with the basis of its estimate.",
+        Style.DIM,
     )
-    facts = (basis, describe_target_status(evaluation), downtime.describe_failover(evaluation))
-    return join_blocks(
-        format_design_header(evaluation, reference, screen=screen),
-        screen.wrap(downtime.format_labelled_headline(evaluation.availability), Style.BOLD)
-        + screen.wrap_each(facts)
-        + format_assumed_values(evaluation.design, screen=screen),
-        screen.wrap(legend, Style.DIM),
-        *(
-            _format_downtime_breakdown(label, estimates[name], screen)
-            for name, label in DOWNTIME_LABELS.items()
-        ),
-        _format_scenarios(evaluation.scenarios, screen),
-        _format_self_managed_components(evaluation, screen),
-        _format_slas(evaluation, screen),
-    )
+    estimates = get_downtime_estimates(evaluation)
+    for name, label in DOWNTIME_LABELS.items():
+        shown = _list_causes(estimates[name])[:_MAX_SUMMARY_CAUSES] if name == "serving" else []
+        yield _format_downtime_breakdown(label, estimates[name], shown, screen)
+    yield _format_scenarios(evaluation.scenarios, screen)
+    yield _format_self_managed_components(evaluation, screen)
+    yield _format_slas(evaluation, screen)
 
 
 def _format_scenarios(results: ScenarioResults, screen: Screen) -> list[str]:
@@ -121,7 +112,9 @@ def _format_scenarios(results: ScenarioResults, screen: Screen) -> list[str]:
     return screen.wrap(title, Style.BOLD) + _format_rows(rows, screen, "  ")
 
 
-def _format_downtime_breakdown(label: str, answer: DowntimeBreakdown, screen: Screen) -> list[str]:
+def _format_downtime_breakdown(
+    label: str, answer: DowntimeBreakdown, shown: Sequence[DowntimeTerm], screen: Screen
+) -> list[str]:
     """Render one total, split into its design-dependent and Region-wide causes."""
     if not answer.applies:
         return screen.wrap(f"{label}: not applicable to this design", Style.BOLD)
@@ -133,7 +126,8 @@ def _format_downtime_breakdown(label: str, answer: DowntimeBreakdown, screen: Sc
     for is_region_wide, title in shares.items():
         terms = (term for term in _list_causes(answer) if term.beyond_layout is is_region_wide)
         lines += screen.wrap(title, indent="  ")
-        lines += _format_rows(list(map(_build_cause_row, terms)), screen, "    ", right=(1,))
+        rows = [_build_range_row(t) if t in shown else _build_cause_row(t) for t in terms]
+        lines += _format_rows(rows, screen, "    ", right=(1,))
     return lines
 
 
@@ -157,6 +151,11 @@ def _list_causes(answer: DowntimeBreakdown) -> list[DowntimeTerm]:
 def _build_cause_row(term: DowntimeTerm) -> tuple[str, str, str, str]:
     minutes = _format_cause_minutes(term.minutes.base)
     return term.title, minutes, format_frequency_and_duration(term), term.kind.value
+
+
+def _build_range_row(term: DowntimeTerm) -> tuple[str, str, str, str]:
+    low, high = map(downtime.format_minutes, (term.minutes.optimistic, term.minutes.pessimistic))
+    return term.title, f"{low} to {high} min/yr", "", term.kind.value
 
 
 def _format_cause_minutes(minutes: float) -> str:

@@ -15,27 +15,25 @@ from advisor.model.gaps import GapKind
 from advisor.model.text import printable
 from advisor.model.zone_goals import get_zone_loss_capacity
 from advisor.report.failures.rescheduling import (
-    list_rescheduling_notes,
     name_workloads,
     rescheduling_data,
 )
 from advisor.report.layout.amounts import format_signed_usd
 from advisor.report.layout.lists import format_list
-from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
+from advisor.report.layout.screen import Cell, Row, Screen, Style
 from advisor.report.wording import downtime
 from advisor.report.wording.losses import loss_data
 from advisor.report.wording.scenarios import (
     OUTCOME_LABELS,
     describe_capacity_level,
     describe_evidence,
-    describe_impact,
     impact_data,
     scenario_data,
 )
 from advisor.scenarios import Outcome
 from advisor.scenarios.outcomes import ServiceHealth
 from advisor.topology import WeakPoint
-from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
+from advisor.whatif import FailureSimulation, OutageMitigation
 
 OUTCOME_STYLES: Final = {
     Outcome.UNAFFECTED: Style.GOOD,
@@ -47,10 +45,16 @@ _IMPACT_LABELS: Final = {"api": "API", "serving": "workload", "data": "data"}
 _PAIRS_SHOWN: Final = 6
 
 
-def whatif_text(
-    found: FailureSimulation, helps: Sequence[OutageMitigation], design: Design, screen: Screen
-) -> str:
-    """Render a simulated failure: impact, recovery, mitigations and remaining weak points."""
+def format_failure_details(
+    found: FailureSimulation,
+    states: Sequence[ServiceHealth],
+    helps: Sequence[OutageMitigation],
+    screen: Screen,
+) -> Iterator[list[str]]:
+    """Yield the evidence for a failure and the recovery from it.
+
+    ``states`` and ``helps`` are those that the summary above does not show.
+    """
     recovery = [
         f"{healer.title}: "
         + (
@@ -60,18 +64,12 @@ def whatif_text(
         )
         for healer in found.healers
     ]
-    if way := describe_region_failover(design):
-        recovery.append(f"Alternative: {way}.")
-    return join_blocks(
-        _format_failed_components(found, design, screen),
-        screen.format_table((), list(map(build_state_row, found.states)), indent="  ")
-        + screen.wrap_each(list_rescheduling_notes(found.rescheduling)),
-        format_list("During the outage", found.advice, screen),
-        format_list("Automatic recovery", recovery, screen),
-        _format_mitigations(helps, found, design, screen),
-        screen.wrap(_describe_next_failure_risks(found), hanging="  "),
-        *_format_weak_points(found, screen),
-    )
+    yield _format_failed_components(found, screen)
+    if states:
+        yield screen.format_table((), list(map(build_state_row, states)), indent="  ")
+    yield format_list("Automatic recovery", recovery, screen)
+    yield format_list("Design changes that would help", map(format_mitigation, helps), screen)
+    yield screen.wrap(_describe_next_failure_risks(found), hanging="  ")
 
 
 def describe_applied_level(found: FailureSimulation, design: Design) -> str:
@@ -100,9 +98,7 @@ def suggest_missing_input(field: str, design: Design, *, has_design_fields: bool
     return f"set {printable(field)}" if field and has_design_fields else ""
 
 
-def _format_failed_components(
-    found: FailureSimulation, design: Design, screen: Screen
-) -> list[str]:
+def _format_failed_components(found: FailureSimulation, screen: Screen) -> list[str]:
     what = ", ".join(part.title for part in found.lost)
     lasting = f", lasting {describe_minutes(found.hours * 60)}" if found.hours else ""
     facts = []
@@ -110,30 +106,11 @@ def _format_failed_components(
         scenario = found.scenario.scenario
         facts.append(f"{scenario.title}. {describe_evidence(scenario)}")
     if found.incident:
-        facts.append(f"{found.incident.title}. {found.incident.source}.")
-    facts += [
-        f"Workloads: {describe_impact(found.workloads)}",
-        f"API: {describe_impact(found.api)}",
-    ]
+        facts.append(f"Source: {found.incident.source}.")
     if all(state.impact.outcome is Outcome.DOWN for state in found.states):
         facts.append("The whole cluster is down. Recovery depends on resources outside it.")
-    facts.append(describe_applied_level(found, design))
     title = f"Simulated failure at peak load{lasting}: {what or 'none applies'}"
-    return format_list(title, facts, screen)
-
-
-def _format_mitigations(
-    helps: Sequence[OutageMitigation], found: FailureSimulation, design: Design, screen: Screen
-) -> list[str]:
-    if helps:
-        return format_list("Design changes that would help", map(format_mitigation, helps), screen)
-    if found.survived:
-        return screen.wrap("No design change is needed to survive this failure.")
-    if missing := found.workloads.missing_field or found.api.missing_field:
-        action = suggest_missing_input(missing, design, has_design_fields=False)
-        action = action or f"set {missing} in a design"
-        return screen.wrap(f"To get a result, {action}.")
-    return screen.wrap("None of the evaluated design changes improves this result.")
+    return format_list(title, facts, screen) or screen.wrap(title, Style.BOLD)
 
 
 def format_mitigation(help_: OutageMitigation) -> str:
@@ -163,7 +140,7 @@ def _describe_next_failure_risks(found: FailureSimulation) -> str:
     return f"One more failure would cause a further outage: {', '.join(names)}."
 
 
-def _format_weak_points(found: FailureSimulation, screen: Screen) -> Iterator[list[str]]:
+def format_weak_points(found: FailureSimulation, screen: Screen) -> Iterator[list[str]]:
     """List the healthy cluster's single points of failure, then its worst double failures."""
     alone = [_format_weak_point_row(p) for p in found.weak_points if len(p.parts) == 1]
     yield screen.wrap("Single points of failure in the healthy cluster", Style.BOLD) + (

@@ -1,6 +1,7 @@
 """The renderer of all text for people: color, wrapped text, tables and commands.
 
-A command's default output is a verdict, one table or list, and at most three notes.
+A command's default output is a verdict, one table or list, and at most three notes. ``-v``
+appends what that leaves out.
 """
 
 from __future__ import annotations

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from advisor.actions.problem_order import rank_problems
 from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.plan import address_table
@@ -34,7 +35,11 @@ from advisor.report.record.decision_sections import (
 from advisor.report.record.finding_sections import build_findings, build_review_questions
 from advisor.report.record.overflow import split_section
 from advisor.report.record.recommendation_section import build_recommendations
-from advisor.report.record.summary import build_author_description, build_summary
+from advisor.report.record.summary import (
+    build_assumed_values,
+    build_author_description,
+    build_summary,
+)
 from advisor.session import Session
 
 __all__ = ["DecisionRecord", "RecordContext", "build_decision_record"]
@@ -74,9 +79,14 @@ def _iter_main_sections(
 ) -> Iterator[tuple[str, Iterable[Block], int]]:
     """Yield each section's title, its blocks and the printed lines that its tables may fill."""
     architecture = build_architecture(evaluation, max_node_groups=_MAX_NODE_GROUPS)
-    yield "Summary", build_summary(evaluation, architecture, session.list_departures()), 0
+    problems = [p for p in rank_problems(evaluation, evaluation.findings) if p.is_open]
+    yield (
+        "Summary",
+        build_summary(evaluation, problems, architecture, session.list_departures()),
+        40,
+    )
     yield "Architecture", [DiagramBlock(architecture)], 0
-    yield "Findings", build_findings(evaluation, session, context.rules), 50
+    yield "Findings", build_findings(evaluation, problems, session, context.rules), 50
     if against is not None:
         title = f"Compared with {against.design.name}"
         yield title, build_comparison(against, evaluation, context.rules), 40
@@ -91,6 +101,7 @@ def _iter_appendix_sections(
 ) -> Iterator[tuple[str, Iterable[Block]]]:
     design = evaluation.design
     yield "Questions for the cluster owner", build_review_questions(evaluation)
+    yield "Assumed values", build_assumed_values(design)
     yield "Requirements", build_settings_table(design, Step.WHAT_FOR)
     yield "Alternatives", build_alternatives(session, context.catalog)
     yield "Irreversible decisions", build_irreversible_decisions(design)

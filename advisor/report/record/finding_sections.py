@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Final
 
+from advisor.actions.problem_order import RankedProblem
 from advisor.actions.repair import Repair, propose_fix
 from advisor.evaluate import Evaluation
 from advisor.report.document import (
@@ -12,18 +14,51 @@ from advisor.report.document import (
     Paragraph,
     TableBlock,
 )
-from advisor.report.layout.text import capitalize_first
+from advisor.report.layout.text import capitalize_first, join_words
 from advisor.report.wording.effects import describe_effect
+from advisor.report.wording.outages import OUTAGE_RISK, describe_outage, suggest_scenario
 from advisor.rules import Finding, RuleBook, select_findings_with_questions
 from advisor.session import Session
 
+_MAX_WORST_PROBLEMS: Final = 4
 
-def build_findings(evaluation: Evaluation, session: Session, rules: RuleBook) -> Iterator[Block]:
-    """Yield the open findings, most severe first, and then the accepted risks."""
+
+def build_worst_problems(problems: Sequence[RankedProblem]) -> Iterator[Block]:
+    """Yield the table that opens the record. The findings section has the remediations."""
+    rows = []
+    for problem in problems[:_MAX_WORST_PROBLEMS]:
+        if problem.failures:
+            rules = join_words([finding.rule for finding in problem.findings])
+            text = describe_outage(problem.failures[0]) + (f" See {rules}." if rules else "")
+            rows.append((capitalize_first(OUTAGE_RISK), text))
+        else:
+            rows.append((_label_finding(problem.findings[0]), problem.findings[0].message))
+    if rows:
+        title = (
+            f"Worst {len(rows)} of {len(problems)} problems" if problems[len(rows) :] else "Problem"
+        )
+        yield TableBlock(("Severity", title), tuple(rows), code=(1,))
+
+
+def build_findings(
+    evaluation: Evaluation, problems: Sequence[RankedProblem], session: Session, rules: RuleBook
+) -> Iterator[Block]:
+    """Yield the open problems, worst first, and then the accepted risks."""
     findings = evaluation.findings
-    if findings.fired:
-        rows = tuple(_build_finding_row(each, session, rules) for each in findings.fired)
-        yield TableBlock(("Finding", "Problem", "Remediation"), rows, code=(1, 2))
+    rows: list[tuple[str, str, str]] = []
+    for problem in problems:
+        if not problem.findings:
+            worst = problem.failures[0]
+            rows.append(
+                (
+                    capitalize_first(OUTAGE_RISK),
+                    describe_outage(worst),
+                    suggest_scenario(worst.scenario.id),
+                )
+            )
+        rows += (_build_finding_row(finding, session, rules) for finding in problem.findings)
+    if rows:
+        yield TableBlock(("Finding", "Problem", "Remediation"), tuple(rows), code=(1, 2))
     else:
         yield Paragraph("No open findings.")
     accepted = tuple(
@@ -40,8 +75,11 @@ def _build_finding_row(finding: Finding, session: Session, rules: RuleBook) -> t
     # A finding with a position is in a manifest, which no command edits.
     fix = None if finding.position else propose_fix(session, rules, finding)
     effect = f" Automatic fix: {describe_effect(fix.effect)}." if isinstance(fix, Repair) else ""
-    name = f"{capitalize_first(finding.severity.value)} {finding.rule}"
-    return name, finding.message, f"{finding.remedy}{effect}"
+    return _label_finding(finding), finding.message, f"{finding.remedy}{effect}"
+
+
+def _label_finding(finding: Finding) -> str:
+    return f"{capitalize_first(finding.severity.value)} {finding.rule}"
 
 
 def build_review_questions(evaluation: Evaluation) -> Iterator[Block]:

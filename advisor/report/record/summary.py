@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor import presets
+from advisor.actions.problem_order import RankedProblem
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
@@ -24,6 +25,7 @@ from advisor.report.document import (
 )
 from advisor.report.import_report import format_assumed_values
 from advisor.report.layout.text import capitalize_first, format_count, join_words
+from advisor.report.record.finding_sections import build_worst_problems
 from advisor.report.wording.departures import title_departure
 from advisor.report.wording.findings import describe_platform, summarize_finding_counts
 from advisor.report.wording.gaps import describe_design_gaps
@@ -43,12 +45,16 @@ _RESULTS: Final = {True: "met", False: "missed", None: "unknown"}
 
 
 def build_summary(
-    evaluation: Evaluation, architecture: Architecture, departures: Sequence[Departure]
+    evaluation: Evaluation,
+    problems: Sequence[RankedProblem],
+    architecture: Architecture,
+    departures: Sequence[Departure],
 ) -> Iterator[Block]:
-    """Yield a description of the cluster, its key figures and its main risks."""
+    """Yield a description of the cluster, its worst problems and its key figures."""
     design, bill = evaluation.design, evaluation.bill
     old = f"; oldest price from {bill.oldest_price_date}" if bill.oldest_price_date else ""
     yield Paragraph(describe_cluster(evaluation))
+    yield from build_worst_problems(problems)
     yield KeyFigures(
         (
             KeyFigure(
@@ -68,9 +74,17 @@ def build_summary(
         _describe_single_points_of_failure(architecture) if has_known_instances(design) else "",
         *describe_design_gaps(design),
         " ".join(describe_total(bill, names_gaps=False)),
-        " ".join(format_assumed_values(design)).strip(),
+        "The input does not set every value. The appendix lists what is assumed."
+        if design.origin.assumed
+        else "",
     )
     yield ListBlock(tuple(filter(None, points)))
+
+
+def build_assumed_values(design: Design) -> Iterator[Block]:
+    """Yield the values that an import could not read, and on which figures rest."""
+    if text := " ".join(format_assumed_values(design)).strip():
+        yield Paragraph(text)
 
 
 def _summarize_requirements(evaluation: Evaluation) -> KeyFigure:

@@ -22,8 +22,9 @@ from advisor.recommend.objectives import compute_objectives
 from advisor.recommend.platform_names import label_platform
 from advisor.recommend.proposals import Compromise, DesignRequirements, Proposal, Proposals
 from advisor.recommend.titles import RECOMMENDED
+from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list
-from advisor.report.layout.screen import Screen, Style, join_blocks
+from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import (
     capitalize_first,
     format_count,
@@ -38,7 +39,6 @@ from advisor.report.search.figures import (
 from advisor.report.search.proposal_notes import list_assumptions, list_scheduling_notes
 from advisor.report.search.scenario_matrix import build_scenario_matrix
 from advisor.report.wording import downtime
-from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.scenarios import describe_result, scenario_data
 from advisor.report.wording.totals import (
     describe_totals,
@@ -80,47 +80,33 @@ def label_goal(title: str) -> str:
     return {"safest": "most resilient", "least work": "least maintenance"}.get(title, title)
 
 
-def proposals_text(
+def format_proposal_details(
     wishes: DesignRequirements,
     found: Proposals,
-    guessed: Mapping[str, int],
     remarks: Sequence[str],
+    summary: str,
     screen: Screen,
-    *,
-    saved: bool,
-) -> str:
-    """Render the proposals or, if none fits, the result of relaxing each requirement.
+) -> Iterator[list[str]]:
+    """Yield the scenarios, node groups, assumptions and warnings that ``summary`` leaves out.
 
-    ``guessed`` counts the pods without CPU or memory requests. ``remarks`` are notes on the
-    workload.
+    ``remarks`` are notes on the workload.
     """
-    inputs = (
-        f"Requirements: {describe_requirements(wishes)}.",
-        describe_request_estimates(found, guessed),
-        *remarks,
-        *found.notes,
-        f'Traffic, log volume and Services come from the "{found.profile}" workload profile.',
-    )
-    headline, *explanation = describe_outcome(wishes, found)
-    blocks = [
-        screen.wrap_each(inputs),
-        screen.wrap(headline, Style.BOLD) + screen.wrap_each(explanation),
-    ]
+    profile = f'Traffic, log volume and Services come from the "{found.profile}" workload profile.'
+    yield screen.wrap_each(omit_repeats((*remarks, profile), summary))
     if titled := list_titled_proposals(found):
-        blocks += [_format_proposal_table(titled, screen), _format_scenarios(titled, screen)]
-    blocks += [*_format_node_groups(found, screen), _format_platform_costs(found, screen)]
+        yield _format_scenarios(titled, screen)
+    yield from _format_node_groups(found, screen)
+    yield _format_platform_costs(found, screen)
     assumptions = (f"{each.text} ({each.option})" for each in list_assumptions(wishes, found))
-    blocks.append(format_list("Assumptions:", assumptions, screen))
+    yield format_list("More assumptions:", omit_repeats(assumptions, summary), screen)
     notes = (*list_scheduling_notes(wishes, found), *describe_proposal_prices(wishes, found))
-    blocks += map(screen.wrap, notes)
-    if shown := found.recommended or found.closest:
-        blocks.append(screen.wrap(describe_routing_offer(shown.evaluation)))
+    yield from map(screen.wrap, omit_repeats(notes, summary))
     if found.fitting:
-        blocks.append(screen.wrap_each(list_proposal_warnings(found), Style.WARNING))
-        blocks.append(screen.wrap(_describe_ip_headroom(found)))
-    save = "To open or compare these designs, save them with --name NAME."
-    footer = (TABLE_LEGEND, SEARCH_SPACE, save if found.fitting and not saved else "")
-    return join_blocks(*blocks, screen.wrap_each(footer, Style.DIM))
+        yield screen.wrap_each(list_proposal_warnings(found), Style.WARNING)
+        yield screen.wrap(_describe_ip_headroom(found))
+    if titled:
+        yield _format_downtime_table(titled, screen) + screen.wrap(TABLE_LEGEND, Style.DIM)
+    yield screen.wrap(SEARCH_SPACE, Style.DIM)
 
 
 def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
@@ -276,14 +262,10 @@ def _describe_ip_headroom(found: Proposals) -> str:
     return said
 
 
-def _format_proposal_table(proposals: Sequence[tuple[str, Proposal]], screen: Screen) -> list[str]:
-    """Return a table with one row for each titled proposal."""
+def _format_downtime_table(proposals: Sequence[tuple[str, Proposal]], screen: Screen) -> list[str]:
     cells = format_figures([proposal.evaluation for _, proposal in proposals])
-    rows = [
-        (f"{number}  {title}", *row, describe_proposal_nodes(proposal))
-        for number, ((title, proposal), row) in enumerate(zip(proposals, cells, strict=True), 1)
-    ]
-    return screen.format_table(("", *FIGURE_HEADER, ""), rows, right=(1, 2, 3, 4))
+    rows = [(str(number), *row[1:]) for number, row in enumerate(cells, 1)]
+    return screen.format_table(("N", *FIGURE_HEADER[1:]), rows, right=(1, 2, 3))
 
 
 def _format_scenarios(proposals: Sequence[tuple[str, Proposal]], screen: Screen) -> list[str]:

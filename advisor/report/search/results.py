@@ -21,23 +21,22 @@ from advisor.model.design import Design
 from advisor.model.paths import list_changed_fields
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.required_sizes import is_workload_assumed
-from advisor.report.layout.lists import join_sentences
-from advisor.report.layout.screen import Row, Screen, Style, join_blocks
+from advisor.report.layout.details import omit_repeats
+from advisor.report.layout.lists import format_list
+from advisor.report.layout.screen import Row, Screen, Style
 from advisor.report.search.figures import FIGURE_HEADER, TABLE_LEGEND, figures_data, format_figures
 from advisor.report.search.savings import (
-    describe_budget,
     format_savings_details,
     serialize_saving,
 )
 from advisor.report.search.scenario_matrix import describe_budget_fit, describe_scenario_changes
 from advisor.report.wording import downtime
-from advisor.report.wording.findings import format_design_header
+from advisor.report.wording.gaps import format_minor_gaps
 from advisor.report.wording.losses import loss_data
 from advisor.report.wording.scenarios import scenario_data, summarize_scenarios
 from advisor.report.wording.totals import (
     describe_total,
     describe_unpriced,
-    format_total,
     format_without_commitment,
     total_data,
 )
@@ -51,42 +50,33 @@ INTERRUPTED: Final = (
 )
 
 
-def explore_result_text(
-    now: Evaluation, result: ExplorationResult, reference: str, screen: Screen
-) -> str:
-    """Render the savings, then each platform's Pareto front, numbered for ``--take``."""
-    fronts = result.fronts
+def format_exploration_details(
+    now: Evaluation, result: ExplorationResult, summary: str, screen: Screen
+) -> Iterator[list[str]]:
+    """Yield the facts of each saving, then each platform's designs, numbered for ``--take``."""
+    yield format_minor_gaps(now.design, screen)
+    caveats = [*describe_total(now.bill, names_gaps=False), "" if result.complete else INTERRUPTED]
+    yield screen.wrap_each(omit_repeats(caveats, summary))
+    yield from format_savings_details(result.savings, screen)
+    if not result.fronts:
+        return
     figures = (
-        f"Cost: {format_total(now.bill)}/month",
         summarize_scenarios(now.scenarios),
         downtime.format_labelled_headline(now.availability),
         downtime.format_api_downtime(now.availability),
         f"Self-managed components: {len(now.own_work)}",
-        *describe_total(now.bill),
     )
-    blocks = [format_design_header(now, reference, screen), screen.wrap_each(figures)]
-    if not result.complete:
-        nothing = "" if fronts else "No design was found before the interruption."
-        blocks.append(screen.wrap(join_sentences(INTERRUPTED, nothing), Style.WARNING))
-    if fronts or result.savings.ranked.rows:
-        blocks += format_savings_details(now, result.savings, screen)
+    yield format_list("The current design (downtime from assumed failure rates)", figures, screen)
     number = len(result.savings.ranked.numbered)
-    for front in fronts:
-        blocks.append(_format_pareto_front(now, front, number, screen))
+    for front in result.fronts:
+        yield _format_pareto_front(now, front, number, screen)
         number += len(front.points)
-    if skipped := ", ".join(result.unpriced_regions):
-        blocks.append(
-            screen.wrap(f"Regions skipped because they have no instance prices: {skipped}.")
-        )
-    notes = _list_search_notes(now, result) if fronts else ()
-    return join_blocks(*blocks, *map(screen.wrap, notes))
+    yield from map(screen.wrap, omit_repeats(_list_search_notes(now, result), summary))
 
 
 def _list_search_notes(now: Evaluation, result: ExplorationResult) -> Iterator[str]:
     """Yield the notes that apply to the whole search."""
     fronts = result.fronts
-    if safe_budget := describe_budget(now, result.savings.ranked):
-        yield safe_budget
     variants = [each.evaluation for each in result.designs]
     if budget := describe_budget_fit(now, variants):
         yield budget
@@ -96,7 +86,8 @@ def _list_search_notes(now: Evaluation, result: ExplorationResult) -> Iterator[s
             f"The search was slower because it had to check each design separately against "
             f"{', '.join(untabled)}. The results are the same."
         )
-    yield describe_scheduling_check(now.design)
+    if not is_workload_assumed(now.design):  # which the summary says
+        yield describe_scheduling_check(now.design)
     if all(front.exact for front in fronts):
         yield describe_search_space(fronts)
     else:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any
 
 from advisor.actions.savings import ClusterSavings, SavingsAdvice, SavingSource
 from advisor.changes import LossKind
@@ -18,8 +18,6 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.losses import loss_data
 from advisor.report.wording.repairs import describe_rollout
 from advisor.savings import Saving, SavingsList
-
-LIST_TITLE: Final = "Savings by dollars, safe ones first"
 
 
 def describe_safe_total(
@@ -109,12 +107,9 @@ def _describe_no_change(saving: Saving) -> str:
     return "none gets worse" + ", but some are unknown without the pods" * needs_pods
 
 
-def format_savings_details(
-    now: Evaluation, savings: ClusterSavings, screen: Screen
-) -> Iterator[list[str]]:
+def format_savings_details(savings: ClusterSavings, screen: Screen) -> Iterator[list[str]]:
     """Yield a block for every saving with all its facts."""
     ranked = savings.ranked
-    yield screen.wrap(f"{LIST_TITLE}. {describe_safe_total(now, ranked)}", Style.BOLD)
     for saving in ranked.listed:
         yield _format_saving(saving, ranked.get_number(saving), savings.sources[saving.id], screen)
     if ranked.safe_total and len(ranked.combined_ids) > 1:

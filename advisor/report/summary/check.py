@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Final
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple
 
-from advisor.actions.check.cluster import CheckResult
+from advisor.actions.check.cluster import CheckResult, list_open_problems
 from advisor.actions.fix.fixable import build_fix_arguments, list_fixable_findings
 from advisor.inputs import STDIN
-from advisor.model.design import is_imported
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
 from advisor.report.layout.text import format_count
@@ -16,8 +15,13 @@ from advisor.report.summary.cluster_heading import format_scheduling, title_clus
 from advisor.report.summary.finding_list import (
     MEASURING_SCREEN,
     SCREEN_HEIGHT,
+    FindingList,
     ListedFinding,
+    ListedOutage,
+    ListedProblem,
+    fit_finding_list,
     format_finding_list,
+    iter_listed_findings,
 )
 from advisor.report.summary.findings import (
     FIXABLE_MARK,
@@ -26,6 +30,7 @@ from advisor.report.summary.findings import (
 )
 from advisor.report.wording.findings import describe_platform
 from advisor.report.wording.gaps import summarize_design_gaps
+from advisor.report.wording.outages import describe_outage
 from advisor.report.wording.scenarios import describe_required_capacity
 from advisor.report.wording.source_lines import quote_source
 from advisor.rules import Finding
@@ -34,41 +39,58 @@ from advisor.rules.architecture import ENVIRONMENT_PATH
 _MAX_WAIVER_LIST_LENGTH: Final = 300
 
 
-def summarize_check(result: CheckResult, screen: Screen, rule_options: Sequence[str] = ()) -> str:
+class CheckSummary(NamedTuple):
+    """The first screen of a check, and how much it says about each problem."""
+
+    text: str
+    listed: FindingList
+
+
+def summarize_check(
+    result: CheckResult, screen: Screen, rule_options: Sequence[str] = ()
+) -> CheckSummary:
     """Render the first screen of ``check``.
 
     ``rule_options`` are the command-line options that suggested commands must repeat to get the
     same findings.
     """
     fixable = list_fixable_findings(result)
-    entries = [
-        list_finding(result, finding, is_fixable=finding in fixable) for finding in result.findings
-    ]
-    commands = _list_next_commands(result, fixable, rule_options)
+    problems = list(_iter_problems(result, fixable))
+    commands = _list_next_commands(result, problems, fixable, rule_options)
     frame = [
-        _format_verdict(result, MEASURING_SCREEN),
+        _format_verdict(result, problems, MEASURING_SCREEN),
         *_format_end(result, commands, MEASURING_SCREEN),
     ]
-    height = SCREEN_HEIGHT - join_blocks(*frame).count("\n")
-    return join_blocks(
-        _format_verdict(result, screen),
-        *format_finding_list(entries, screen, height),
+    listed = fit_finding_list(problems, SCREEN_HEIGHT - join_blocks(*frame).count("\n"))
+    text = join_blocks(
+        _format_verdict(result, problems, screen),
+        *format_finding_list(listed, screen),
         *_format_end(result, commands, screen),
     )
+    return CheckSummary(text, listed)
+
+
+def _iter_problems(result: CheckResult, fixable: Sequence[Finding]) -> Iterator[ListedProblem]:
+    for problem in list_open_problems(result):
+        entries = tuple(
+            list_finding(
+                result, finding, is_fixable=finding in fixable, is_general=problem.is_general
+            )
+            for finding in problem.findings
+        )
+        if problem.failures:
+            worst = problem.failures[0]
+            yield ListedOutage(describe_outage(worst), entries, worst.scenario.id)
+        else:
+            yield from entries
 
 
 def list_finding(
-    result: CheckResult, finding: Finding, *, is_fixable: bool = False
+    result: CheckResult, finding: Finding, *, is_fixable: bool = False, is_general: bool = False
 ) -> ListedFinding:
     """Return a finding of ``result`` with its location and its source line."""
-    cluster = result.cluster
-    return ListedFinding(
-        finding,
-        format_location(result, finding),
-        quote_source(result, finding),
-        is_fixable,
-        is_imported=cluster.imported is not None or is_imported(cluster.design),
-    )
+    location, source = format_location(result, finding), quote_source(result, finding)
+    return ListedFinding(finding, location, source, is_fixable, is_general)
 
 
 def suggest_details(not_evaluated: Sequence[Finding]) -> str:
@@ -78,8 +100,11 @@ def suggest_details(not_evaluated: Sequence[Finding]) -> str:
     return f"Add {more}-v for details."
 
 
-def _format_verdict(result: CheckResult, screen: Screen) -> list[str]:
-    counts = describe_severity_counts(result.findings)
+def _format_verdict(
+    result: CheckResult, problems: Sequence[ListedProblem], screen: Screen
+) -> list[str]:
+    outages = sum(isinstance(problem, ListedOutage) for problem in problems)
+    counts = describe_severity_counts(result.findings, outages)
     return [
         *screen.wrap(f"{title_cluster(result.cluster)}: {counts}", Style.BOLD),
         *screen.wrap(describe_platform(result.cluster.design), Style.DIM),
@@ -135,7 +160,10 @@ def _describe_waivers(result: CheckResult) -> list[str]:
 
 
 def _list_next_commands(
-    result: CheckResult, fixable: Sequence[Finding], rule_options: Sequence[str]
+    result: CheckResult,
+    problems: Sequence[ListedProblem],
+    fixable: Sequence[Finding],
+    rule_options: Sequence[str],
 ) -> list[list[str]]:
     cluster, commands = result.cluster, []
     if cluster.reference == STDIN:  # a pasted command could not read the same input again
@@ -143,19 +171,19 @@ def _list_next_commands(
     if fixable:
         label = f"{FIXABLE_MARK} Preview automatic fixes"
         commands.append([label, *build_fix_arguments(cluster, fixable), *rule_options])
-    if result.findings:
-        commands.append(["Explain a finding", *_build_explain_arguments(result, rule_options)])
+    if first := next(iter_listed_findings(problems), None):
+        commands.append(
+            ["Explain a finding", *_build_explain_arguments(result, first.finding, rule_options)]
+        )
     if cluster.address and cluster.options.cluster == cluster.name:  # shorter, and known to work
         return [[cluster.name if w == cluster.address else w for w in c] for c in commands]
     return commands
 
 
-def _build_explain_arguments(result: CheckResult, rule_options: Sequence[str]) -> list[str]:
+def _build_explain_arguments(
+    result: CheckResult, first: Finding, rule_options: Sequence[str]
+) -> list[str]:
     cluster = result.cluster
-    first = next(
-        (finding for finding in result.findings if not list_finding(result, finding).is_stock),
-        result.findings[0],
-    )
     if any(first.rule in rule.aliases for rule in cluster.context.rules.rules):
         # With an input, `explain` evaluates the rule, which may not see what the file check found.
         return ["explain", first.rule]

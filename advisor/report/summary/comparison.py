@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.actions.compare.clusters import ComparisonResult
+from advisor.compare import Comparison
 from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.omissions import list_gaps
 from advisor.evaluate import Evaluation
@@ -52,11 +53,7 @@ def summarize_comparison(result: ComparisonResult, screen: Screen) -> str:
     """Render the verdict, then the decisions, failure scenarios and problems that differ."""
     names = [printable(name) for name in result.names]
     evaluations = result.comparison.evaluations
-    decisions = build_decision_rows(merge_node_differences(result.comparison))
-    outcomes = build_outcome_rows(evaluations)
-    outcomes[1:1] = _build_cost_caveat_rows(evaluations)
-    limit = max(_MIN_DECISIONS, min(_MAX_DECISIONS, _MAX_ROWS - len(outcomes)))
-    shown, hidden = decisions[:limit], decisions[limit:]
+    shown, hidden, outcomes = _select_rows(result.comparison)
     rows = [_format_row(row, _MAX_VALUE_WIDTH) for row in shown]
     rows += [*([("",) * (len(names) + 1)] if rows else []), *outcomes]
     major_gaps, minor_gaps = summarize_compared_gaps(names, evaluations, screen)
@@ -79,6 +76,21 @@ def summarize_comparison(result: ComparisonResult, screen: Screen) -> str:
         screen.format_table(("", *names), rows),
         screen.format_notes(notes),
     )
+
+
+def list_whole_decisions(comparison: Comparison) -> set[str]:
+    """Return the titles of the decisions that the summary shows without clipping a value."""
+    shown, _, _ = _select_rows(comparison)
+    return {row.label for row in shown if all(len(c.text) <= _MAX_VALUE_WIDTH for c in row.cells)}
+
+
+def _select_rows(comparison: Comparison) -> tuple[list[TableRow], list[TableRow], list[Row]]:
+    """Return the decisions that fit the screen, the other ones, and the outcomes."""
+    decisions = build_decision_rows(merge_node_differences(comparison))
+    outcomes = build_outcome_rows(comparison.evaluations)
+    outcomes[1:1] = _build_cost_caveat_rows(comparison.evaluations)
+    limit = max(_MIN_DECISIONS, min(_MAX_DECISIONS, _MAX_ROWS - len(outcomes)))
+    return decisions[:limit], decisions[limit:], outcomes
 
 
 def _suggest_workload(result: ComparisonResult) -> str:

@@ -17,6 +17,8 @@ from advisor.model.text import printable
 from advisor.report.cost.estimate import (
     CostViewOptions,
     describe_price_basis,
+    format_cost_details,
+    format_exact_total,
     group_lines_across_zones,
     label_line_item,
 )
@@ -25,6 +27,7 @@ from advisor.report.cost.outlook import (
     describe_maximum,
     describe_peak_cost,
     describe_undersizing,
+    list_outlook_details,
 )
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
@@ -69,6 +72,25 @@ def summarize_cost(result: CostResult, per: Period, screen: Screen) -> str:
         screen.format_notes(Cell(text, Style.WARNING) for text in warnings),
         screen.format_notes([gaps.minor, " ".join(variation), _describe_basis(result, outlook)]),
     )
+
+
+def format_line_items(result: CostResult, per: Period, screen: Screen) -> list[str]:
+    """Format what ``-v`` adds to a summary."""
+    remarks = list_outlook_details(result.evaluation, result.forecast())
+    view = CostViewOptions(per=per)
+    items = format_cost_details(result.evaluation, view, remarks, screen)
+    return [*format_exact_total(result.bill, view, screen), "", *items]
+
+
+def list_total_notes(result: CostResult) -> list[str]:
+    """Return what qualifies one total in a table of several clusters."""
+    outlook = result.forecast()
+    return [
+        *describe_total(result.bill, names_gaps=False),
+        *_list_warnings(result, outlook),
+        describe_maximum(result.bill, outlook, format_dollars),
+        describe_assumed_usage(result.usage, format_dollars),
+    ]
 
 
 def describe_spare_cost(spare: Decimal | None) -> str:

@@ -11,6 +11,7 @@ from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Screen, Style, clip_text
 from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import SEVERITY_STYLES, format_position
+from advisor.report.wording.outages import OUTAGE_RISK
 from advisor.rules import Finding, Severity
 
 FIXABLE_MARK: Final = "[*]"
@@ -20,18 +21,17 @@ _SEVERITY_TAGS: Final = {Severity.ERROR: "ERROR", Severity.WARNING: "WARN", Seve
 _SOURCE_SEPARATOR: Final = " | "
 _MIN_SOURCE_LENGTH: Final = 24
 _MAX_REMEDY_LENGTH: Final = 2_000
-_NAMED_ONLY_IN_MESSAGE: Final = ("].values", ".node_ports")
-"""Fields whose findings, like those about a file, are of no use without the key or port."""
-_MAX_TEXT_LENGTH: Final = 500
+_MAX_TEXT_LENGTH: Final = 2_000
 
 
-def describe_severity_counts(findings: Sequence[Finding]) -> str:
-    """Return ``no errors, 7 warnings, 2 advice items``."""
+def describe_severity_counts(findings: Sequence[Finding], outages: int = 0) -> str:
+    """Return ``1 outage risk; no errors, 7 warnings, 2 advice items``."""
     nouns = {Severity.ERROR: "error", Severity.WARNING: "warning", Severity.ADVICE: "advice item"}
-    return ", ".join(
+    counts = ", ".join(
         format_count(sum(each.severity is severity for each in findings), noun)
         for severity, noun in nouns.items()
     )
+    return f"{format_count(outages, OUTAGE_RISK)}; {counts}" if outages else counts
 
 
 def format_location(result: CheckResult, finding: Finding) -> str:
@@ -42,12 +42,8 @@ def format_location(result: CheckResult, finding: Finding) -> str:
 
 
 def describe_problem(finding: Finding) -> str:
-    """Return a finding's title with the affected items, or its message if that names a value."""
-    if finding.about_file or finding.path.endswith(_NAMED_ONLY_IN_MESSAGE):
-        return printable(finding.message, _MAX_TEXT_LENGTH)
-    items = f" ({', '.join(finding.elements)})" if finding.elements else ""
-    condition = f", if {finding.inference}" if finding.inference else ""
-    return printable(finding.title + items + condition, _MAX_TEXT_LENGTH)
+    """Return what was found. A title has to cover every case of its rule, so it says less."""
+    return printable(finding.message, _MAX_TEXT_LENGTH)
 
 
 def format_finding(

@@ -2,23 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from advisor.actions.check.cluster import CheckResult
+from advisor.actions.check.cluster import CheckResult, list_open_problems
 from advisor.actions.loading.load import Cluster, UnreadableCluster
+from advisor.actions.problem_order import RankedProblem
 from advisor.inputs import ResolvedInput
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
 from advisor.report.layout.text import format_count
-from advisor.report.summary.check import list_finding, suggest_details
+from advisor.report.summary.check import CheckSummary, list_finding, suggest_details
 from advisor.report.summary.finding_list import (
     MEASURING_SCREEN,
     SCREEN_HEIGHT,
     ListedFinding,
+    ListedOutage,
+    ListedProblem,
+    fit_finding_list,
     format_finding_list,
+    iter_listed_findings,
 )
-from advisor.report.summary.findings import describe_severity_counts, format_location
+from advisor.report.summary.findings import (
+    describe_problem,
+    describe_severity_counts,
+    format_location,
+)
 from advisor.report.summary.markdown import format_markdown_table
 from advisor.report.summary.overview import (
     CHECK_COLUMNS,
@@ -27,12 +36,12 @@ from advisor.report.summary.overview import (
     build_failure_row,
     build_selection,
     choose_cluster_names,
-    format_unread,
     label_input,
     name_clusters,
     name_input,
     summarize_unread,
 )
+from advisor.report.wording.outages import describe_outage
 from advisor.rules import Finding, Severity
 
 _MAX_LOCATIONS: Final = 2
@@ -55,39 +64,25 @@ def summarize_checks(
     failures: Sequence[UnreadableCluster],
     screen: Screen,
     options: Sequence[str],
-) -> str:
+) -> CheckSummary:
     """Render the clusters, and each finding once with the clusters that have it.
 
     ``options`` are the command-line options that a suggested command must repeat.
     """
     names = choose_cluster_names([result.cluster for result in results])
-    groups = _group_findings(results)
-    headline = _format_headline(whole, groups, len(results) + len(failures), screen)
+    problems = list(_iter_problems(results, names))
+    headline = _format_headline(whole, problems, len(results) + len(failures), screen)
     table = _format_table(results, failures, names, screen)
     end = _format_end(whole, results, failures, options, MEASURING_SCREEN)
     # The rows of the table are extra, so that many clusters do not crowd out their findings.
     height = SCREEN_HEIGHT - join_blocks(["headline", "names"], *end).count("\n")
-    findings = format_finding_list([_list_group(group, names) for group in groups], screen, height)
+    listed = fit_finding_list(problems, height)
+    findings = format_finding_list(listed, screen)
     end = _format_end(whole, results, failures, options, screen)
-    if len(results) + len(failures) <= _MAX_ROWS_ABOVE_FINDINGS or not groups:
-        return join_blocks(headline + table, *findings, *end)
-    listed = screen.wrap(name_clusters(list(names.values()), 0), Style.DIM)
-    return join_blocks(headline + listed, *findings, table, *end)
-
-
-def format_check_overview(
-    whole: ResolvedInput,
-    results: Sequence[CheckResult],
-    failures: Sequence[UnreadableCluster],
-    screen: Screen,
-) -> list[list[str]]:
-    """Return the headline, the table of clusters and all that was not read, as blocks of lines."""
-    names = choose_cluster_names([result.cluster for result in results])
-    return [
-        _format_headline(whole, _group_findings(results), len(results) + len(failures), screen),
-        _format_table(results, failures, names, screen),
-        format_unread(whole, names, failures, screen),
-    ]
+    if len(results) + len(failures) <= _MAX_ROWS_ABOVE_FINDINGS or not problems:
+        return CheckSummary(join_blocks(headline + table, *findings, *end), listed)
+    headline += screen.wrap(name_clusters(list(names.values()), 0), Style.DIM)
+    return CheckSummary(join_blocks(headline, *findings, table, *end), listed)
 
 
 def format_markdown_overview(
@@ -101,9 +96,12 @@ def format_markdown_overview(
 
 
 def _format_headline(
-    whole: ResolvedInput, groups: Sequence[Sequence[_Occurrence]], count: int, screen: Screen
+    whole: ResolvedInput, problems: Sequence[ListedProblem], count: int, screen: Screen
 ) -> list[str]:
-    findings = describe_severity_counts([group[0].finding for group in groups])
+    outages = sum(isinstance(problem, ListedOutage) for problem in problems)
+    findings = describe_severity_counts(
+        [entry.finding for entry in iter_listed_findings(problems)], outages
+    )
     clusters = format_count(count, "cluster")
     return screen.wrap(f"{clusters} in {name_input(whole)}: {findings}", Style.BOLD)
 
@@ -145,28 +143,46 @@ def _rank_result(result: CheckResult) -> list[int]:
     return [sum(finding.severity is level for finding in result.findings) for level in Severity]
 
 
-def _group_findings(results: Sequence[CheckResult]) -> list[list[_Occurrence]]:
-    """Return the occurrences of each problem: by severity, and then the most widespread first."""
-    groups: dict[tuple[str, ...], list[_Occurrence]] = {}
+def _iter_problems(
+    results: Sequence[CheckResult], names: Mapping[Cluster, str]
+) -> Iterator[ListedProblem]:
+    """Yield each problem once: by rank, and then the most widespread first."""
+    groups: dict[object, list[tuple[CheckResult, RankedProblem]]] = {}
+    occurrences: dict[object, list[_Occurrence]] = {}
     for result in results:
-        for finding in result.findings:
-            # An error is worth its exact remediation, and a file finding's title says too little.
-            is_exact = finding.severity is Severity.ERROR or finding.about_file
-            details = (finding.message if finding.about_file else "", finding.remedy)
-            key = (finding.rule, finding.severity, *(details if is_exact else ()))
-            groups.setdefault(key, []).append(_Occurrence(result, finding))
-    return sorted(groups.values(), key=_rank_group)
+        for problem in list_open_problems(result):
+            keys = [_identify_finding(finding) for finding in problem.findings]
+            for key, finding in zip(keys, problem.findings, strict=True):
+                occurrences.setdefault(key, []).append(_Occurrence(result, finding))
+            name = describe_outage(problem.failures[0]) if problem.failures else keys[0]
+            groups.setdefault(name, []).append((result, problem))
+    for group in sorted(groups.values(), key=lambda group: (group[0][1].rank, -len(group))):
+        first = group[0][1]
+        keys = [_identify_finding(finding) for _, problem in group for finding in problem.findings]
+        entries = tuple(
+            replace(_list_group(occurrences.pop(key), names), is_general=first.is_general)
+            for key in keys
+            if key in occurrences
+        )
+        if first.failures:
+            owners = name_clusters([names[result.cluster] for result, _ in group], len(names))
+            worst = first.failures[0]
+            yield ListedOutage(
+                f"{describe_outage(worst)} (in {owners})", entries, worst.scenario.id
+            )
+        else:
+            yield from entries
 
 
-def _rank_group(group: Sequence[_Occurrence]) -> tuple[int, bool, int]:
-    finding = group[0].finding
-    clusters = {occurrence.result.cluster for occurrence in group}
-    return list(Severity).index(finding.severity), not finding.assumes_production, -len(clusters)
+def _identify_finding(finding: Finding) -> tuple[str, ...]:
+    # An error is worth its exact remediation, and a file check reports unrelated keys.
+    is_exact = finding.severity is Severity.ERROR or finding.about_file
+    details = (finding.message if finding.about_file else "", finding.remedy)
+    return (finding.rule, finding.severity, *(details if is_exact else ()))
 
 
 def _list_group(group: Sequence[_Occurrence], names: Mapping[Cluster, str]) -> ListedFinding:
     first, entry = group[0], list_finding(*group[0])
-    elements = dict.fromkeys(name for occurrence in group for name in occurrence.finding.elements)
     owners = list(dict.fromkeys(names[occurrence.result.cluster] for occurrence in group))
     remarks = []
     locations = dict.fromkeys(format_location(*occurrence) for occurrence in group)
@@ -177,9 +193,18 @@ def _list_group(group: Sequence[_Occurrence], names: Mapping[Cluster, str]) -> L
     if any(occurrence.finding.remedy != first.finding.remedy for occurrence in alike):
         remarks.append(f"The steps are for {owners[0]}.")
     remedies = {occurrence.tool: occurrence.finding.remedy for occurrence in reversed(group)}
+    variants: dict[str, list[str]] = {}
+    for occurrence in group:
+        if occurrence.finding.message != first.finding.message:
+            variants.setdefault(describe_problem(occurrence.finding), []).append(
+                names[occurrence.result.cluster]
+            )
+    if variants:  # the names and figures of the message hold for only some of the clusters
+        message = f"For example, in {owners[0]}: {first.finding.message}"
+        entry = replace(entry, finding=replace(first.finding, message=message))
     return replace(
         entry,
-        finding=replace(first.finding, elements=tuple(elements)),
+        variants=tuple(f"In {', '.join(same)}: {text}" for text, same in variants.items()),
         clusters=name_clusters(owners, len(names)),
         other_remedies=tuple(
             f"With {tool}: {remedy}"

@@ -21,7 +21,6 @@ from advisor.report.summary.overview import (
     attribute_note,
     build_selection,
     choose_cluster_names,
-    format_unread,
     label_input,
     name_input,
     summarize_unread,
@@ -39,8 +38,6 @@ def summarize_costs(
     per: Period,
     screen: Screen,
     options: Sequence[str],
-    *,
-    verbose: bool = False,
 ) -> str:
     """Render each cluster's cost by category, the sum of all, and what qualifies them.
 
@@ -51,20 +48,17 @@ def summarize_costs(
     total = format_cost([result.bill for result in results], per, is_partial=bool(failures))
     count = format_count(len(results) + len(failures), "cluster")
     gaps = summarize_unread(whole, names, failures, screen.width)
-    if verbose:
-        unread = format_unread(whole, names, failures, screen)
-    else:
-        unread = screen.format_notes(Cell(text, Style.WARNING) for text in gaps.major)
+    unread = screen.format_notes(Cell(text, Style.WARNING) for text in gaps.major)
     # A range of Spot prices for each cluster would bury the caveats that change a total.
     caveats = _attribute(
-        results, names, lambda r: describe_total(r.bill, names_gaps=False, with_range=verbose)
+        results, names, lambda r: describe_total(r.bill, names_gaps=False, with_range=False)
     )
     basis = _attribute(results, names, lambda r: [f"Based on {describe_price_basis(r.bill)}."])
     notes = screen.format_notes(
         [
-            "" if verbose else gaps.minor,
+            gaps.minor,
             " ".join(_attribute(results, names, lambda r: list_support_charges(r.forecast()))),
-            " ".join(basis if verbose else [*basis, "Add -v for details."]),
+            " ".join([*basis, "Add -v for details."]),
         ]
     )
     largest = max(results, key=lambda result: result.bill.total).cluster

@@ -16,10 +16,17 @@ from advisor.inputs.clusters import match_labels
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.gaps import Gap
 from advisor.model.text import printable
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Row, Screen, Style
 from advisor.report.summary.cluster_heading import get_known_name
 from advisor.report.summary.cost import format_cost
-from advisor.report.wording.gaps import GapSummary, describe_gaps, is_major_gap, summarize_gaps
+from advisor.report.wording.gaps import (
+    GapSummary,
+    describe_gaps,
+    describe_minor_gaps,
+    is_major_gap,
+    summarize_gaps,
+)
 from advisor.upgrade.deadlines import find_support_dates
 from advisor.versions import minor_version
 
@@ -109,19 +116,14 @@ def attribute_note(text: str, owners: Sequence[str], total: int) -> str:
     return text if len(owners) == total else f"{name_clusters(owners, total)}: {text}"
 
 
-def format_unread(
-    whole: ResolvedInput,
-    names: Mapping[Cluster, str],
-    failures: Sequence[UnreadableCluster],
-    screen: Screen,
+def format_unread_details(
+    whole: ResolvedInput, clusters: Sequence[Cluster], screen: Screen
 ) -> list[str]:
-    """List the clusters that failed, what the search skipped, and all gaps of each cluster."""
-    paragraphs = (*map(_describe_failure, failures), *describe_gaps(whole.gaps))
-    lines = screen.format_notes(Cell(text, Style.WARNING) for text in paragraphs)
-    for owners, gaps in _group_gaps(whole, names).items():
-        lines += screen.wrap(f"In {name_clusters(owners, len(names))}:", Style.BOLD)
-        for text in describe_gaps(gaps):
-            lines += screen.wrap(text, Style.WARNING, indent="  ", hanging="  ")
+    """Explain the gaps of the search and of each cluster that a first screen only names."""
+    lines = screen.wrap_each(describe_minor_gaps(whole.gaps), Style.WARNING)
+    for owners, gaps in _group_gaps(whole, choose_cluster_names(clusters)).items():
+        title = f"In {name_clusters(owners, len(clusters))}:"
+        lines += format_list(title, describe_minor_gaps(gaps), screen)
     return lines
 
 

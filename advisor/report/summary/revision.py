@@ -14,6 +14,7 @@ from advisor.model.markdown import (
 from advisor.model.text import printable
 from advisor.report.check.ci_formats import MAX_COMMENT_LENGTH
 from advisor.report.layout.amounts import format_dollars
+from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list, join_sentences
 from advisor.report.layout.screen import Row, Screen, Style, clip_text, join_blocks
 from advisor.report.layout.text import capitalize_first, format_count
@@ -25,8 +26,14 @@ from advisor.report.summary.total_caveats import describe_incomplete_prices
 from advisor.report.summary.trade_offs import describe_cost_and_scenario_change
 from advisor.report.wording import downtime
 from advisor.report.wording.fields import name_setting
-from advisor.report.wording.findings import finding_data, finding_lines
-from advisor.report.wording.gaps import describe_gaps, join_subjects, serialize_gap, summarize_gaps
+from advisor.report.wording.findings import finding_data
+from advisor.report.wording.gaps import (
+    describe_gaps,
+    describe_minor_gaps,
+    join_subjects,
+    serialize_gap,
+    summarize_gaps,
+)
 from advisor.report.wording.repairs import describe_rollout, value_text
 from advisor.report.wording.scenarios import scenario_data
 from advisor.report.wording.totals import describe_compared_totals, format_total, total_data
@@ -46,9 +53,9 @@ _NETWORK_HEADING: Final = "Network resources"
 _OTHER_HEADING: Final = "Other changes"
 
 
-def _summarize_change(change: ClusterChange, screen: Screen, *, verbose: bool) -> str:
-    """Render one cluster's changes. ``verbose`` adds every changed field and full findings."""
-    warnings, notes = ([], _list_notes(change)) if verbose else _summarize_notes(change, screen)
+def _summarize_change(change: ClusterChange, screen: Screen) -> str:
+    """Render one cluster's changes."""
+    warnings, notes = _summarize_notes(change, screen)
     blocks = [
         screen.wrap(_describe_change(change), Style.BOLD)
         + screen.wrap_each(warnings, Style.WARNING)
@@ -58,35 +65,26 @@ def _summarize_change(change: ClusterChange, screen: Screen, *, verbose: bool) -
     later = []
     for title, findings in _list_former_findings(change):
         items = [f"{each.rule} {describe_problem(each)}" for each in findings]
-        if len(findings) >= _MAX_ITEMS and not verbose:  # they need no action
+        if len(findings) >= _MAX_ITEMS:  # they need no action
             items = [", ".join(dict.fromkeys(finding.rule for finding in findings))]
         later.append(format_list(title, items, screen))
     disruptive, others = _describe_fields(change)
     later += [
         format_list(_DISRUPTIVE_HEADING, disruptive, screen),
-        format_list(
-            _NETWORK_HEADING, _abbreviate(_describe_network(change), verbose=verbose), screen
-        ),
-        format_list(_OTHER_HEADING, _abbreviate(others, verbose=verbose), screen),
+        format_list(_NETWORK_HEADING, _abbreviate(_describe_network(change)), screen),
+        format_list(_OTHER_HEADING, _abbreviate(others), screen),
         screen.format_notes(notes),
     ]
     height = _MAX_LINES - join_blocks(*blocks, *later).count("\n")
-    return join_blocks(
-        *blocks, _format_new_findings(change, screen, height, verbose=verbose), *later
-    )
+    return join_blocks(*blocks, _format_new_findings(change, screen, height), *later)
 
 
-def _format_new_findings(
-    change: ClusterChange, screen: Screen, height: int, *, verbose: bool
-) -> list[str]:
+def _format_new_findings(change: ClusterChange, screen: Screen, height: int) -> list[str]:
     """Format every new error and as many other findings as fit ``height``, and name the rest."""
     lines: list[str] = []
     hidden: list[str] = []
     for finding in change.new_findings:
         location = _locate_finding(change, finding)
-        if verbose:
-            lines += finding_lines(finding, place=location, screen=screen)
-            continue
         entry = format_finding(finding, screen, location)
         fits = not hidden and len(lines) + len(entry) <= max(height, _MIN_FINDING_LINES)
         if fits or finding.severity is Severity.ERROR:
@@ -99,8 +97,8 @@ def _format_new_findings(
     return screen.wrap("New findings", Style.BOLD) + lines if lines else []
 
 
-def _abbreviate(items: Sequence[str], *, verbose: bool) -> Sequence[str]:
-    if verbose or len(items) <= _MAX_ITEMS + 1:
+def _abbreviate(items: Sequence[str]) -> Sequence[str]:
+    if len(items) <= _MAX_ITEMS + 1:
         return items
     return [*items[:_MAX_ITEMS], f"Add -v for {len(items) - _MAX_ITEMS} more."]
 
@@ -117,20 +115,44 @@ def _summarize_notes(change: ClusterChange, screen: Screen) -> tuple[list[str], 
     return [*warnings, *major_gaps], [join_sentences(*_describe_coverage(change)), minor_gaps]
 
 
-def summarize_changes(changes: Sequence[ClusterChange], screen: Screen, *, verbose: bool) -> str:
+def summarize_changes(changes: Sequence[ClusterChange], screen: Screen) -> str:
     """Render the changes of all clusters, then the changed files that were not read."""
     detailed, verdicts = _split_changes(changes)
     warnings = screen.wrap_each(_describe_moved_base(changes), Style.WARNING)
     texts = [join_blocks(warnings)] if warnings else []
-    texts += [_summarize_change(change, screen, verbose=verbose) for change in detailed]
-    unread = _list_unread_changes(changes, None if verbose else _MAX_FILES)
+    texts += [_summarize_change(change, screen) for change in detailed]
+    unread = _list_unread_changes(changes, _MAX_FILES)
     rest = [screen.wrap_each(verdicts, Style.BOLD), format_list(_UNREAD_HEADING, unread, screen)]
-    notes = _list_shared_notes(changes)
-    if not verbose:
-        major, minor = summarize_gaps([gap for c in changes for gap in c.search_gaps], screen.width)
-        notes = [*major, minor]
-    rest.append(screen.format_notes(notes))
+    major, minor = summarize_gaps([gap for c in changes for gap in c.search_gaps], screen.width)
+    rest.append(screen.format_notes([*major, minor]))
     return "\n".join((*texts, *([join_blocks(*rest)] if any(rest) else [])))
+
+
+def iter_change_details(changes: Sequence[ClusterChange], screen: Screen) -> Iterator[list[str]]:
+    """Yield the findings, changes and gaps that the summary only counts or names."""
+    for change in _split_changes(changes)[0]:
+        blocks = list(_iter_omitted_parts(change, screen))
+        if any(blocks) and changes[1:]:
+            yield screen.format_heading(printable(change.title, 300))
+        yield from blocks
+    yield format_list(_UNREAD_HEADING, _list_unread_changes(changes, None)[_MAX_FILES:], screen)
+    yield screen.format_notes(describe_minor_gaps(gap for c in changes for gap in c.search_gaps))
+
+
+def _iter_omitted_parts(change: ClusterChange, screen: Screen) -> Iterator[list[str]]:
+    summary = _summarize_change(change, screen)
+    entries = (
+        "\n".join(format_finding(f, screen, _locate_finding(change, f)))
+        for f in change.new_findings
+    )
+    if omitted := omit_repeats(entries, summary):
+        yield screen.wrap("More new findings", Style.BOLD) + omitted
+    for title, findings in _list_former_findings(change):
+        items = [f"{finding.rule} {describe_problem(finding)}" for finding in findings]
+        yield format_list(title, omit_repeats(items, summary), screen)
+    yield format_list(_NETWORK_HEADING, omit_repeats(_describe_network(change), summary), screen)
+    yield format_list(_OTHER_HEADING, omit_repeats(_describe_fields(change)[1], summary), screen)
+    yield screen.format_notes(omit_repeats(_list_notes(change), summary))
 
 
 def render_change_comment(changes: Sequence[ClusterChange]) -> str:

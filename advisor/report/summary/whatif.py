@@ -18,14 +18,19 @@ from advisor.report.failures.whatif import (
     OUTCOME_STYLES,
     build_state_row,
     describe_applied_level,
+    format_failure_details,
     format_mitigation,
+    format_weak_points,
     suggest_missing_input,
 )
 from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.lists import join_sentences
+from advisor.report.layout.lists import format_list, join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.layout.text import format_count, join_words, lowercase_first
-from advisor.report.wording.gaps import summarize_design_gaps
+from advisor.report.wording.gaps import (
+    format_minor_gaps,
+    summarize_design_gaps,
+)
 from advisor.report.wording.scenarios import (
     describe_evidence,
     describe_exception,
@@ -37,6 +42,7 @@ from advisor.report.wording.scenarios import (
 )
 from advisor.scenarios import Impact, Outcome, Scenario, ScenarioResult, ScenarioResults
 from advisor.scenarios.definitions import get_launch_outage_rate
+from advisor.scenarios.outcomes import ServiceHealth
 from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
 
 _MAX_STATES: Final = 10
@@ -46,7 +52,7 @@ _MAX_MITIGATIONS: Final = 3
 def summarize_failure(result: FailureResult, screen: Screen) -> str:
     """Render the outcome, what would help, and the health of each function."""
     impact, cluster = result.impact, result.cluster
-    states = sorted(impact.states, key=lambda state: -state.impact.outcome.rank)[:_MAX_STATES]
+    states = _sort_states(impact)[:_MAX_STATES]
     major_gaps, minor_gaps = summarize_design_gaps(cluster.design)
     verdicts = (("Workloads", impact.workloads), ("API", impact.api))
     facts = [
@@ -75,6 +81,31 @@ def summarize_failure(result: FailureResult, screen: Screen) -> str:
         screen.format_table((), list(map(build_state_row, states))),
         screen.format_notes(notes),
     )
+
+
+def iter_failure_details(result: FailureResult, screen: Screen) -> Iterator[list[str]]:
+    """Yield what ``-v`` adds to the summary of one failure."""
+    states, helps = _sort_states(result.impact), result.find_mitigations()
+    yield format_minor_gaps(result.cluster.design, screen)
+    yield from format_failure_details(
+        result.impact, states[_MAX_STATES:], helps[_MAX_MITIGATIONS:], screen
+    )
+    yield from format_weak_points(result.impact, screen)
+
+
+def iter_scenario_details(results: Sequence[FailureResult], screen: Screen) -> Iterator[list[str]]:
+    """Yield what ``-v`` adds to the table of scenarios."""
+    yield format_minor_gaps(results[0].cluster.design, screen)
+    for result in results:
+        impact = result.impact
+        yield from format_failure_details(impact, impact.states, result.find_mitigations(), screen)
+        yield screen.wrap_each(list_rescheduling_notes(impact.rescheduling))
+        yield format_list("During the outage", impact.advice, screen)
+    yield from format_weak_points(results[0].impact, screen)
+
+
+def _sort_states(impact: FailureSimulation) -> list[ServiceHealth]:
+    return sorted(impact.states, key=lambda state: -state.impact.outcome.rank)
 
 
 def _list_remedies(result: FailureResult) -> Iterator[str]:

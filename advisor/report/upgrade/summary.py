@@ -177,8 +177,7 @@ def _compare_in_place_with_migration(result: UpgradeResult) -> str:
     printed = "the migration" if result.new_cluster else "the in-place upgrade"
     other = "--walk" if result.new_cluster else "--new-cluster"
     advice = "upgrade in place" if effort.walk else "migrate to a new cluster"
-    cost = f"{'at least ' if effort.new_usd_is_lower_bound else ''}${effort.new_usd:,.0f}"
-    cost = cost if effort.new_usd else "an unknown amount"
+    cost = _format_overlap_cost(plan)
     return (
         f"Recommendation: {advice}. An in-place upgrade takes an estimated {effort.walk_hours} "
         f"hours of work. Migrating to a new cluster takes an estimated {effort.new_hours} hours, "
@@ -187,3 +186,14 @@ def _compare_in_place_with_migration(result: UpgradeResult) -> str:
         if plan.steps
         else ""
     )
+
+
+def describe_overlap_cost(plan: UpgradePlan) -> str:
+    """Say what a migration costs besides the work."""
+    return f"A migration adds {_format_overlap_cost(plan)} to run both clusters for two weeks."
+
+
+def _format_overlap_cost(plan: UpgradePlan) -> str:
+    effort = plan.effort
+    cost = f"{'at least ' if effort.new_usd_is_lower_bound else ''}${effort.new_usd:,.0f}"
+    return cost if effort.new_usd else "an unknown amount"

@@ -3,23 +3,40 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.formats.exporting.result import Command
 from advisor.report.document import CodeBlock, ListBlock, Section
 from advisor.report.document_markdown import render_section
-from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style, join_blocks
+from advisor.report.layout.details import append_details, omit_repeats
+from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style
 from advisor.report.upgrade.migration import list_migration_phases
+from advisor.report.upgrade.overview import summarize_upgrade
 from advisor.report.upgrade.preparation import build_preparation_sections
 from advisor.report.upgrade.section import build_section
 from advisor.report.upgrade.steps import build_step_section, describe_rollback_and_schedule
-from advisor.report.upgrade.summary import format_plan_title, list_write_commands, summarize_plan
+from advisor.report.upgrade.summary import (
+    describe_overlap_cost,
+    format_plan_title,
+    list_write_commands,
+    summarize_plan,
+)
 from advisor.report.wording.gaps import describe_gaps
 
 
 def upgrade_text(result: UpgradeResult, screen: Screen = DEFAULT_SCREEN) -> str:
-    """Render the whole upgrade plan for a terminal."""
-    return join_blocks(*(list(_format_section(part, screen)) for part in _build_sections(result)))
+    """Render the summary, and then the rest of the plan."""
+    summary = summarize_upgrade(result, screen)
+    _, *sections = _build_sections(result)
+    sections = [_omit_summarized(section, summary) for section in sections]
+    details = [list(_format_section(section, screen)) for section in sections if section.blocks]
+    if result.plan.steps:
+        details.append(screen.wrap(describe_overlap_cost(result.plan)))
+    if list_write_commands(result) and result.editable:  # otherwise the summary ends with it
+        arguments = result.upgrade_arguments("-o", "upgrade-steps")
+        details.append(screen.format_command("Write one file per step", *arguments))
+    return append_details(summary, details, screen)
 
 
 def upgrade_markdown(result: UpgradeResult) -> str:
@@ -28,6 +45,15 @@ def upgrade_markdown(result: UpgradeResult) -> str:
     parts = list(render_section(summary, "#"))
     parts += [part for section in sections for part in render_section(section, "##")]
     return "\n\n".join(parts) + "\n"
+
+
+def _omit_summarized(section: Section, summary: str) -> Section:
+    """A section with commands stays whole, because a warning belongs next to its command."""
+    lists = [block for block in section.blocks if isinstance(block, ListBlock)]
+    if len(lists) < len(section.blocks):
+        return section
+    lists = [replace(block, items=tuple(omit_repeats(block.items, summary))) for block in lists]
+    return Section(section.title, tuple(block for block in lists if block.items))
 
 
 def _format_section(section: Section, screen: Screen) -> Iterator[str]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.decisions.zone_count import count_node_zones, count_zones
@@ -12,9 +11,9 @@ from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.zone_goals import get_zone_loss_capacity
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
-from advisor.report.layout.text import capitalize_first, format_count
+from advisor.report.layout.text import format_count
 from advisor.report.wording.gaps import describe_design_gaps
-from advisor.report.wording.rules import format_source, source_data
+from advisor.report.wording.rules import source_data
 from advisor.rules import (
     Finding,
     Findings,
@@ -65,53 +64,6 @@ def summarize_finding_counts(findings: Findings) -> str:
     return f"{fired}{waived}; {passed}{left}{out}"
 
 
-def findings_text(
-    evaluation: Evaluation,
-    reference: str = "",
-    *,
-    verbose: bool = False,
-    where: FindingLocator | None = None,
-    left_open: str = "",
-    quote: Callable[[Finding], str] | None = None,
-    screen: Screen = DEFAULT_SCREEN,
-) -> str:
-    """Render a design's findings by severity.
-
-    ``verbose`` adds rationale, sources and the rules that were not evaluated. ``reference`` is the
-    argument that the user gave. ``where`` locates findings in an imported file. ``left_open`` lists
-    the values in that file that could not be resolved. ``quote`` returns a source line.
-    """
-    findings = evaluation.findings
-    lines = [
-        *format_design_header(evaluation, reference, screen),
-        "",
-        *screen.wrap(f"{capitalize_first(summarize_finding_counts(findings))}.", Style.BOLD),
-    ]
-    for severity in Severity:
-        fired = [finding for finding in findings.fired if finding.severity is severity]
-        if fired:
-            lines += ["", screen.paint(SEVERITY_HEADINGS[severity], Style.BOLD)]
-        for finding in fired:
-            place = _format_file_location(where(finding)) if where else ""
-            source = quote(finding) if quote else ""
-            lines += [
-                "",
-                *finding_lines(finding, verbose=verbose, place=place, source=source, screen=screen),
-            ]
-    lines += _format_waived_findings(findings, screen)
-    lines += _format_review_questions(findings, screen)
-    if left_open:
-        lines += [
-            "",
-            *screen.wrap(
-                f"Not checked, because these values cannot be determined from the file: "
-                f"{left_open}."
-            ),
-        ]
-    lines += _format_unevaluated_rules(findings, screen, verbose=verbose)
-    return "\n".join(lines) + "\n"
-
-
 def format_design_header(
     evaluation: Evaluation, reference: str = "", screen: Screen = DEFAULT_SCREEN
 ) -> list[str]:
@@ -147,10 +99,6 @@ def describe_platform(design: Design) -> str:
     return f"{version}, {region}, {zones}"
 
 
-def _format_file_location(mark: FilePosition | None) -> str:
-    return f"File: {format_position(mark)}" if mark else ""
-
-
 def format_position(mark: SourcePosition, file: str = "") -> str:
     """Return ``file:line``, or the resource address in a plan. ``file`` is for a bare position."""
     name = printable(getattr(mark, "file", "") or file, 200)
@@ -161,9 +109,7 @@ def format_position(mark: SourcePosition, file: str = "") -> str:
 def finding_lines(
     finding: Finding,
     *,
-    verbose: bool = False,
     place: str = "",
-    source: str = "",
     screen: Screen = DEFAULT_SCREEN,
 ) -> list[str]:
     """Render one finding: rule ID, title, message, file location (``place``) and remediation."""
@@ -172,17 +118,11 @@ def finding_lines(
     lines += screen.wrap(printable(finding.message, _LONGEST_MESSAGE), indent=_INDENT)
     if place:
         lines += screen.wrap(place, Style.DIM, _INDENT)
-    lines += screen.wrap(source and f"| {source}", Style.INFO, _INDENT)
-    if verbose and finding.why:
-        lines += screen.wrap(f"Why: {finding.why}", indent=_INDENT)
     if finding.waiver:
         lines += screen.wrap(waiver_text(finding), indent=_INDENT)
     if finding.refused_by:
         lines += screen.wrap(f"Rejected by: {describe_rejecting_tools(finding)}", indent=_INDENT)
     lines += screen.wrap(f"Remediation: {finding.remedy}", indent=_INDENT)
-    if verbose and finding.sources:
-        for each in finding.sources:
-            lines += screen.wrap(f"Source: {format_source(each)}", Style.DIM, _INDENT)
     return lines
 
 
@@ -209,56 +149,6 @@ def waiver_text(finding: Finding) -> str:
     if finding.state is State.WAIVED:
         return f"Waived until {waiver.until} by {said}"
     return f"Waiver expired on {waiver.until}. Granted by {said}"
-
-
-def _format_waived_findings(findings: Findings, screen: Screen) -> list[str]:
-    lines = ["", screen.paint("Waived", Style.BOLD)] if findings.waived else []
-    for finding in findings.waived:
-        lines += [
-            "",
-            *_format_finding_title(finding, screen),
-            *screen.wrap(waiver_text(finding), indent=_INDENT),
-        ]
-    if findings.idle_waivers:
-        rules = ", ".join(findings.idle_waivers)
-        lines += ["", *screen.wrap(f"These waivers match no finding and can be removed: {rules}.")]
-    return lines
-
-
-def _format_review_questions(findings: Findings, screen: Screen) -> list[str]:
-    """List the questions that an imported file cannot answer."""
-    asked = select_findings_with_questions(findings.not_evaluated)
-    lines = ["", screen.paint(QUESTIONS_HEADING, Style.BOLD)] if asked else []
-    for finding in asked:
-        lines += [
-            "",
-            *screen.wrap(f"{finding.rule}  {finding.question}", indent=_MARGIN, hanging=_INDENT),
-        ]
-    return lines
-
-
-def _format_unevaluated_rules(findings: Findings, screen: Screen, *, verbose: bool) -> list[str]:
-    left = findings.not_evaluated
-    if not left:
-        return []
-    if not verbose:
-        needs = "needs" if len(left) == 1 else "need"
-        return [
-            "",
-            *screen.wrap(
-                f"Not evaluated: {format_count(len(left), 'rule')} {needs} values that the design "
-                f"does "
-                f"not set. Use --verbose for details."
-            ),
-        ]
-    lines = [
-        "",
-        *screen.wrap("Not evaluated (the design does not set a required value)", Style.BOLD),
-    ]
-    for finding in left:
-        text = f"{finding.rule}  {finding.title}: {finding.missing or finding.path}"
-        lines += screen.wrap(text, indent=_MARGIN, hanging="    ")
-    return lines
 
 
 def describe_rejecting_tools(finding: Finding) -> str:

@@ -13,7 +13,7 @@ from advisor.model.design_gaps import UNSET_REGION
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.text import printable
 from advisor.model.unknown_inputs import list_unknown_fields
-from advisor.report.layout.screen import clip_text
+from advisor.report.layout.screen import Screen, Style, clip_text
 
 _MAX_SUBJECTS: Final = 5
 _MIN_SUMMARY_WIDTH: Final = 120
@@ -118,6 +118,16 @@ def join_subjects(gaps: Iterable[Gap]) -> str:
 def describe_design_gaps(design: Design) -> list[str]:
     """Return the paragraphs about a design's gaps, and its workspace if that matters."""
     return [*describe_gaps(list_gaps(design)), *_describe_workspace(design)]
+
+
+def describe_minor_gaps(gaps: Iterable[Gap]) -> list[str]:
+    """Return the reasons and remedies of the gaps that a first screen only names."""
+    return describe_gaps(gap for gap in gaps if not is_major_gap(gap))
+
+
+def format_minor_gaps(design: Design, screen: Screen) -> list[str]:
+    """Format the paragraphs that ``-v`` adds about a design's gaps."""
+    return screen.wrap_each(describe_minor_gaps(list_gaps(design)), Style.WARNING)
 
 
 def _describe_workspace(design: Design) -> list[str]:

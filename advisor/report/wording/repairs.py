@@ -64,7 +64,6 @@ class RepairView(NamedTuple):
     """How to describe fixes."""
 
     screen: Screen
-    verbose: bool = False
     has_diff: bool = False
     """True for another tool's files, whose reader has a diff and does not know design fields."""
     with_losses: bool = True
@@ -96,10 +95,19 @@ def format_repairs(repairs: RepairOutcome, view: RepairView) -> Iterator[list[st
         yield lines
 
 
+def format_changed_settings(repairs: RepairOutcome, screen: Screen) -> list[str]:
+    """Format the settings that each fix in a diff changes."""
+    view, lines = RepairView(screen, has_diff=True), []
+    for fix in (*repairs.made, *repairs.first_steps):
+        changes = "; ".join(map(view.describe_change, fix.changes))
+        lines += screen.wrap_after(Cell(f"{fix.finding.rule}  ", Style.INFO), changes)
+    return lines
+
+
 def _describe_unfixed(left: UnfixedFinding, view: RepairView) -> Iterator[str]:
     if left.finding.about_file:  # its title does not name the setting
         yield left.finding.message
-    if view.verbose or left.reason != NEEDS_MANUAL_DECISION:  # which the heading says for all
+    if left.reason != NEEDS_MANUAL_DECISION:  # which the heading says for all
         yield f"Not fixed: {left.reason.rstrip('.')}."
     for change in left.manual_fix.changes if left.manual_fix else ():
         yield f"Needs {view.describe_change(change)}"
@@ -172,7 +180,7 @@ def _format_entry(finding: Finding, title: str, facts: Iterable[str], screen: Sc
 
 
 def _describe_repair(fix: Repair, view: RepairView) -> Iterator[str]:
-    if view.verbose or not view.has_diff:
+    if not view.has_diff:
         yield from map(view.describe_change, fix.changes)
     behaviors = dict.fromkeys(change.how for change in fix.changes)
     disruptive = (how for how in behaviors if how not in (None, UpdateBehavior.IN_PLACE))
@@ -180,9 +188,7 @@ def _describe_repair(fix: Repair, view: RepairView) -> Iterator[str]:
         yield f"On a running cluster, this change {impact}."
     yield from map(describe_loss, fix.losses if view.with_losses else ())
     # That its own finding goes away is no news.
-    effect = describe_effect(
-        fix.effect if view.verbose else replace(fix.effect, clears=(), errors=0)
-    )
+    effect = describe_effect(replace(fix.effect, clears=(), errors=0))
     others = ", ".join(rule for rule in fix.effect.clears if rule != fix.finding.rule)
     yield join_sentences(
         f"Effect: {effect}." if effect != "no change" else "",

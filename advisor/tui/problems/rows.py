@@ -23,7 +23,7 @@ from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
 
 _SYMBOLS: Final = {
     ProblemKind.BLOCKER: ("✖", ERROR),
-    ProblemKind.OUTAGE: ("✖", ERROR),
+    ProblemKind.OUTAGE: ("!", ERROR),
     ProblemKind.ERROR: SEVERITY_SYMBOLS[Severity.ERROR],
     ProblemKind.WARNING: SEVERITY_SYMBOLS[Severity.WARNING],
     ProblemKind.ADVICE: SEVERITY_SYMBOLS[Severity.ADVICE],

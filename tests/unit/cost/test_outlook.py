@@ -27,7 +27,7 @@ def ahead(preset: str, changes: dict[str, Any] | None = None, today: date = TODA
 
 def said(preset: str, changes: dict[str, Any] | None = None, today: date = TODAY) -> str:
     found = judged(preset, changes, today)
-    return "\n".join(list_outlook_notes(found.bill, ahead(preset, changes, today)))
+    return "\n".join(list_outlook_notes(found, ahead(preset, changes, today)))
 
 
 def test_extended_support_ahead_is_named_with_its_day_and_price() -> None:

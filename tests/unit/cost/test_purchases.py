@@ -43,7 +43,7 @@ def ahead(found: Evaluation) -> CostOutlook:
 
 def said(changes: dict[str, Any]) -> str:
     found = judged("ha-kops", changes)
-    return "\n".join(list_outlook_notes(found.bill, ahead(found)))
+    return "\n".join(list_outlook_notes(found, ahead(found)))
 
 
 # --- a mix by share ------------------------------------------------------------------------------

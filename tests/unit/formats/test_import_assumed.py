@@ -22,9 +22,10 @@ from advisor.model.design import Design
 from advisor.model.document import edit_document, read_design, write_design
 from advisor.report.cost.estimate import bill_text
 from advisor.report.rule_explanation import RuleVerdict, explain
-from advisor.report.wording.findings import findings_data, findings_text
+from advisor.report.wording.findings import findings_data
 from advisor.rules import RuleBook, select_findings_with_questions
 from advisor.rules.facts import FACT_DEPENDENCIES
+from tests.support.findings import render_findings
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -93,7 +94,7 @@ def test_the_owner_is_asked_apart_from_the_findings() -> None:
     asked = select_findings_with_questions(evaluation.findings.not_evaluated)
     assert {"AZ-017", "CP-001", "NODE-001", "ETCD-005"} <= {each.rule for each in asked}
     assert len(asked) <= 5
-    text = findings_text(evaluation)
+    text = render_findings(evaluation.findings)
     found, heading, rest = text.partition("\nQuestions to review manually\n")
     assert heading
     assert "CP-001" in rest

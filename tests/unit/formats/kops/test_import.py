@@ -20,8 +20,8 @@ from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.infrastructure import MAX_POOLS
 from advisor.plan.layout import control_plane_zones
-from advisor.report.import_report import import_report_text
 from advisor.rules import Severity
+from tests.support.findings import render_import_details
 
 CATALOG = bundled()
 
@@ -327,7 +327,7 @@ def test_subnets_of_a_vpc_that_exists_are_those_of_the_file() -> None:
     assert [s.cidr for s in found.design.network.subnets] == [
         each["cidr"] for each in yaml.safe_load(CLUSTER)["spec"]["subnets"]
     ]
-    assert "network.subnets = 172.20." in import_report_text(found, "shop.yaml", verbose=True)
+    assert "network.subnets = 172.20." in render_import_details(found)
 
 
 def test_public_subnets_mean_public_machines() -> None:

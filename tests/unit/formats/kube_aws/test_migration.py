@@ -14,8 +14,9 @@ from advisor.formats.importer import import_file
 from advisor.formats.kube_aws.migration import TARGETS, build_migration_plan, build_successor_design
 from advisor.model.paths import list_changed_fields
 from advisor.model.vocabulary import Tool
-from advisor.report.import_report import import_report_data, import_report_text
+from advisor.report.import_report import import_report_data
 from advisor.rules import RuleBook
+from tests.support.findings import render_import_details
 from tests.unit.evaluations import TODAY
 from tests.unit.formats.kube_aws.test_import import CLUSTER
 from tests.unit.formats.kube_aws.test_import_parts import HA, MINIMAL
@@ -132,7 +133,7 @@ def test_each_part_of_the_file_has_what_replaces_it_with_its_line() -> None:
 
 def test_the_proposal_is_a_section_of_the_report() -> None:
     found = imported(HA)
-    text = import_report_text(found, "cluster.yaml")
+    text = render_import_details(found)
     assert text.count("Migration proposal") == 1
     assert text.index("Migration steps") < text.index("What cannot be migrated")
     data = import_report_data(found)["migration"]

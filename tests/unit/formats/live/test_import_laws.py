@@ -20,8 +20,9 @@ from advisor.formats.live.fetch import AwsResponses, fetch_cluster_resources
 from advisor.formats.live.policy import RESOURCE_TYPES
 from advisor.formats.live.reader import read_aws_responses
 from advisor.model.document import read_design, write_design
-from advisor.report.import_report import import_report_data, import_report_text
+from advisor.report.import_report import import_report_data
 from tests.support.aws_services import aws_services, sign_in
+from tests.support.findings import render_import_details
 from tests.support.live_clusters import (
     PRIVATE,
     PUBLIC,
@@ -121,7 +122,7 @@ def test_no_answer_is_a_stumbling_block(answers: dict[str, Any], data: st.DataOb
         place = data.draw(st.sampled_from(everywhere))
         change(tree, place, data.draw(_STRANGE), drop=data.draw(st.booleans()))
     found = read(tree, [])
-    text = import_report_text(found, "eks:shop", verbose=True)
+    text = render_import_details(found)
     assert import_report_data(found)["design"] == found.design.name
     assert "\x1b" not in text
     assert read_design(write_design(found.design), "x") == found.design

@@ -1,0 +1,53 @@
+"""Say what a failure stops, in the same words wherever problems are listed."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.model.text import printable
+from advisor.scenarios import Impact, Outcome, ScenarioId, ScenarioResult
+from advisor.scenarios.outcomes import choose_leading_impact
+
+OUTAGE_RISK: Final = "outage risk"
+
+_FAILURES: Final = {
+    ScenarioId.NODE: "Losing one node",
+    ScenarioId.CONTROL_PLANE_NODE: "Losing one control plane node",
+    ScenarioId.ZONE: "An AZ outage",
+    ScenarioId.ZONE_DEGRADED: "A degraded AZ",
+    ScenarioId.NAT_GATEWAY: "Losing one NAT gateway",
+    ScenarioId.LOAD_BALANCER_NODE: "Losing one load balancer node",
+    ScenarioId.NO_LAUNCHES: "An EC2 launch outage",
+    ScenarioId.STS: "An STS outage",
+    ScenarioId.IMAGE_PULLS: "An image pull outage",
+    ScenarioId.SPOT: "A Spot interruption",
+    ScenarioId.DNS: "A VPC DNS outage",
+    ScenarioId.REGION: "An impaired Region",
+}
+
+
+def name_outage(result: ScenarioResult) -> str:
+    """Return ``An AZ outage stops workloads``."""
+    return f"{_FAILURES[result.scenario.id]} {name_damage(result.workloads, result.api)}"
+
+
+def describe_outage(result: ScenarioResult) -> str:
+    """Return a sentence with the failure, what it stops and why."""
+    worst = [
+        impact for impact in (result.workloads, result.api) if impact.outcome is result.outcome
+    ]
+    causes = " and ".join(dict.fromkeys(impact.cause for impact in worst))
+    return f"{name_outage(result)}, because {printable(causes, 500)}."
+
+
+def name_damage(workloads: Impact, api: Impact) -> str:
+    """Return ``stops workloads and the API``."""
+    worst = choose_leading_impact(workloads, api).outcome
+    impacts = (("workloads", workloads), ("the API", api))
+    affected = " and ".join(name for name, impact in impacts if impact.outcome is worst)
+    return f"{'stops' if worst is Outcome.DOWN else 'degrades'} {affected}"
+
+
+def suggest_scenario(scenario: str) -> str:
+    """Return the next step for an outage that no rule reports."""
+    return f"Run `whatif --scenario {scenario}` on this cluster to see what would help."
