@@ -282,9 +282,20 @@ def make_finding_locator(imported: ImportResult) -> FindingLocator:
     def find(finding: Finding) -> FilePosition | None:
         own = marks.get(id(finding)) or copies.get(_identify_file_finding(finding))
         own = own or locate_object_finding(finding)
-        return own or imported.locate_field(finding.place) or otherwise
+        return own or imported.locate_field(_get_faulty_field(imported, finding)) or otherwise
 
     return find
+
+
+def _get_faulty_field(imported: ImportResult, finding: Finding) -> str:
+    """NET-001 also reports VPC DNS, but baselines know it by the path of the CIDR."""
+    design = imported.design
+    if finding.rule == "NET-001" and design.control_plane.managed:
+        if not design.network.vpc_dns_hostnames:
+            return "network.vpc_dns_hostnames"
+        if not design.network.vpc_dns_resolution:
+            return "network.vpc_dns_resolution"
+    return finding.place
 
 
 def _identify_file_finding(finding: Finding) -> tuple[str, str, str]:

@@ -7,7 +7,9 @@ since: 0.1.0
 when: >-
   design.goals.environment == "production"
   && design.regions.backup_regions.all(r, r == design.placement.region)
-message: No backups are copied outside the Region that the cluster runs in.
+message: >-
+  No backups are copied outside the Region that the cluster runs in, so a Region outage makes them
+  unavailable too.
 why: >-
   In March 2026, two of the three AZs in me-central-1 were down for weeks and the EC2 API was
   throttled across the Region. Customers who had copied snapshots, images and state buckets to

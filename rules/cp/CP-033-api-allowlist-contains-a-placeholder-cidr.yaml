@@ -12,7 +12,7 @@ when: >-
     .exists(example, covers(example, c)))
 message: >-
   The API allowlist ({design.control_plane.endpoint.public_cidrs}) contains a CIDR that is reserved
-  for documentation examples.
+  for documentation examples, not for real clients.
 why: >-
   No real client has an address in the documentation CIDRs. EKS rejects them as reserved, so the
   cluster is not created. With other tools, an allowlist that contains nothing else locks you out of

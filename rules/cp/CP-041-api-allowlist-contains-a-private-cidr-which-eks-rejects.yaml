@@ -14,7 +14,7 @@ when: >-
 message: >-
   The allowlist of the public API endpoint contains the private
   {plural(design.control_plane.endpoint.public_cidrs.filter(c, rfc1918(c)), "CIDR", "CIDRs")}
-  {design.control_plane.endpoint.public_cidrs.filter(c, rfc1918(c))}.
+  {design.control_plane.endpoint.public_cidrs.filter(c, rfc1918(c))}, which EKS rejects.
 why: >-
   The public endpoint sees only public source addresses, and EKS rejects reserved CIDRs with "The
   following CIDRs are not allowed in publicAccessCidrs". Clients in the VPC use the private

@@ -10,7 +10,8 @@ when: >-
   has(design.origin.declared.auto_mode_enabled) && size(design.origin.declared.auto_mode_enabled) in
   [1, 2]
 message: >-
-  Auto Mode is enabled only for {design.origin.declared.auto_mode_enabled}.
+  Auto Mode is enabled only for {design.origin.declared.auto_mode_enabled}, but EKS requires
+  compute, load balancing and block storage together.
 why: >-
   EKS requires compute, block storage and load balancing to be enabled or disabled together.
 remedy:

@@ -13,7 +13,7 @@ when: >-
   design.origin.declared.auto_mode_node_role
 message: >-
   Auto Mode has {design.origin.declared.auto_mode_node_role ? "a node role but no built-in
-  NodePools" : "built-in NodePools but no node role"}.
+  NodePools" : "built-in NodePools but no node role"}. EKS requires both or neither.
 why: >-
   The node role in the compute configuration belongs to the built-in NodePools. EKS rejects a
   cluster that sets only one of the two.

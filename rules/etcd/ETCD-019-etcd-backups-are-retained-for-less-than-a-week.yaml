@@ -6,7 +6,9 @@ applies_to: [kops, capa]
 since: 0.1.0
 when: >-
   design.etcd.backup.enabled && design.etcd.backup.retention_days < 7
-message: etcd backups are deleted after {counted(design.etcd.backup.retention_days, "day")}.
+message: >-
+  etcd backups are deleted after {counted(design.etcd.backup.retention_days, "day")}, so damage that
+  is noticed later cannot be undone.
 why: >-
   Data loss often goes unnoticed for days, for example over a weekend. By default kops keeps hourly
   backups for a week and daily backups for 90 days, which costs a few cents. This rule expects at

@@ -9,7 +9,8 @@ since: 0.1.0
 when: >-
   size(design.origin.declared.access_entries) > 0 && design.identity.eks_auth_mode == "CONFIG_MAP"
 message: >-
-  The files define access entries, but the authentication mode is CONFIG_MAP.
+  The files define access entries, but the authentication mode is CONFIG_MAP, which does not support
+  them.
 why: >-
   EKS rejects access entries unless the mode is API or API_AND_CONFIG_MAP. CONFIG_MAP is the default
   of the EKS API, CloudFormation, the Terraform resource and Cluster API.

@@ -11,7 +11,8 @@ since: 0.1.0
 when: >-
   size(design.network.remote_networks) > 0 && design.identity.eks_auth_mode == "CONFIG_MAP"
 message: >-
-  The cluster has remote networks for hybrid nodes, but the authentication mode is CONFIG_MAP.
+  The cluster has remote networks for hybrid nodes, but the authentication mode is CONFIG_MAP, which
+  does not support hybrid nodes.
 why: >-
   EKS enables hybrid nodes only on clusters that support access entries.
 remedy:

@@ -13,7 +13,7 @@ message: >-
   More than one access entry names the {named("principal",
   distinct(design.origin.declared.access_entries.filter(e, has(e.principal) &&
   size(design.origin.declared.access_entries.filter(o, has(o.principal) && o.principal ==
-  e.principal)) > 1).map(e, e.principal)))}.
+  e.principal)) > 1).map(e, e.principal)))}, but EKS allows only one.
 why: >-
   A principal can have one access entry per cluster. EKS rejects the second with "The specified
   access entry resource is already in use".

@@ -14,7 +14,8 @@ message: >-
   Groups or access policies are set on the node entry for {named("principal",
   design.origin.declared.access_entries.filter(e, has(e.type) && e.type in ["EC2_LINUX",
   "EC2_WINDOWS", "FARGATE_LINUX", "HYBRID_LINUX"] && (has(e.policies) && size(e.policies) > 0 ||
-  has(e.groups) && e.groups.exists(g, !g.startsWith("system:")))).map(p, p.name))}.
+  has(e.groups) && e.groups.exists(g, !g.startsWith("system:")))).map(p, p.name))}, which EKS
+  rejects.
 why: >-
   EKS grants the permissions of node entries by their type, and rejects additional groups and
   policies.

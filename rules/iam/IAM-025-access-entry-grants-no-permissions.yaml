@@ -13,7 +13,7 @@ message: >-
   The access entry for {named("principal", design.origin.declared.access_entries.filter(e,
   has(e.type) && e.type == "STANDARD" && !e.has_username && has(e.groups) && size(e.groups) == 0 &&
   has(e.policies) && size(e.policies) == 0).map(p, p.name))} has no access policies or Kubernetes
-  groups.
+  groups, so it grants no permissions.
 why: >-
   The principal can authenticate, but every request is forbidden. The Terraform EKS module silently
   ignores a misspelled policy_associations key.

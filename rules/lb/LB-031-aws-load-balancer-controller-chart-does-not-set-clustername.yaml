@@ -10,7 +10,7 @@ when: >-
 message: >-
   The Helm release of {named("chart", design.origin.declared.addons.filter(a, a.name ==
   "aws-load-balancer-controller" && a.installer == "helm" && has(a.values) && !("clusterName" in
-  a.values)).map(p, p.name))} does not set clusterName.
+  a.values)).map(p, p.name))} does not set clusterName, which the chart requires.
 why: >-
   The chart requires this value and fails to install without it.
 remedy:

@@ -10,7 +10,7 @@ when: >-
 message: >-
   More than one security group of {named("node group", design.origin.declared.node_groups.filter(g,
   has(g.cluster_security_groups) && g.cluster_security_groups > 1).map(p, p.name))} has the
-  kubernetes.io/cluster tag.
+  kubernetes.io/cluster tag, but load balancer controllers expect exactly one.
 why: >-
   Load balancer controllers add their rules to the one tagged security group of a node. With two,
   they fail with "expected exactly one securityGroup tagged with kubernetes.io/cluster", and targets

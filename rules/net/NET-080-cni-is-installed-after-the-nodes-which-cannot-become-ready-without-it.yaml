@@ -18,7 +18,7 @@ message: >-
   in ["vpc-cni", "aws-vpc-cni", "cilium", "tigera-operator"] && has(a.order) && a.order ==
   "after-nodes" && !design.origin.declared.addons.exists(b, b.name == "vpc-cni" && !(has(b.order) &&
   b.order == "after-nodes"))).map(p, p.name))} is installed only after a node group has been
-  created.
+  created. Nodes cannot become Ready without a CNI.
 why: >-
   A managed node group is created only when its nodes are Ready, and nodes are Ready only when a CNI
   runs. Creating the cluster fails with "NodeCreationFailure: Unhealthy nodes". Version 21 of the

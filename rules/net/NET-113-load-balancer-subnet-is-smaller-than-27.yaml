@@ -9,10 +9,10 @@ when: >-
   s.role == (design.load_balancing.scheme == "public" ? "public" : "private")
   && !plan.subnets.exists(o, o.zone == s.zone && o.role == s.role && prefix(o.cidr) <= 27))) > 0
 message: >-
-  The ALB may be unable to scale in {named("subnet", plan.subnets.filter(s,
-  s.role == (design.load_balancing.scheme == "public" ? "public" : "private")
-  && !plan.subnets.exists(o, o.zone == s.zone && o.role == s.role && prefix(o.cidr) <= 27))
-  .map(s, s.cidr))}.
+  The ALB may be unable to scale in {named("subnet", plan.subnets.filter(s, s.role ==
+  (design.load_balancing.scheme == "public" ? "public" : "private") && !plan.subnets.exists(o,
+  o.zone == s.zone && o.role == s.role && prefix(o.cidr) <= 27)) .map(s, s.cidr))}, because it needs
+  at least a /27.
 why: >-
   AWS asks for subnets of /27 or larger with eight free addresses. An ALB that finds no address for
   another node stays at its size and returns errors under load.

@@ -13,7 +13,7 @@ message: >-
   p.name))} {plural(design.nodes.pools.filter(p, p.instance_types.exists(t, burstable(t))).map(p,
   p.name), "uses", "use")} burstable instance types, such as {distinct(design.nodes.pools.filter(p,
   p.instance_types.exists(t, burstable(t))).map(p, p.instance_types.filter(t, burstable(t))[0]))},
-  in production.
+  in production. Sustained load uses up their CPU credits.
 why: >-
   The Kubernetes scheduler is not aware of CPU credits. It treats a t3.large as 2 vCPUs, but the
   instance sustains only 0.6. Busy nodes are throttled or, in unlimited mode, charged $0.05 per

@@ -12,7 +12,7 @@ message: >-
   The launch template of {named("managed node group", design.origin.declared.node_groups.filter(g,
   size(g.reserved_in_launch_template) > 0).map(p, p.name))} sets
   {design.origin.declared.node_groups.filter(g, size(g.reserved_in_launch_template) >
-  0)[0].reserved_in_launch_template}.
+  0)[0].reserved_in_launch_template}, which EKS rejects.
 why: >-
   EKS controls the IAM role, subnets, capacity type and lifecycle of managed nodes, and accepts
   instance types from only one place. It rejects a launch template that also sets them.

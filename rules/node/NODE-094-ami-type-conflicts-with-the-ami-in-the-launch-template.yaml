@@ -14,7 +14,8 @@ message: >-
   {design.origin.declared.node_groups.filter(g, has(g.ami_type) && has(g.custom_ami) && (g.ami_type
   == "CUSTOM") != g.custom_ami)[0].ami_type}, but {design.origin.declared.node_groups.filter(g,
   has(g.ami_type) && has(g.custom_ami) && (g.ami_type == "CUSTOM") != g.custom_ami)[0].custom_ami ?
-  "the launch template sets an AMI" : "no launch template sets an AMI"}.
+  "the launch template sets an AMI" : "no launch template sets an AMI"}. EKS rejects this
+  combination.
 why: >-
   EKS requires the AMI type CUSTOM, or none, if the launch template has an AMI ID. It requires an
   AMI ID for the type CUSTOM.

@@ -11,7 +11,7 @@ when: >-
 message: >-
   The launch template of {named("node group", design.origin.declared.node_groups.filter(g, g.managed
   && has(g.custom_ami) && !g.custom_ami && has(g.user_data) && g.user_data == "script").map(p,
-  p.name))} has a plain script as user data.
+  p.name))} has a plain script as user data, but EKS requires MIME multipart format.
 why: >-
   EKS merges the user data with its own bootstrap settings unless the launch template sets an AMI.
   It rejects a plain script with "User data was not in the MIME multipart format".

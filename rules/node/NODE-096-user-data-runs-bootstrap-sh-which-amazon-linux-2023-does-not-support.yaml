@@ -11,7 +11,7 @@ when: >-
 message: >-
   The user data of {named("node group", design.origin.declared.node_groups.filter(g,
   g.amazon_linux_2023 && g.calls_bootstrap_script).map(p, p.name))} runs /etc/eks/bootstrap.sh on
-  Amazon Linux 2023.
+  Amazon Linux 2023, which does not support that script.
 why: >-
   Amazon Linux 2023 nodes join through nodeadm, which reads a NodeConfig document. User data that is
   carried over from Amazon Linux 2 fails, and its kubelet arguments are lost.

@@ -9,7 +9,7 @@ when: >-
   || a.version.matches("^v?([1-9]|0[.]3[3-9])")) && !a.values.exists(v, v in ["settings",
   "settings.clusterName"]))
 message: >-
-  The Karpenter Helm release does not set settings.clusterName.
+  The Karpenter Helm release does not set settings.clusterName, which the chart requires.
 why: >-
   Current charts fail to install without this value. Since 0.33, the former settings.aws.clusterName
   is ignored, and the controller exits with "missing field, cluster-name".

@@ -11,7 +11,7 @@ when: >-
   "karpenter" && has(a.values) && !a.values.exists(v, v.matches("^(replicas|affinity)")))
 message: >-
   The only node group has at most one node, but the Karpenter chart runs two replicas on separate
-  nodes.
+  nodes, so one stays Pending.
 why: >-
   Karpenter does not run on the nodes that it launches, so the second replica stays Pending, and a
   Helm release that waits for it times out.

@@ -8,9 +8,9 @@ when: >-
   design.nodes.pools.exists(p, p.root.size_gib < 20 && !(p.kind in ["fargate", "auto-mode"])
   && !(design.control_plane.managed && p.image_family == "al2023" && !has(p.custom_image)))
 message: >-
-  The root volume of {named("node group", design.nodes.pools.filter(p, has(p.root.size_gib)
-  && p.root.size_gib < 20 && !(p.kind in ["fargate", "auto-mode"])).map(p, p.name))} is smaller than
-  20 GiB.
+  The root volume of {named("node group", design.nodes.pools.filter(p, has(p.root.size_gib) &&
+  p.root.size_gib < 20 && !(p.kind in ["fargate", "auto-mode"])).map(p, p.name))} is smaller than 20
+  GiB, which leaves little space for container images.
 why: >-
   The operating system, container images, logs and emptyDir volumes share this volume. The kubelet
   deletes images at 85% usage and evicts pods at 90%. This project uses the EKS default of 20 GiB as

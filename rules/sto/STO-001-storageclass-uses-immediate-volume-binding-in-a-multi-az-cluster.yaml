@@ -10,7 +10,7 @@ when: >-
   || design.workload.applications.exists(a, a.volume == "ebs"))
 message: >-
   With `volumeBindingMode: Immediate`, each EBS volume is created in one of {plan.zone_count}
-  Availability Zones before its pod is scheduled.
+  Availability Zones before its pod is scheduled, so the pod may not be able to run there.
 why: >-
   The pod must then run in the AZ of its volume. If that AZ has no capacity, or the pod is not
   allowed there, the pod stays Pending.

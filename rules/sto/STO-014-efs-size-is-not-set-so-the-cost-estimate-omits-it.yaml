@@ -11,7 +11,7 @@ message: >-
   {named("Application", design.workload.applications.filter(a, a.volume == "efs").map(a, a.name))}
   {plural(design.workload.applications.filter(a, a.volume == "efs").map(a, a.name), "stores",
   "store")} data on EFS, but the EFS size in the design (`storage.efs_gib`) is
-  {design.storage.efs_gib}.
+  {design.storage.efs_gib}, so the cost estimate omits it.
 why: >-
   EFS costs about $0.30 per GiB-month stored, four times the price of gp3. Without a size, the cost
   estimate omits an item that tends to grow.

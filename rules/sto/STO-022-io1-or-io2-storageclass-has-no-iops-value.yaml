@@ -9,7 +9,9 @@ since: 0.1.0
 when: >-
   !design.origin.declared.imported && has(design.storage.default_class)
   && design.storage.volume_type in ["io1", "io2", "io2a"] && !has(design.storage.iops_per_volume)
-message: The default StorageClass creates {design.storage.volume_type} volumes, but sets no IOPS.
+message: >-
+  The default StorageClass creates {design.storage.volume_type} volumes, but sets no IOPS, which
+  that type requires.
 why: >-
   These volume types have no default IOPS. The EBS CSI driver fails to create the volume, and the
   PersistentVolumeClaim stays Pending.

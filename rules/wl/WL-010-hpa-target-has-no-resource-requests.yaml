@@ -9,8 +9,8 @@ when: >-
 message: >-
   {named("Application", design.workload.applications.filter(a, a.autoscaled && !a.requests).map(a,
   a.name))} {plural(design.workload.applications.filter(a, a.autoscaled && !a.requests).map(a,
-  a.name), "is", "are")} scaled by a HorizontalPodAutoscaler, but the pods have no resource
-  requests.
+  a.name), "is", "are")} scaled by a HorizontalPodAutoscaler, but the pods have no resource requests
+  to measure utilization against.
 why: >-
   The HPA calculates utilization as usage divided by requests. Without requests, it reports
   "unknown" and does not scale.

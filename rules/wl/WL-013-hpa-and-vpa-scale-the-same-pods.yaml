@@ -10,7 +10,7 @@ message: >-
   The Vertical Pod Autoscaler is enabled, but {named("application",
   design.workload.applications.filter(a, a.autoscaled).map(a, a.name))}
   {plural(design.workload.applications.filter(a, a.autoscaled).map(a, a.name), "is", "are")} also
-  scaled by a HorizontalPodAutoscaler.
+  scaled by a HorizontalPodAutoscaler, so the two can work against each other.
 why: >-
   VPA changes the requests that the HPA measures against. When usage rises, VPA raises the requests,
   utilization falls, and the HPA removes replicas under load. The VPA project advises against using
