@@ -69,19 +69,24 @@ runs:
       shell: bash
       env:
         GH_TOKEN: ${{ inputs.token }}
+        PATHS: ${{ inputs.paths }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         REPORT: ${{ steps.compare.outputs.report }}
       run: |
-        # Other workflows comment as the same user, so the earlier verdict is found by its first line.
+        # Other workflows, and other uses of this Action, comment as the same user. So the earlier
+        # verdict is found by its first line, which identifies this use.
+        key=$(printf '%s\n' "$GITHUB_WORKFLOW" "$GITHUB_JOB" "$PATHS" | git hash-object --stdin)
+        export MARKER="<!-- k8s-advisor $key -->"
+        { echo "$MARKER"; cat "$REPORT"; } >"$REPORT.comment"
         post_comment() {
           local issues=repos/$GITHUB_REPOSITORY/issues earlier
           earlier=$(gh api --paginate "$issues/$PULL_REQUEST/comments" \
-            --jq '.[] | select(.user.type == "Bot" and (.body | startswith("<!-- k8s-advisor compare -->"))) | .id' |
+            --jq '.[] | select(.user.type == "Bot" and (.body | startswith(env.MARKER))) | .id' |
             tail -n 1) || return
           if [ -n "$earlier" ]; then
-            gh api --silent --method PATCH "$issues/comments/$earlier" --field "body=@$REPORT"
+            gh api --silent --method PATCH "$issues/comments/$earlier" --field "body=@$REPORT.comment"
           else
-            gh api --silent "$issues/$PULL_REQUEST/comments" --field "body=@$REPORT"
+            gh api --silent "$issues/$PULL_REQUEST/comments" --field "body=@$REPORT.comment"
           fi
         }
         post_comment ||

@@ -83,16 +83,18 @@ def build_sarif_log(designs: Sequence[CheckOutcome], rules: Mapping[str, Rule]) 
 
 
 def _build_sarif_rule(finding: Finding, rule: Rule | None) -> dict[str, Any]:
-    """Build a SARIF rule descriptor. Without a ``rule``, only the finding's details are known."""
+    """Build a SARIF rule descriptor. Without a ``rule``, the finding is that of a file check."""
+    page = get_documentation_path(rule) if rule else ""
     if rule is None:
-        text = "Invalid rule"
-        if finding.rule != BROKEN_RULE:  # a check of the tool's file format
-            text = sanitize_to_one_line(finding.title) or text
-        return {"id": finding.rule, "shortDescription": {"text": text}}
-    pages = {"documentation": get_documentation_path(rule)} if get_documentation_path(rule) else {}
+        from advisor.actions.rules.catalog import (
+            describe_finding,
+            load_checks,
+        )  # loads every format
+
+        rule = load_checks().get(finding.rule) or describe_finding(finding)
     return {
         "id": rule.id,
-        "shortDescription": {"text": rule.title},
+        "shortDescription": {"text": sanitize_to_one_line(rule.title)},
         "fullDescription": {"text": sanitize_to_one_line(rule.why)},
         "help": {"text": help_text(rule), "markdown": help_markdown(rule)},
         "defaultConfiguration": {"level": _LEVELS[rule.severity]},
@@ -106,7 +108,7 @@ def _build_sarif_rule(finding: Finding, rule: Rule | None) -> dict[str, Any]:
                 {"tool": each.tool, "since": each.since, "note": each.note}
                 for each in rule.refused_by
             ],
-            **pages,
+            **({"documentation": page} if page else {}),
         },
     }
 
