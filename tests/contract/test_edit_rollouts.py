@@ -1,0 +1,136 @@
+"""An edit of the user's files gets commands with their names, and a preview stands alone."""
+
+from pathlib import Path
+
+import pytest
+
+from advisor import api
+from advisor.actions.editing.cluster_files import ClusterFiles
+from advisor.actions.editing.rollout import plan_rollout
+from advisor.actions.editing.verified_edit import verify_texts, write_changes
+from advisor.catalog import bundled
+from advisor.formats import writing
+from advisor.formats.exporting.result import Command
+from advisor.report.upgrade.steps import describe_step_prerequisites
+from tests.support.exported_folders import answer_preset
+from tests.support.tool_models.bash import run_in_shell
+
+TEMPLATE = """\
+Parameters:
+  Limit: {Type: Number, Default: 12}
+  Nodes: {Type: Number, Default: 3}
+Resources:
+  Cluster:
+    Type: AWS::EKS::Cluster
+    Properties: {Name: shop, Version: "1.32", RoleArn: arn, ResourcesVpcConfig: {SubnetIds: [a, b]}}
+  Web:
+    Type: AWS::EKS::Nodegroup
+    Properties:
+      ClusterName: !Ref Cluster
+      NodeRole: role
+      Subnets: [a, b]
+      ScalingConfig: {MinSize: 3, DesiredSize: %s, MaxSize: !Ref Limit}
+"""
+ROOT_MODULE = """\
+resource "aws_eks_cluster" "main" {
+  name    = "shop"
+  version = "%s"
+}
+resource "aws_eks_node_group" "web" {
+  cluster_name   = aws_eks_cluster.main.name
+  instance_types = ["m5.large"]
+  %s
+}
+"""
+
+
+@pytest.fixture(autouse=True)
+def in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def load(name, text):
+    Path(name).parent.mkdir(exist_ok=True)
+    Path(name).write_text(text)
+    return api.load(name)
+
+
+def list_blocks(name, text, old, new):
+    assert old in text
+    files = ClusterFiles.from_cluster(load(name, text))
+    rollout = plan_rollout(verify_texts(files, {name: text.replace(old, new)}))
+    assert not rollout.obstacle
+    lines = (step if isinstance(step, Command) else "\0" for step in rollout.steps)
+    return "\n".join(lines).split("\0"), rollout.commands
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("target", "old", "new", "first", "then"),
+    [
+        (
+            "kops",
+            "maxSize: 6",
+            "maxSize: 9",
+            "replace -f 'my file.yaml' --state s3://acme-state",
+            "reconcile cluster --name ha-kops",
+        ),
+        ("capa", 'size: "6"', 'size: "9"', "json -f 'my file.yaml'", "describe cluster ha-kops"),
+        (
+            "kubeadm",
+            "Period: 60s",
+            "Period: 90s",
+            "kubelet --config 'my file.yaml'",
+            "restart kubelet",
+        ),
+        (
+            "cloudformation",
+            'MaxSize: "6"',
+            'MaxSize: "9"',
+            "--template-file 'my file.yaml'",
+            "execute-change-set",
+        ),
+    ],
+)
+def test_edit_is_applied_in_separate_blocks(target, old, new, first, then):
+    text = writing.export(target, answer_preset("ha-kops"), bundled()).text
+    blocks, _ = list_blocks("my file.yaml", text, old, new)
+    (before,), (after,) = ([i for i, b in enumerate(blocks) if part in b] for part in (first, then))
+    assert before < after
+
+
+def test_terraform_plans_in_the_root_module():
+    blocks, _ = list_blocks("my infra/main.tf", ROOT_MODULE % ("1.35", ""), "m5.", "m6a.")
+    assert [block.strip() for block in blocks] == [
+        "terraform -chdir='my infra' plan -out=edit.tfplan",
+        "terraform -chdir='my infra' apply edit.tfplan",
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("shell", ["bash", pytest.param("zsh", marks=pytest.mark.needs("zsh"))])
+@pytest.mark.parametrize(
+    ("desired", "live", "overrides"),
+    [("!Ref Nodes", "12", "Limit=18 Nodes=12"), ("3", "3", "Limit=18"), ("3", "12", None)],
+)
+def test_raised_maximum_never_scales_a_stack_in(shell, desired, live, overrides):
+    _, commands = list_blocks("stack.yaml", TEMPLATE % desired, "Default: 12", "Default: 18")
+    answers = {"describe-nodegroup": live, "deploy": "describe-change-set --change-set-name arn:1"}
+    done = run_in_shell(lambda words: answers.get(words[2], "shop"), commands, shell=shell)
+    assert bool(done.find("execute-change-set --stack-name shop")) == bool(overrides), done.output
+    assert done.find(f"overrides {overrides} --no-execute") or "desired size to 12" in done.output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("version", "setting", "is_unknown"),
+    [("1.32", "", True), ("1.33", "", False), ("1.32", 'ami_type = "BOTTLEROCKET_x86_64"', False)],
+)
+def test_group_without_an_ami_type_may_run_amazon_linux_2(version, setting, is_unknown):
+    cluster = load("main.tf", ROOT_MODULE % (version, setting))
+    result = api.plan_upgrade(cluster, to="1.34")
+    first = " ".join(describe_step_prerequisites(result.plan, result.files[0]))
+    assert ("Confirm the AMI type" in first) == is_unknown
+    changes = {"nodes.pools[web].instance_types": ["m6a.large"]}
+    edit = write_changes(ClusterFiles.from_cluster(cluster), changes)
+    assert ("Amazon Linux 2023" in str(edit.field_edits)) == is_unknown

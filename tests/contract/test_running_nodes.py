@@ -1,0 +1,192 @@
+"""The steps for a change keep the nodes and AMIs that the change does not concern."""
+
+import json
+import re
+from functools import cache
+from pathlib import Path
+
+import pytest
+import yaml
+
+from advisor.actions.export.changes import plan_export_update
+from advisor.catalog import bundled
+from advisor.formats import writing
+from advisor.formats.exporting.result import Command
+from tests.support.exported_folders import answer_preset, list_text
+from tests.support.tool_models.bash import run_in_shell
+
+pytestmark = pytest.mark.slow
+
+UBUNTU = "099720109477/ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-amd64-server-"
+
+
+def workers(**values):
+    return {f"nodes.pools[workers].{name}": value for name, value in values.items()}
+
+
+def export_after(record, preset, target, changes):
+    export = writing.export(target, answer_preset(preset, changes), bundled())
+    return plan_export_update(export, record, bundled(), is_first=record is None)
+
+
+@cache
+def export_first(preset, target):
+    return export_after(None, preset, target, {})
+
+
+def export_edits(preset, target, *edits):
+    update = export_first(preset, target)
+    for changes in edits:
+        update = export_after(update.record, preset, target, changes)
+    return update.export
+
+
+def select_commands(export, first, last):
+    """Return the commands from the first that contains ``first`` to the last with ``last``."""
+    commands = [step for step in export.change_steps if isinstance(step, Command)]
+    start = min(i for i, each in enumerate(commands) if first in each)
+    return commands[start : max(i for i, each in enumerate(commands) if last in each) + 1]
+
+
+@pytest.mark.parametrize(
+    ("preset", "edits", "passed"),
+    [
+        ("eks-standard", [workers(max=18)], "444"),
+        ("eks-standard", [workers(max=9)], "333"),
+        ("eks-standard", [workers(min=9, desired=9)], "444"),
+        ("eks-standard", [workers(desired=9)], "333"),
+        ("eks-standard", [workers(desired=9), workers(desired=9, max=18)], "444"),
+        ("eks-standard", [workers(instance_types=["m7i.2xlarge"])], "444"),
+        ("eks-standard", [{"control_plane.logs": ["api"]}], ""),
+        ("ha-kops", [workers(max=30)], "444"),
+    ],
+)
+def test_stack_update_passes_the_live_count(preset, edits, passed):
+    answers = {
+        "list-stack-resources": "shop/web",
+        "describe-nodegroup": "4",
+        "describe-auto-scaling-groups": "4",
+    }
+    commands = select_commands(export_edits(preset, "cloudformation", *edits), "unset", "deploy")
+    done = run_in_shell(lambda words: answers.get(words[2]), commands, {"BUCKET": "b"})
+    assert done.code == 0, done.output
+    assert "".join(re.findall(r"Desired=(\d+)", done.calls[-1])) == passed
+
+
+@pytest.mark.parametrize(
+    ("changes", "live", "scaled_to"),
+    [
+        (workers(max=18), 4, ""),
+        (workers(max=18), 9, ""),  # the user's variables allow more than the design
+        (workers(max=9), 4, "3"),
+        (workers(min=9, desired=9), 2, "3"),
+        (workers(min=9, desired=9), 4, ""),
+        (workers(desired=9), 4, "3"),
+    ],
+)
+def test_terraform_scales_only_into_new_limits(changes, live, scaled_to):
+    answers = {
+        "list": 'aws_eks_node_group.workers["eu-central-1a"]',
+        "show": '    node_group_name        = "web-1"\n    node_group_name_prefix = "web-"',
+        "describe-nodegroup": str(live),
+    }
+    commands = select_commands(
+        export_edits("eks-standard", "terraform", changes), "find_group_name", "tofu plan"
+    )
+    done = run_in_shell(lambda words: answers.get(words[2]), commands)
+    assert done.code == 0, done.output
+    assert "".join(re.findall(r"web-1 .*desiredSize=(\d+)", "\n".join(done.calls))) == scaled_to
+
+
+@pytest.mark.needs("jq")
+@pytest.mark.parametrize(
+    ("changes", "replicas"), [(workers(max=30), None), (workers(desired=12), 4)]
+)
+def test_cluster_api_leaves_replicas_to_the_autoscaler(changes, replicas):
+    export, applied = export_edits("ha-kops", "capa", changes), []
+
+    def kubectl(words):
+        if words[1] == "create":
+            return "\n".join(map(json.dumps, yaml.load_all(export.text, yaml.CSafeLoader)))
+        text = export.text if words[-1] == export.file else Path(words[-1]).read_text()
+        return applied.extend(yaml.load_all(text.replace("}\n{", "}\n---\n{"), yaml.CSafeLoader))
+
+    assert run_in_shell(kubectl, select_commands(export, export.file, "kubectl apply")).code == 0
+    found = {(each["kind"], each.get("spec", {}).get("replicas")) for each in applied}
+    assert {count for kind, count in found if kind == "MachineDeployment"} == {replicas}
+    assert ("KubeadmControlPlane", 3) in found
+
+
+@pytest.mark.parametrize(
+    ("shell", "old", "state", "is_deleted"),
+    [
+        ("bash", "i-old", "Ready", True),
+        pytest.param("zsh", "i-old", "Ready", True, marks=pytest.mark.needs("zsh")),
+        ("bash", "i-old", "NotReady", False),
+        ("bash", "", "NotReady", True),
+    ],
+)
+def test_kops_deletes_a_group_only_after_its_successor_is_ready(shell, old, state, is_deleted):
+    def answer(words):
+        line = " ".join(words)
+        if "describe-instances" in line:
+            return old if "Values=workers" in line else "i-new\tip-10-0-0-1"
+        if "get nodes" in line:
+            assert words[5] in ("i-old", "i-new"), "this would select other nodes"
+            return (
+                f"i-new {state}"
+                if "i-new" in words
+                else "node/i-old"
+                if "name" in words
+                else "8 32Gi"
+            )
+        return "3"
+
+    renamed = workers(name="web")
+    export = export_edits(
+        "ha-kops", "kops", renamed, renamed
+    )  # the first may not have been applied
+    commands = select_commands(export, "list_node_names", "kops delete")
+    done = run_in_shell(answer, ["seq() { echo 1; }", *commands], shell=shell)
+    assert (done.code == 0, bool(done.find("kops delete"))) == (is_deleted, is_deleted), done.output
+    assert bool(done.find("drain node/i-old")) == (is_deleted and bool(old))
+
+
+@pytest.mark.parametrize(
+    ("stored", "running", "option", "pinned"),
+    [
+        pytest.param("", "", "", f"{UBUNTU}new", id="first deployment"),
+        pytest.param("", f"{UBUNTU}old", "", f"{UBUNTU}old", id="later export or earlier folder"),
+        pytest.param(f"{UBUNTU}old", f"{UBUNTU}old", "", None, id="already pinned"),
+        pytest.param(f"{UBUNTU}old", f"{UBUNTU}old", "--refresh", f"{UBUNTU}new", id="refresh"),
+        pytest.param("", "136693071363/debian-13", "", f"{UBUNTU}new", id="another family"),
+        pytest.param("ami-0123", "1/custom", "--refresh", None, id="set by the user"),
+    ],
+)
+def test_kops_keeps_the_running_ami(tmp_path, stored, running, option, pinned):
+    answers = {
+        "get cluster": "spec:\n  kubernetesVersion: 1.36.2",
+        "get instancegroup": f"spec:\n  image: {stored}" if stored else "spec:",
+        "toolbox template": f"{UBUNTU}new",
+        "ec2 describe-instances": running and "2026-01-01T00:00:00Z\tami-1",
+        "ec2 describe-images": running,
+        "edit instancegroup": "",
+    }
+    export = export_first("dev", "kops").export
+    (tmp_path / "pin").write_text(list_text(export)["pin-amis.sh"])
+    done = run_in_shell(
+        lambda words: answers[" ".join(words[1:3])], [f"bash pin {option}"], folder=tmp_path
+    )
+    assert done.code == 0, done.output
+    images = re.findall(r"spec\.image=(.*)", "\n".join(done.calls))
+    assert images == ([pinned] * export.text.count("kind: InstanceGroup") if pinned else [])
+
+
+@pytest.mark.parametrize("target", ["cloudformation", "terraform", "capa"])
+def test_prefix_delegation_has_a_step_that_replaces_nodes(target):
+    first = export_first("eks-standard", target).export
+    toggled = {"network.prefix_delegation": not first.design.network.prefix_delegation}
+    assert "terminate-instance" not in " ".join(first.change_steps)
+    assert "terminate-instance" in " ".join(
+        export_edits("eks-standard", target, toggled).change_steps
+    )
