@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
@@ -37,9 +38,10 @@ def format_file_export(exported: Export, verdict: str, view: ExportView) -> str:
     approximated = [each for each in exported.coverage if each.state is State.APPROXIMATED]
     subject = f"The {exported.target} export"
     count = format_count(len(lost), "setting")
+    in_file = tuple(each for each in exported.placeholders if each.text in exported.text)
     blocks = [
         [screen.paint(line, Style.BOLD) for line in verdict.splitlines()],
-        format_placeholders(exported, view),
+        format_placeholders(replace(exported, placeholders=in_file), view),
         _format_fields(f"{subject} does not cover {count}:", lost, view),
     ]
     note = ""

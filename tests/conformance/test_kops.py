@@ -242,7 +242,7 @@ def test_kops_has_the_crds_for_its_own_objects_and_for_ours(clusters) -> None:
             if manifest["apiVersion"].partition("/")[0] in groups
         }
         own = {(o.api_version, o.kind) for o in objects if o.kind}
-        header = "\n".join(build_header(deployment.draft, deployment))
+        header = "\n".join(build_header(deployment.draft, deployment).readme)
         if "install.sh gateway-api-crds" in header.partition("kops validate cluster")[0]:
             served.add(("gateway.networking.k8s.io/v1", "GatewayClass"))
         missing |= {

@@ -279,7 +279,10 @@ def rename_main_file_in_commands(export: Export, name: str) -> Export:
         for line in export.text.splitlines(keepends=True)
     )
     header = tuple(type(line)(whole.sub(lambda _: new, line)) for line in export.header)
-    return replace(export, text="".join(lines), header=header)
+    steps = export.file_steps and tuple(
+        type(line)(whole.sub(lambda _: new, line)) for line in export.file_steps
+    )
+    return replace(export, text="".join(lines), header=header, file_steps=steps)
 
 
 def is_rejected_by_tool(refusals: Sequence[Refusal], tool: str, version: str) -> bool:

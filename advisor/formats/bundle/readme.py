@@ -23,6 +23,7 @@ from advisor.formats.bundle.teardown_script import TEARDOWN
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import get_domain, list_placeholders
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Command, Detail, Heading, Placeholder
 from advisor.formats.exporting.shell import format_command
@@ -48,14 +49,16 @@ class TargetInstructions:
     title: Sequence[str]
     create: Sequence[str]
     notes: Sequence[str]
+    create_from_file: Sequence[str]
+    """The prerequisites and commands for the main file, without any other file."""
     placeholders: Sequence[Placeholder] = ()
     """Values to replace in the commands."""
     after_install: Sequence[str] = ()
 
 
-def build_instructions(deployment: Deployment, own: TargetInstructions) -> list[str]:
-    """Return the header lines: what to fill in, the steps in order, and notes."""
-    return [
+def build_instructions(deployment: Deployment, own: TargetInstructions) -> Instructions:
+    """Return what to fill in, the steps in order, and notes."""
+    readme = [
         *own.title,
         *_describe_placeholders(deployment, own),
         Heading("Step 1: Check and prepare the account"),
@@ -76,6 +79,17 @@ def build_instructions(deployment: Deployment, own: TargetInstructions) -> list[
         *_describe_nlb_settings(deployment),
         *own.notes,
     ]
+    placeholders = [*list_placeholders(deployment), *own.placeholders]
+    return Instructions(own.title, readme, list(_list_file_steps(deployment, own)), placeholders)
+
+
+def _list_file_steps(deployment: Deployment, own: TargetInstructions) -> Iterator[str]:
+    if deployment.network_step:
+        yield "This file cannot be deployed alone, because another file creates its subnets."
+        return
+    if export_header.has_no_internet_egress(deployment.design):
+        yield "The nodes have no internet egress, so mirror the container images first."
+    yield from own.create_from_file
 
 
 def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, ...]:

@@ -61,6 +61,7 @@ from advisor.formats.exporting.draft import (
     has_private_nodes,
     uses_cluster_autoscaler,
 )
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.private_api import is_api_private
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -400,7 +401,7 @@ def _list_ami_check_steps(draft: CapaDraft) -> Iterator[str]:
     )
 
 
-def build_header(draft: CapaDraft, deployment: Deployment) -> list[str]:
+def build_header(draft: CapaDraft, deployment: Deployment) -> Instructions:
     """Return the header lines: the title, the steps in order and operating notes."""
     commands = build_apply_commands(draft)
     # The controllers create the VPC, and need the API before the control plane counts as ready.
@@ -421,6 +422,13 @@ def build_header(draft: CapaDraft, deployment: Deployment) -> list[str]:
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.cluster}"),
         create=create,
+        create_from_file=[
+            (
+                "You need a management cluster with CAPA that can reach the new API, and the "
+                "IAM roles of clusterawsadm. With its kubeconfig, run:"
+            ),
+            *map(Command, (*_build_cluster_setup_commands(draft), *build_manifest_commands(draft))),
+        ],
         notes=[*_build_closing_notes(draft), *_describe_validation_scope(draft)],
         after_install=list(list_autoscaler_steps(draft, deployment)),
     )

@@ -85,6 +85,7 @@ from advisor.formats.exporting.conditional_commands import (
 from advisor.formats.exporting.draft import (
     drop_none_values,
 )
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
@@ -255,6 +256,26 @@ def list_create_steps(draft: EksctlExportContext) -> list[str]:
     if not has_public_endpoint(design):  # eksctl wrote the kubeconfig on the first host
         rest.insert(0, format_kubeconfig_command(design))
     return [*map(Command, first), *describe_private_endpoint(design), *map(Command, rest)]
+
+
+def _list_file_steps(draft: EksctlExportContext) -> Iterator[str]:
+    design = draft.design
+    if must_create_node_groups_after_endpoints(design):
+        yield "This file cannot be deployed alone: its nodes need the eks-auth VPC endpoint."
+        return
+    yield from list(_describe_api_access_during_creation(design)) or ["Create the cluster:"]
+    yield from map(Command, _list_creation_commands(draft, ""))
+    yield from map(Command, _build_endpoint_commands(draft))
+    yield from map(Command, build_karpenter_access_command(draft))
+    parts = {
+        "the node groups": uses_auto_mode(design) and list_node_group_pools(design),
+        "the NodePools": uses_karpenter(design),
+        "VPC endpoints": _needs_endpoints_stack(design) or list_extra_gateway_endpoints(design),
+        "the KMS key for Secrets": needs_prepared_key(design),
+        "deletion protection": design.control_plane.deletion_protection,
+    }
+    if missing := [name for name, is_needed in parts.items() if is_needed]:
+        yield f"Not in this file: {', '.join(missing)}."
 
 
 def _list_creation_commands(draft: EksctlExportContext, options: str) -> Iterator[str]:
@@ -479,11 +500,12 @@ def build_karpenter_access_command(draft: EksctlExportContext) -> Iterator[str]:
         yield f"account={account} && {create}"
 
 
-def build_header(draft: EksctlExportContext, deployment: Deployment) -> list[str]:
+def build_header(draft: EksctlExportContext, deployment: Deployment) -> Instructions:
     """Build the header: the title, the steps in order and operating notes."""
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[*_describe_creation(draft), *list_create_steps(draft)],
+        create_from_file=list(_list_file_steps(draft)),
         notes=[*_list_operating_notes(draft), *_describe_validation_scope(draft)],
     )
     return build_instructions(deployment, own)

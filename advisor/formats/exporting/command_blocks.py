@@ -19,15 +19,15 @@ from advisor.formats.exporting.shell_layout import lay_out_compound, split_and_l
 CONTINUE_ON_SUCCESS: Final = "Continue only if that block succeeded."
 
 
-def format_block(commands: Iterable[str], indent: str = "") -> list[str]:
-    """Return the lines of one block."""
+def format_block(commands: Iterable[str], indent: str = "", *, compact: bool = False) -> list[str]:
+    """Return the lines of one block. With ``compact``, an ``if`` or a loop stays on one line."""
     lines: list[str] = []
     for command in commands:
         is_function = "\n" in command  # only a definition comes with its own layout
         for part in [command] if is_function else split_and_list(command):
             if lines:
                 lines[-1] += " &&"
-            own = part.split("\n") if is_function else lay_out_compound(part)
+            own = part.split("\n") if is_function or compact else lay_out_compound(part)
             lines += (indent + line for line in own)
     return lines
 

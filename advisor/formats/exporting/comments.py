@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import groupby
 from textwrap import wrap
 from typing import Any
 
@@ -46,21 +47,23 @@ def render_comment(lines: Sequence[str]) -> str:
 
 def render_comment_lines(lines: Sequence[str], width: int = _WIDTH) -> list[str]:
     """Render header lines as wrapped comments, keeping list items indented."""
-    from advisor.formats.exporting.result import Command, Detail, Heading  # `check` exports nothing
+    from advisor.formats.exporting.command_blocks import format_block  # `check` exports nothing
+    from advisor.formats.exporting.result import Command, Detail, Heading
 
     found: list[str] = []
-    for line in lines:
-        if isinstance(line, Command):
-            found.append(f"#   $ {line}")
+    for kind, group in groupby(lines, type):
+        if kind is Command:
+            first, *rest = format_block(group, compact=True)
+            found += [f"#   $ {first}", *(f"#     {line}" for line in rest)]
             continue
-        if isinstance(line, Heading):
-            found += ["#", f"# {collapse_to_one_line(line)}:"]
-            continue
-        text = collapse_to_one_line(line)
-        indent = "  " if isinstance(line, Detail) else ""
-        first, *rest = wrap(text, width - len(indent) - 4) or [""]
-        found.append(f"# {indent}{first}".rstrip())
-        found += [f"# {indent}  {part}" for part in rest]
+        for text in map(collapse_to_one_line, group):
+            if kind is Heading:
+                found += ["#", f"# {text}:"]
+                continue
+            indent = "  " if kind is Detail else ""
+            first, *rest = wrap(text, width - len(indent) - 4) or [""]
+            found.append(f"# {indent}{first}".rstrip())
+            found += [f"# {indent}  {part}" for part in rest]
     return found
 
 

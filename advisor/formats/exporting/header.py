@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import Final
 
 from advisor import __version__
-from advisor.formats.coverage import Coverage, State
 from advisor.formats.exporting.comments import collapse_to_one_line
 from advisor.formats.exporting.result import Detail
 from advisor.model.design import Design, is_imported
@@ -17,11 +16,6 @@ from advisor.model.vocabulary import NatMode, NodeSubnets
 _PATH: Final = re.compile(r"\w[\w.\[\]-]*")
 """Matches a design field path."""
 
-_LOSSES: Final = {
-    State.APPROXIMATED: "Approximated",
-    State.NOT_EXPRESSIBLE: "Not exported; set these up separately",
-}
-
 
 def build_title_lines(design: Design, what: str) -> list[str]:
     """Return the title lines: ``what``, the k8s-advisor version and the design's title."""
@@ -29,22 +23,8 @@ def build_title_lines(design: Design, what: str) -> list[str]:
     return [*lines, collapse_to_one_line(design.title)] if design.title else lines
 
 
-def list_coverage_gaps(coverage: Sequence[Coverage]) -> list[str]:
-    """Return the header lines that list approximated and unexported fields."""
-    lines: list[str] = []
-    for state, heading in _LOSSES.items():
-        if found := [_format_coverage_gap(each) for each in coverage if each.state is state]:
-            lines += ["", f"{heading} ({len(found)}):", *found]
-    return lines
-
-
-def _format_coverage_gap(field: Coverage) -> Detail:
-    where = f" -> {field.target_path}" if field.target_path else ""
-    return Detail(f"{printable(field.path)}{where}: {collapse_to_one_line(field.note)}")
-
-
 def list_remaining_notes(notes: Mapping[str, str], written: Iterable[str]) -> list[str]:
-    """Return header lines for the user's notes, except those already ``written`` as comments."""
+    """Return closing lines for the user's notes, except those already ``written`` as comments."""
     beside_a_line = set(written) if notes else ()  # finding them walks the whole export
     left = [
         # Quote keys that are not field paths, because they could be mistaken for commands.

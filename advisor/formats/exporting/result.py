@@ -92,10 +92,12 @@ class Export:
     change_steps: tuple[str, ...] | None = None
     """The steps that apply it to a running cluster, if they follow from a folder's history."""
     header_comment: str = ""
-    """The comment with which ``text`` starts. A folder has its content in the README instead."""
+    """The comment with which ``text`` starts. A folder has the README instead."""
     dns_steps: tuple[str, ...] = ()
     """The steps that follow the replacement of the ingress load balancer, if there is one."""
     addresses: AddressTable | None = field(default=None, compare=False, repr=False)
+    file_steps: tuple[str, ...] | None = None
+    """The instructions for ``text`` without the other files, if they differ from ``header``."""
 
     @property
     def deployment_files(self) -> tuple[ExportFile, ...]:

@@ -13,7 +13,8 @@ from advisor.formats.exporting.comments import (
     render_yaml_stream,
 )
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.header import list_coverage_gaps, list_remaining_notes
+from advisor.formats.exporting.file_header import Instructions, build_file_header
+from advisor.formats.exporting.header import list_remaining_notes
 from advisor.formats.exporting.result import Export, ExportFile
 
 
@@ -44,19 +45,21 @@ def build_yaml_export(
     draft: ExportDraft,
     documents: Documents,
     *,
-    header: Sequence[str],
+    header: Instructions,
     coverage: tuple[Coverage, ...],
     companions: Sequence[CompanionFile] = (),
 ) -> Export:
-    """Build an export whose header also lists unexported fields and the remaining notes."""
+    """Build an export whose main file ends with the notes that belong to none of its lines."""
     notes = list_remaining_notes(draft.notes, list_commented_paths([documents, companions]))
-    comment = render_comment([*header, *list_coverage_gaps(coverage), *notes])
+    body = render_yaml_stream(documents, ())
+    comment = render_comment(build_file_header(header, body, coverage))
     return Export(
         target,
-        comment + render_yaml_stream(documents, ()),
+        comment + body + render_comment(notes),
         coverage,
         render_companion_files(draft, companions),
         file=draft.file(),
-        header=(*header, *notes),
+        header=(*header.readme, *notes),
+        file_steps=tuple(header.file_steps),
         header_comment=comment,
     )

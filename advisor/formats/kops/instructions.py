@@ -15,6 +15,7 @@ from advisor.formats.exporting.bundle_model.description import (
     Deployment,
 )
 from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_new_key
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Command, Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -69,13 +70,14 @@ def format_login_command(draft: KopsExportContext) -> str:
     )
 
 
-def build_header(draft: KopsExportContext, deployment: Deployment) -> list[str]:
+def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructions:
     """Build the header: the title, the steps in order and operating notes."""
     key = Placeholder("", _SSH_KEY, "Name your public SSH key.")
     title = f"Cluster {draft.cluster} for kops {draft.kops}"
     own = TargetInstructions(
         title=export_header.build_title_lines(draft.design, title),
         create=_build_apply_commands(draft),
+        create_from_file=list(_list_file_steps(draft, deployment)),
         notes=[*_list_operating_notes(draft), *_describe_validation_scope(draft)],
         placeholders=[key] if draft.design.security.ssh_cidrs else [],
     )
@@ -174,3 +176,23 @@ def _build_apply_commands(draft: KopsExportContext) -> list[str]:
         lines.append(Command(f"API_WAIT_SECONDS=900 ./{INSTALL} gateway-api-crds"))
     lines.append(Command(f"kops validate cluster --name {name} --wait 15m"))
     return lines
+
+
+def _list_file_steps(draft: KopsExportContext, deployment: Deployment) -> Iterator[str]:
+    design, name = draft.design, quote_shell_word(draft.cluster)
+    if isolation.list_preparation_steps(draft):
+        yield "This file cannot be deployed alone: its nodes need VPC endpoints and mirrored files."
+        return
+    buckets = ", ".join(
+        each.name + " (must allow public objects)" * each.holds_oidc_keys
+        for each in deployment.buckets
+    )
+    yield f"Create these S3 buckets first: {buckets}."
+    yield from list_environment_commands(draft)
+    yield Command(f"kops create -f {quote_shell_word(draft.file())}")
+    yield from map(Command, list_secret_commands(draft).values())
+    yield Command(f"kops update cluster --name {name} --yes --admin")
+    if uses_cilium_gateway(design):
+        yield "Then apply the Gateway API CRDs, without which kops cannot finish installing Cilium."
+    elif not describe_private_endpoint(design):
+        yield Command(f"kops validate cluster --name {name} --wait 15m")

@@ -11,6 +11,7 @@ from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_on_success
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command, Detail
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm import cluster as etcd
@@ -190,6 +191,10 @@ def _build_first_control_plane_steps(draft: KubeadmDraft) -> Iterator[str]:
     yield from build_audit_policy_install_command(draft)
     if draft.design.security.secrets_encryption:
         yield from build_encryption_key_commands(draft)
+    yield from _build_init_commands(draft)
+
+
+def _build_init_commands(draft: KubeadmDraft) -> Iterator[Command]:
     preparation, main = prepare_main_config(draft)
     yield from preparation
     yield Command(f"kubeadm config validate --config {main}")
@@ -295,11 +300,29 @@ def _describe_certificate_renewal(draft: KubeadmDraft) -> Iterator[str]:
         )
 
 
-def build_header(draft: KubeadmDraft, deployment: Deployment) -> list[str]:
+def _list_file_steps(draft: KubeadmDraft) -> Iterator[str]:
+    design = draft.design
+    yield (
+        f"kubeadm does not create infrastructure. You need instances with containerd 2 and kubeadm "
+        f"{draft.kubernetes}, and {get_api_dns_name(design)} must lead to the control plane nodes."
+    )
+    prerequisites = {
+        AUDIT_POLICY: design.security.audit_log,
+        ENCRYPTION: design.security.secrets_encryption,
+        "the etcd cluster and its client certificate": has_dedicated_etcd(design),
+    }
+    if needed := [name for name, is_needed in prerequisites.items() if is_needed]:
+        yield f"Create first: {', '.join(needed)}."
+    yield "On the first control plane node, as root:"
+    yield from _build_init_commands(draft)
+
+
+def build_header(draft: KubeadmDraft, deployment: Deployment) -> Instructions:
     """Return the header lines: the title, the steps in order and notes."""
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[_NO_INFRASTRUCTURE, *list_creation_steps(draft)],
+        create_from_file=list(_list_file_steps(draft)),
         notes=[*_describe_certificate_renewal(draft), _VALIDATION_SCOPE],
     )
     return build_instructions(deployment, own)

@@ -47,6 +47,7 @@ def split_into_files(changed: Export, before: Export) -> Export:
         files=new,
         apart=apart,
         header=lines,
+        file_steps=None,
         teardown=(),
         placeholders=(),
         render_deployment=None,

@@ -29,11 +29,11 @@ from advisor.formats.aws.writing.resource_selection import (
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
 from advisor.formats.coverage import Coverage, assess
-from advisor.formats.exporting.comments import list_commented_paths
+from advisor.formats.exporting.comments import list_commented_paths, render_comment
 from advisor.formats.exporting.draft import ExportDraft
+from advisor.formats.exporting.file_header import build_file_header
 from advisor.formats.exporting.header import (
     build_title_lines,
-    list_coverage_gaps,
     list_remaining_notes,
 )
 from advisor.formats.exporting.result import Export, ExportFile
@@ -154,13 +154,16 @@ def export(design: Design, catalog: Catalog) -> Export:
     ]
     apart += [BACKEND_TEMPLATE, VARIABLES_TEMPLATE, *build_unprotect_files(design)]
     whole = (block for blocks in files.values() for block in _extract_policy_files(blocks, None))
+    body = render_file(whole)
+    comment = render_comment(build_file_header(told, body, covered))
     own = Export(
         "terraform",
-        render_file(whole, [*told, *list_coverage_gaps(covered), *notes]),
+        f"{comment}\n{body}{render_comment(notes)}",
         covered,
         render_companion_files(draft, beside),
         file="main.tf",
-        header=(*told, *notes),
+        header=(*told.readme, *notes),
+        file_steps=tuple(told.file_steps),
         apart=tuple(apart),
     )
     return complete_export(

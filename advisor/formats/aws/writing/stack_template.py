@@ -19,7 +19,8 @@ from advisor.formats.exporting.comments import (
     strip_comments,
 )
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.header import list_coverage_gaps, list_remaining_notes
+from advisor.formats.exporting.file_header import SEE_FOLDER, Instructions, build_file_header
+from advisor.formats.exporting.header import list_remaining_notes
 from advisor.formats.exporting.live_counts import is_autoscaled
 from advisor.formats.exporting.result import Command, Export, Placeholder
 from advisor.formats.exporting.shell import quote_shell_word
@@ -36,10 +37,6 @@ MAX_PARAMETERS: Final = 200
 """Per template (CloudFormation quotas)."""
 DEPLOY_COMMAND: Final = "aws cloudformation deploy "
 
-_SEE_README: Final = (
-    "For the steps before and after it, run k8s-advisor export -o DIR and read README.md. They "
-    "would make this template too large to deploy without an S3 bucket."
-)
 BUCKET_OPTION: Final = '--s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}"'
 _FORMAT: Final = "2010-09-09"
 _MAX_DESCRIPTION_LENGTH: Final = 1024
@@ -136,7 +133,7 @@ def _find_referenced_names(tree: Any) -> Iterator[str]:
                 yield from _find_referenced_names(value)
 
 
-HeaderBuilder = Callable[[bool, bool], Sequence[str]]
+HeaderBuilder = Callable[[bool, bool], Instructions]
 """Builds the header, given whether the template deploys inline and whether it has comments."""
 
 
@@ -160,23 +157,25 @@ def render_export(
     files = render_companion_files(draft, companions)
 
     def below_header(body: str, *, inline: bool, reasons: bool, steps: bool = True) -> Export:
-        lines = header(inline, reasons)
+        instructions = header(inline, reasons)
+        lines = instructions.readme
         notes = list_remaining_notes(
             draft.notes, list_commented_paths([tree, companions]) if reasons else ()
         )
         comment = render_comment(
-            [*lines, *list_coverage_gaps(coverage), *notes]
+            build_file_header(instructions, body, coverage)
             if steps
-            else [lines[0], find_deploy_command(lines, draft.file()), _SEE_README]
+            else [lines[0], find_deploy_command(lines, draft.file()), SEE_FOLDER]
         )
         return Export(
             "cloudformation",
-            comment + body,
+            comment + body + render_comment(notes if steps else ()),
             coverage,
             files,
             draft.file(),
             header=(*lines, *notes),
             header_comment=comment,
+            file_steps=tuple(instructions.file_steps),
         )
 
     body = render_yaml_stream([tree], ())

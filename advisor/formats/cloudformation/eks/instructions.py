@@ -36,6 +36,7 @@ from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import (
     ExportDraft,
 )
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.model.design import Design
@@ -125,7 +126,7 @@ def list_required_parameters(template: CloudFormationTemplate) -> list[str]:
 
 def build_header(
     deployment: Deployment, template: CloudFormationTemplate, *, inline: bool, reasons: bool
-) -> list[str]:
+) -> Instructions:
     """Build the header lines: the title, the steps in order and operating notes."""
     draft = deployment.draft
     commands = list_deploy_commands(draft, template, inline=inline)
@@ -137,6 +138,11 @@ def build_header(
             *describe_private_endpoint(draft.design),
             Command(format_kubeconfig_command(draft.design)),
             *_describe_failed_deployment(draft.design),
+        ],
+        create_from_file=[
+            *describe_template_bucket(commands[0], draft.design.placement.region),
+            "Create the cluster with the AWS CLI:",
+            *map(Command, (*commands, format_kubeconfig_command(draft.design))),
         ],
         notes=[*_list_operating_notes(draft, reasons=reasons), *_describe_validation_scope()],
         placeholders=list_deploy_placeholders(list_required_parameters(template)),

@@ -39,6 +39,7 @@ from advisor.formats.exporting.bundle_model.description import (
 )
 from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.formats.exporting.draft import has_api_load_balancer
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm.deployment import (
@@ -189,7 +190,7 @@ def list_delete_steps(design: Design) -> Iterator[str]:
 
 def build_header(
     draft: KubeadmDraft, deployment: Deployment, template: CloudFormationTemplate, *, inline: bool
-) -> list[str]:
+) -> Instructions:
     """Build the header lines: the title, the steps in order and operating notes."""
     purpose, *validation = _describe_purpose_and_validation()
     commands = list(_build_deploy_commands(draft, template, inline=inline))
@@ -204,6 +205,15 @@ def build_header(
                 "on them to find the cause."
             ),
             *_list_kubeconfig_steps(draft),
+        ],
+        create_from_file=[
+            purpose,
+            *describe_template_bucket(commands[0], draft.design.placement.region),
+            *map(Command, commands),
+            (
+                "The kubeconfig is /etc/kubernetes/admin.conf on the control plane nodes. They "
+                "stay NotReady until you install a CNI and the AWS cloud controller manager."
+            ),
         ],
         notes=[*_list_operating_notes(draft), *validation],
         placeholders=list_deploy_placeholders(list_required_parameters(template)),

@@ -10,7 +10,7 @@ from advisor.catalog import Catalog
 from advisor.formats.coverage import Coverage, Field, State, assess, fields
 from advisor.formats.editing.diff import unified_diff
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.header import list_coverage_gaps
+from advisor.formats.exporting.file_header import build_file_header
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.terraform.hcl.writer import HclExpression, TopLevelBlock, render_file
 from advisor.formats.terraform.takeover.blocks import (
@@ -81,11 +81,12 @@ class Takeover:
         about = "Your changes to the design, to apply after the import"
         return Export(
             target="terraform",
-            text=render_file(whole, [*header, *list_coverage_gaps(coverage)]),
+            text=render_file(whole, build_file_header(header, "", coverage)),
             coverage=coverage,
             files=(ExportFile(PATCH, patch, about),) if patch else (),
             file="main.tf",
-            header=tuple(header),
+            header=tuple(header.readme),
+            file_steps=tuple(header.file_steps),
             apart=(
                 *(ExportFile(n, text, _FILE_DESCRIPTIONS[n]) for n, text in texts.items()),
                 BACKEND_TEMPLATE,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.header import build_title_lines
 from advisor.formats.exporting.result import Command, Detail
 from advisor.formats.exporting.shell import quote_shell_word
@@ -17,12 +18,20 @@ PATCH: Final = "improvements.patch"
 _PLAN_AND_CHECK: Final = ("tofu plan -out=plan", "tofu show -json plan | k8s-advisor check -")
 
 
-def build_header(design: Design, imports: int, *, has_patch: bool) -> list[str]:
+def build_header(design: Design, imports: int, *, has_patch: bool) -> Instructions:
     """Return the instructions for a takeover that imports ``imports`` resources."""
     name = design.origin.running["cluster"]
     summary = f"{imports} to import, 0 to add, 0 to change, 0 to destroy"
-    return [
-        *build_title_lines(design, f"Import of the running cluster {name} for Terraform"),
+    title = build_title_lines(design, f"Import of the running cluster {name} for Terraform")
+    file_steps = [
+        *_describe_missing_settings(design),
+        "Set a state backend first, because the state can include secrets. Then plan the import:",
+        Command("tofu init && tofu plan -out=plan"),
+        f'Apply only if the plan says "{summary}":',
+        Command("tofu apply plan"),
+    ]
+    readme = [
+        *title,
         "",
         (
             "The first apply adds the running resources to the state and changes nothing in AWS. "
@@ -45,6 +54,7 @@ def build_header(design: Design, imports: int, *, has_patch: bool) -> list[str]:
         "These keep running outside this root module:",
         *map(Detail, _list_unmanaged_resources(design)),
     ]
+    return Instructions(title, readme, file_steps)
 
 
 def _describe_missing_settings(design: Design) -> Iterator[str]:

@@ -20,6 +20,7 @@ from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import ExportDraft, uses_cluster_autoscaler
+from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
@@ -43,7 +44,7 @@ def describe_deployment(draft: ExportDraft) -> Deployment:
     )
 
 
-def build_header(deployment: Deployment, required: Sequence[str]) -> list[str]:
+def build_header(deployment: Deployment, required: Sequence[str]) -> Instructions:
     """Return the title, the steps and the notes. ``required`` has the variables to set."""
     draft, design = deployment.draft, deployment.design
     title = f"Cluster {design.name} for Terraform and OpenTofu"
@@ -64,6 +65,10 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> list[str]:
     own = TargetInstructions(
         title=export_header.build_title_lines(design, title),
         create=create,
+        create_from_file=[
+            "Save this file in an empty folder. With OpenTofu or Terraform 1.6+, run:",
+            *map(Command, ("tofu init", "tofu apply", format_kubeconfig_command(design))),
+        ],
         notes=[*_list_operating_notes(draft), *_VALIDATION_SCOPE],
     )
     return build_instructions(deployment, own)
