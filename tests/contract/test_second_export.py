@@ -26,6 +26,8 @@ CLUSTERS = [
     ("ha-kops", "capa"), ("ha-kops", "kubeadm"),
 ]  # fmt: skip
 SAMPLE_SIZE = 3
+NOTES = "upgrade --to|It holds"
+KEPT_STACKS = ("-secrets-key", "-network")
 
 FIXED_EVERYWHERE = {
     "name", "placement.region", "placement.zones", "network.vpc_cidr", "network.vpc_id",
@@ -137,12 +139,23 @@ def list_changed_sections(old, new):
             yield key
 
 
+def list_stacks(export):
+    """Return the stacks that following the README of a new folder deploys."""
+    scripts = (file.text for file in export.deployment_files if "regions/" not in file.name)
+    text = "\n".join((*export.commands, *scripts))
+    return set(re.findall(r"(?:deploy_stack|deploy .*--stack-name) ([a-z][\w-]*)", text))
+
+
 def list_required_commands(first, second):
     """Yield a pattern for each command that the difference between the files calls for."""
     old, new = get_own_files(first), get_own_files(second)
     scripts = [{file.name: file.text for file in each.deployment_files} for each in (first, second)]
     if scripts[0] != scripts[1]:
         yield from (r"\./prepare\.sh", r"\./addons/install\.sh")
+    for stack in list_stacks(first) - list_stacks(second):
+        yield (
+            f"stack {stack}. It holds" if stack.endswith(KEPT_STACKS) else f"delete-stack .*{stack}"
+        )
     if second.target != "eksctl":
         file = re.escape(second.file)
         yield from (pattern.format(file=file) for pattern in APPLY_COMMANDS[second.target])
@@ -182,7 +195,7 @@ def test_second_export_applies_each_change_or_warns(preset, target, request, tmp
             faults += [f"{path}={value}: {name} needs a new cluster" for name in warned - fixed]
         else:
             steps = second.export.change_steps
-            text = "\n".join(s for s in steps if isinstance(s, Command) or "upgrade --to" in s)
+            text = "\n".join(s for s in steps if isinstance(s, Command) or re.search(NOTES, s))
             required = list_required_commands(first.export, second.export)
             faults += [f"{path}={value}: lacks {r}" for r in required if not re.search(r, text)]
         checked += 1

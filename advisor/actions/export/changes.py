@@ -15,7 +15,7 @@ from advisor.changes.transition import Transition
 from advisor.errors import NotFoundError
 from advisor.formats.coverage import State
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting.change_steps import add_retirement, get_own_files, list_change_steps
 from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command, Detail, Export, ExportFile, Heading
@@ -74,7 +74,12 @@ class ExportUpdate(NamedTuple):
 
 
 def plan_export_update(
-    export: Export, earlier: ExportRecord | None, catalog: Catalog, *, is_first: bool
+    export: Export,
+    earlier: ExportRecord | None,
+    catalog: Catalog,
+    *,
+    is_first: bool,
+    earlier_files: Sequence[str] = (),
 ) -> ExportUpdate:
     """Return ``export`` with the steps that apply it after any earlier export to its folder.
 
@@ -85,9 +90,9 @@ def plan_export_update(
     is_same_cluster = earlier is not None and not _compare_identity(earlier, export, export.design)
     unknown = None if is_first or earlier else ()
     history = (
-        History(earlier.history, earlier.design)
+        History(earlier.history, earlier.design, earlier_files)
         if earlier and is_same_cluster
-        else History(unknown)
+        else History(unknown, earlier_files=earlier_files)
     )
     plan = export.plan_change(get_own_files(export), history) if export.plan_change else None
     changes = (
@@ -99,12 +104,14 @@ def plan_export_update(
             earlier.regions.get(name) if earlier else None,
             catalog,
             is_first=is_first or earlier is not None,
+            earlier_files=_list_files_in(f"{REGIONS_FOLDER}{name}/", earlier_files),
         )
         for name, region in export.regions.items()
     }
     updated = _replace_regions(export, {name: region.export for name, region in regions.items()})
     if plan is not None:
         steps = list_change_steps(export, plan, history)
+        updated = add_retirement(updated, plan.retirement)
         updated = replace(_replace_texts(updated, plan.files), change_steps=steps)
     records = {name: region.record for name, region in regions.items() if region.record}
     fixed = [
@@ -117,6 +124,10 @@ def plan_export_update(
         ExportRecord(export.target, export.design, history.entries, records),
         replace(changes, fixed_fields=changes.fixed_fields or tuple(fixed)),
     )
+
+
+def _list_files_in(folder: str, names: Sequence[str]) -> list[str]:
+    return [name.removeprefix(folder) for name in names if name.startswith(folder)]
 
 
 def describe_new_cluster(reasons: Sequence[str]) -> list[str]:

@@ -101,7 +101,11 @@ def update_export_directory(
         earlier = _parse_earlier_export(path, record, overwrite=overwrite)
         is_first = earlier is None and not is_earlier_output(path, _EXPORT)
         export, new_record, changes = plan_export_update(
-            export, earlier, catalog, is_first=is_first
+            export,
+            earlier,
+            catalog,
+            is_first=is_first,
+            earlier_files=_list_earlier_files(path, record),
         )
         fixed = [change.describe() for change in changes.fixed_fields]
         if fixed and not allow_new_cluster:
@@ -133,6 +137,18 @@ def _parse_earlier_export(
         if overwrite:
             return None
         raise
+
+
+def _list_earlier_files(folder: Path, record: FolderRecord | None) -> list[str]:
+    """Return the recorded files, and the templates that an export without a record left behind."""
+    recorded = (name for digests in (record.digests.values() if record else ()) for name in digests)
+    templates = (
+        file.relative_to(folder).as_posix()
+        for cluster in ("", f"{REGIONS_FOLDER}*/")
+        for pattern in ("aws/*.yaml", "*-endpoints.yaml")
+        for file in folder.glob(cluster + pattern)
+    )
+    return [*recorded, *templates]
 
 
 def _read_new_cluster_reasons(folder: Path) -> list[str]:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache, partial
+from functools import cache
 
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
+from advisor.formats.aws.writing.stack_template import list_stack_deletion_commands
 from advisor.formats.bundle.account_scripts import (
     render_preflight_script,
     render_prepare_script,
@@ -19,20 +20,23 @@ from advisor.formats.bundle.backups import (
     build_backup_stack,
     has_uncopied_etcd_backups,
 )
-from advisor.formats.bundle.install_script import render_install_script
+from advisor.formats.bundle.install_script import ADDONS_WITH_REMOVAL_STEPS, render_install_script
+from advisor.formats.bundle.inventory import track_inventory
 from advisor.formats.bundle.key_stack import build_key_stack
 from advisor.formats.bundle.network_step import plan_network_first
 from advisor.formats.bundle.readme import build_teardown, describe_dns_change
 from advisor.formats.bundle.regions import derive_regional_designs
 from advisor.formats.bundle.script import render_common_file
 from advisor.formats.bundle.smoke_script import render_smoke_objects, render_smoke_script
+from advisor.formats.bundle.stacks import track_stacks
 from advisor.formats.bundle.teardown_script import render_teardown_script
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import list_placeholders
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
-from advisor.formats.exporting.change_plan import ChangePlanner
+from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner, Retirement
 from advisor.formats.exporting.comments import render_yaml_stream
 from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
+from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
@@ -63,6 +67,13 @@ def complete_export(
     if has_uncopied_etcd_backups(deployment):
         partly_manual.add("regions.backup_regions")
     as_exported = with_provisioner(Tool(export.target), deployment.design)
+    render = cache(lambda: (*export.deployment_files, *_render_files(deployment, regions)))
+
+    def plan_change(files: Mapping[str, str], history: History) -> ChangePlan:
+        names = {*files, *(file.name for file in render())}
+        plan = plan_network_first(deployment, change, files, history)
+        return replace(plan, retirement=_plan_retirement(deployment, names, history))
+
     return replace(
         export,
         teardown=build_teardown(deployment, delete),
@@ -71,24 +82,48 @@ def complete_export(
         design=deployment.design,
         addresses=build_address_table(as_exported, deployment.draft.catalog),
         regions=regions,
-        plan_change=partial(plan_network_first, deployment, change),
+        plan_change=plan_change,
         dns_steps=describe_dns_change(deployment),
-        render_deployment=cache(
-            lambda: (*export.deployment_files, *_render_files(deployment, regions))
-        ),
+        render_deployment=render,
     )
 
 
-def _render_files(deployment: Deployment, regions: Mapping[str, Export]) -> Iterator[ExportFile]:
+def _plan_retirement(
+    deployment: Deployment, files: Collection[str], history: History
+) -> Retirement:
+    # Earlier releases recorded neither, so their folders may have had any add-on.
+    is_incomplete = history.track("record", "stacks and add-ons")
+    stacks = list(track_stacks(deployment, files, history, is_incomplete=is_incomplete))
+    addons = track_inventory(deployment, history)
+    if is_incomplete:
+        addons |= ADDONS_WITH_REMOVAL_STEPS
+    if not stacks and not addons:
+        return Retirement()
+    deleted, region = [s.name for s in stacks if not s.is_kept], deployment.design.placement.region
+    return Retirement(
+        notes=[stack.describe_retirement() for stack in stacks],
+        deletions=[line for name in deleted for line in list_stack_deletion_commands(name, region)],
+        teardown=[stack.describe_retirement() for stack in stacks if stack.is_kept],
+        scripts={file.name: file.text for file in _render_scripts(deployment, addons, deleted)},
+    )
+
+
+def _render_scripts(
+    deployment: Deployment, retired_addons: Collection[str] = (), retired_stacks: Sequence[str] = ()
+) -> Iterator[ExportFile]:
     scripts = (
         render_preflight_script(deployment),
         render_prepare_script(deployment),
-        render_install_script(deployment),
+        render_install_script(deployment, retired_addons),
         render_smoke_script(deployment),
-        render_teardown_script(deployment),
+        render_teardown_script(deployment, retired_stacks),
     )
     yield from scripts
     yield render_common_file(deployment, scripts)
+
+
+def _render_files(deployment: Deployment, regions: Mapping[str, Export]) -> Iterator[ExportFile]:
+    yield from _render_scripts(deployment)
     yield render_smoke_objects(deployment)
     yield from render_addon_files(deployment)
     yield from _render_stacks(deployment)

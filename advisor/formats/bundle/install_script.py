@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Final
 
 from advisor.addons.addon import Addon
@@ -30,23 +30,35 @@ _VALUES_PATHS: Final = {
 }
 _SCRIPT_FUNCTIONS: Final = ("stop_daemonset", "restart_pods_outside_cilium")
 """The functions of the script that an add-on can name in place of a kubectl command."""
+_ARGO_CD: Final = "argo-cd"
+_GITOPS_CONTROLLERS: Final = frozenset({_ARGO_CD, "flux"})
+_INGRESS_ADDONS: Final = frozenset({
+    "envoy-gateway", "ingress-alb", "ingress-gateway-alb", "ingress-gateway-cilium",
+    "ingress-gateway-istio", "ingress-manual", "ingress-services", "skipper", "traefik",
+})  # fmt: skip
+ADDONS_WITH_REMOVAL_STEPS: Final = _GITOPS_CONTROLLERS | _INGRESS_ADDONS
 
 
-def render_install_script(deployment: Deployment) -> ExportFile:
-    """Render the script that installs all add-ons, or only those that the user names."""
+def render_install_script(deployment: Deployment, retired: Collection[str]) -> ExportFile:
+    """Render the script that installs all add-ons, or only those that the user names.
+
+    ``retired`` has the add-ons that earlier exports to the folder may have left in the cluster.
+    """
+    removes = "[REMOVE=yes|no] " if retired else ""
     updates_ami = "[UPDATE_AMI=yes] " if deployment.ami_lookups else ""
     return render_script(
         INSTALL,
         "Installs the add-ons in order, stops at the first failure and is safe to repeat",
-        f"[TIMEOUT=15m] [API_WAIT_SECONDS=0] [ALERT_EMAIL=ADDRESS] [REMOVE=yes|no] "
+        f"[TIMEOUT=15m] [API_WAIT_SECONDS=0] [ALERT_EMAIL=ADDRESS] {removes}"
         f"{updates_ami}./{INSTALL} [STEP...]",
-        _list_commands(deployment),
+        _list_commands(deployment, retired),
     )
 
 
-def _list_commands(deployment: Deployment) -> Iterator[str]:
-    steps = [each for each in _list_steps(deployment) if each[2]]
-    yield format_command("select_steps", " ".join(name for name, _, _ in steps)) + ' "$@"'
+def _list_commands(deployment: Deployment, retired: Collection[str]) -> Iterator[str]:
+    steps = [each for each in _list_steps(deployment, retired) if each[2]]
+    yield format_command("define_steps", *(name for name, _, _ in steps))
+    yield 'select_steps "$@"'
     if any(addon.gitops for addon in deployment.addons):
         folder = addon_files.get_committed_folder(deployment.design)
         yield f"GITOPS_DIRECTORY={format_command(folder)}"
@@ -64,11 +76,13 @@ def _list_commands(deployment: Deployment) -> Iterator[str]:
     yield '\npass "The installation is complete."'
 
 
-def _list_steps(deployment: Deployment) -> Iterator[tuple[str, str, list[str]]]:
+def _list_steps(
+    deployment: Deployment, retired: Collection[str]
+) -> Iterator[tuple[str, str, list[str]]]:
     if _removes_retired_addons(deployment):
-        ingress = [addon.name for addon in deployment.addons if addon.address]
-        removal = format_command("remove_retired", *ingress)
-        yield "retired", "Add-ons that the design no longer has", [removal]
+        removal = list(_list_removal_commands(deployment, retired))
+        title = "Add-ons that the design no longer has" if retired else "List of the add-ons"
+        yield "retired", title, removal
     yield "aws", "IAM permissions and other AWS resources", list(_list_aws_commands(deployment))
     storage = deployment.draft.file("storage")
     commands = list(format_lookups(deployment, deployment.lookups.keys() & {NODE_CLASS_ROLE}))
@@ -78,7 +92,21 @@ def _list_steps(deployment: Deployment) -> Iterator[tuple[str, str, list[str]]]:
     )
     yield "manifests", "Cluster objects", commands
     for addon in deployment.addons:
-        yield addon.name, addon.title, list(_list_addon_commands(deployment, addon))
+        yield addon.name, addon.title, list(_list_addon_commands(deployment, addon, retired))
+
+
+def _list_removal_commands(deployment: Deployment, retired: Collection[str]) -> Iterator[str]:
+    yield "find_retired"
+    if not retired:
+        yield from ("warn_of_retired", "save_inventory")
+        return
+    yield "confirm_removal"
+    if _GITOPS_CONTROLLERS & {*retired, *(addon.name for addon in deployment.addons)}:
+        yield "warn_of_gitops_files"
+    new = [addon.name for addon in deployment.addons if addon.address]
+    if new and (old := sorted(_INGRESS_ADDONS.intersection(retired))):
+        yield format_command("keep_old_ingress", new[0], *old)
+    yield "remove_retired"
 
 
 def _removes_retired_addons(deployment: Deployment) -> bool:
@@ -146,7 +174,9 @@ def format_lookups(deployment: Deployment, names: Iterable[str]) -> Iterator[str
         yield f"look_up {name} {lookups[name]}"
 
 
-def _list_addon_commands(deployment: Deployment, addon: Addon) -> Iterator[str]:
+def _list_addon_commands(
+    deployment: Deployment, addon: Addon, retired: Collection[str]
+) -> Iterator[str]:
     names = addon.placeholders - ANSWER_FIELDS.keys()
     yield from format_lookups(deployment, sorted(names))
     if addon.unsupported:
@@ -165,15 +195,20 @@ def _list_addon_commands(deployment: Deployment, addon: Addon) -> Iterator[str]:
         values_path = _VALUES_PATHS[addon.gitops[-1]["kind"]]
         yield format_command("apply_gitops", addon_files.get_gitops_file(addon), values_path)
     elif addon.chart:
+        install = "take_over_chart" if _ARGO_CD in retired else "install_chart"
         yield format_command(
-            "apply_chart" if addon.chart.server_side else "install_chart",
+            "apply_chart" if addon.chart.server_side else install,
             *(addon.name, addon.namespace, *addon_files.list_chart_arguments(addon.chart)),
         )
     if addon.native and addon in addon_stack.list_ungranted_addons(deployment):
         yield from _provide_credentials(deployment, addon)
     yield from _run_kubectl(addon, addon.ready)
     # As late as possible: the new Gateway takes the name that the applications' routes refer to.
-    if addon.address and _removes_retired_addons(deployment):
+    if (
+        addon.address
+        and _INGRESS_ADDONS.intersection(retired)
+        and _removes_retired_addons(deployment)
+    ):
         yield "remove_old_ingress"
     if addon.after:
         yield format_command("apply", MANIFESTS, addon.name)

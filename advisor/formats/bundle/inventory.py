@@ -10,7 +10,9 @@ from typing import Final
 
 from advisor.addons.addon import Addon, Manifest, Removal
 from advisor.formats.exporting.bundle_model.description import Deployment
+from advisor.formats.exporting.history import History
 
+_ITEM: Final = "installed"
 _CONFIG_MAP: Final = """\
 apiVersion: v1
 kind: ConfigMap
@@ -25,12 +27,22 @@ data:
 
 def render_inventory(deployment: Deployment) -> str:
     """Render the ConfigMap, last step first: a controller must outlast its load balancers."""
-    lines = [
-        f"    {addon.name} {namespace} {item}\n"
+    return _CONFIG_MAP + "".join(f"    {line}\n" for line in reversed(_list_lines(deployment)))
+
+
+def track_inventory(deployment: Deployment, history: History) -> frozenset[str]:
+    """Record the inventory, and return the add-ons with an item that only earlier exports had."""
+    for line in _list_lines(deployment):
+        history.track(_ITEM, line)
+    return frozenset(line.partition(" ")[0] for line in history.list_retired(_ITEM))
+
+
+def _list_lines(deployment: Deployment) -> list[str]:
+    return [
+        f"{addon.name} {namespace} {item}"
         for addon in deployment.addons
         for namespace, item in _list_items(addon)
     ]
-    return _CONFIG_MAP + "".join(reversed(lines))
 
 
 def _list_items(addon: Addon) -> Iterator[tuple[str, str]]:

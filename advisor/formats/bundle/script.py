@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from importlib.resources import files
 from pathlib import PurePosixPath
+from textwrap import fill
 from typing import Final
 
 from advisor.addons.resolution import PLACEHOLDER
@@ -17,6 +18,7 @@ from advisor.formats.exporting.bundle_model.placeholders import (
 )
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell_layout import WIDTH, wrap_command
 
 COMMON_FILE: Final = "common.sh"
 
@@ -48,12 +50,13 @@ def render_script(
 
     With ``cleans_up``, it keeps its ``clean_up`` function, which only the exit trap calls.
     """
-    path, body = PurePosixPath(name), "\n".join(lines)
+    path, body = PurePosixPath(name), "\n".join(_wrap_commands(lines))
+    usage = fill(f"# Usage: {usage}", WIDTH, subsequent_indent="#   ")
     root = "/.." * (len(path.parts) - 1)
     callers = f"{body}\nclean_up" if cleans_up else body
     functions = _drop_unused_functions(_read_shell_file(path.name), callers)
     text = (
-        f"#!/usr/bin/env bash\n# {about}.\n# Usage: {usage}\nset -euo pipefail\n"
+        f"#!/usr/bin/env bash\n# {about}.\n{usage}\nset -euo pipefail\n"
         f'cd "$(dirname "${{BASH_SOURCE[0]}}"){root}"\n'
         f"# shellcheck source={COMMON_FILE}\n. ./{COMMON_FILE}\n\n"
         f"{functions.strip()}\n\n{body.strip()}\n"
@@ -80,17 +83,22 @@ def render_common_file(deployment: Deployment, scripts: Iterable[ExportFile]) ->
 
 
 def _define_function(name: str, commands: Iterable[str]) -> list[str]:
-    return [f"{name}() {{", *(f"  {each}" for each in list(commands) or [":"]), "}"]
+    return [f"{name}() {{", *_wrap_commands(f"  {each}" for each in list(commands) or [":"]), "}"]
+
+
+def _wrap_commands(commands: Iterable[str]) -> Iterator[str]:
+    for line in "\n".join(commands).split("\n"):
+        yield from [line] if _COMMENT_LINE.match(line) else wrap_command(line)
 
 
 def _list_placeholder_checks(deployment: Deployment) -> Iterator[str]:
     for each in list_placeholders(deployment):
         if not each.text:
-            yield format_command("problem", f"{each.field}: {each.advice} Then export again.")
+            yield format_command("problem", f"{each.field}:", each.advice, "Then export again.")
             continue
         # The brackets keep a search and replace of the placeholder from changing this pattern.
         pattern = f"[{each.text[0]}]" + each.text[1:].replace(".", "[.]")
-        yield format_command("check_placeholder", pattern, f"{each.field}: {each.advice}")
+        yield format_command("check_placeholder", pattern, f"{each.field}:", each.advice)
 
 
 def _list_guard_commands(deployment: Deployment) -> Iterator[str]:

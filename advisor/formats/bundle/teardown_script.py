@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor.formats.bundle.addon_stack import (
@@ -21,17 +21,17 @@ TEARDOWN: Final = "teardown.sh"
 _GITOPS_CONTROLLERS: Final = ("argo-cd", "flux")
 
 
-def render_teardown_script(deployment: Deployment) -> ExportFile:
+def render_teardown_script(deployment: Deployment, retired_stacks: Sequence[str]) -> ExportFile:
     """Render the script to run before the target deletes the cluster."""
     return render_script(
         TEARDOWN,
         "Deletes the load balancers and other resources that would outlast the cluster",
         f"./{TEARDOWN} [--yes]",
-        _list_commands(deployment),
+        _list_commands(deployment, retired_stacks),
     )
 
 
-def _list_commands(deployment: Deployment) -> Iterator[str]:
+def _list_commands(deployment: Deployment, retired_stacks: Sequence[str]) -> Iterator[str]:
     yield "connect"
     yield 'confirm "$@"'
     for addon in deployment.addons:
@@ -61,4 +61,7 @@ def _list_commands(deployment: Deployment) -> Iterator[str]:
     if build_addon_stack(deployment):
         yield "\nstep 'Delete the AWS resources of the add-ons'"
         yield format_command("delete_stack", get_addon_stack_name(deployment))
+    if retired_stacks:  # the change that deletes them may never have been applied
+        yield "\nstep 'Delete the stacks of earlier exports'"
+        yield from (format_command("delete_stack", name) for name in retired_stacks)
     yield '\npass "You can delete the cluster now."'

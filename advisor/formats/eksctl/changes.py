@@ -19,7 +19,6 @@ from advisor.formats.aws.writing.fixed_fields import (
     list_changed,
 )
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
-from advisor.formats.aws.writing.stack_template import list_stack_deletion_commands
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, VPC_ENDPOINT, keep_logical_ids
 from advisor.formats.eksctl import instructions
 from advisor.formats.eksctl.cluster import build_cluster_config
@@ -155,9 +154,5 @@ def _plan_vpc_endpoints(
     vpc = format_cluster_lookup(design, "cluster.resourcesVpcConfig.vpcId")
     added, deleted = track_vpc_endpoints(design, creation, f"$({vpc})", history)
     if draft.file("endpoints") in files:
-        history.track("stack", "endpoints")
         added.insert(0, Command(instructions.format_endpoints_deployment(draft)))
-    elif history.was_exported("stack", "endpoints"):
-        stack = instructions.get_endpoints_stack_name(design)
-        deleted += list_stack_deletion_commands(stack, design.placement.region)
     return added, deleted

@@ -20,6 +20,19 @@ class CreationGuard(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
+class Retirement:
+    """What follows from the stacks and add-ons that only earlier exports had."""
+
+    notes: Sequence[str] = ()
+    deletions: Sequence[str] = ()
+    """The last commands of a change, because NodePools and add-ons may use a stack until then."""
+    teardown: Sequence[str] = ()
+    """Further lines for the teardown instructions."""
+    scripts: Mapping[str, str] = field(default_factory=dict)
+    """The new text of the scripts, by name."""
+
+
+@dataclass(frozen=True, slots=True)
 class ChangePlan:
     """The steps are lines of prose and ``Command``. Each command is safe to repeat."""
 
@@ -36,6 +49,7 @@ class ChangePlan:
     """The command that reaches the exported cluster."""
     fixed_fields: tuple[str, ...] = ()
     """The fields that need a new cluster because an earlier release exported them otherwise."""
+    retirement: Retirement = field(default_factory=Retirement)
 
 
 ChangePlanner = Callable[[Mapping[str, str], History], ChangePlan]

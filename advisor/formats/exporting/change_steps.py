@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Final
 
-from advisor.formats.exporting.change_plan import ChangePlan, parse_file
+from advisor.formats.exporting.change_plan import ChangePlan, Retirement, parse_file
 from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command, Export
@@ -45,14 +46,28 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
     return (
         *([_INGRESS_DOWNTIME] if dns_steps else []),
         *_describe_upgrade(export, history),
+        *plan.retirement.notes,
         *run_scripts("preflight.sh", "prepare.sh"),
         *plan.apply,
         *run_scripts("addons/install.sh"),
         *dns_steps,
         *plan.clean_up,
         *delete_retired_node_pools(get_own_files(export), history, plan.kubectl),
+        *plan.retirement.deletions,
         *run_scripts("smoke.sh"),
     )
+
+
+def add_retirement(export: Export, retirement: Retirement) -> Export:
+    """Return ``export`` with the scripts and the teardown that also cover earlier exports."""
+    if not retirement.scripts or export.render_deployment is None:
+        return export
+    files = tuple(
+        replace(file, text=retirement.scripts.get(file.name, file.text))
+        for file in export.deployment_files
+    )
+    teardown = (*export.teardown, *retirement.teardown)
+    return replace(export, teardown=teardown, render_deployment=lambda: files)
 
 
 def _track_load_balancer(export: Export, history: History) -> bool:

@@ -36,10 +36,15 @@ class History:
     """Compares the resources of one export with those of the earlier ones, and collects them."""
 
     def __init__(
-        self, earlier: Iterable[HistoryEntry] | None = None, previous: Design | None = None
+        self,
+        earlier: Iterable[HistoryEntry] | None = None,
+        previous: Design | None = None,
+        earlier_files: Iterable[str] = (),
     ) -> None:
         """``earlier`` is None for the first export. ``previous`` is the latest one's design."""
         self.previous = previous
+        self.earlier_files = frozenset(earlier_files)
+        """The files that the folder has or had, for what earlier releases did not record."""
         self._is_first = earlier is None
         self._earlier = {(entry.kind, entry.name): entry for entry in earlier or ()}
         self._current: dict[tuple[str, str], HistoryEntry] = {}
@@ -127,6 +132,11 @@ class History:
     def replace_earlier(self, entries: Iterable[HistoryEntry]) -> None:
         """Set what the earlier exports had, where their release recorded it differently."""
         self._earlier |= {(entry.kind, entry.name): entry for entry in entries}
+
+    def add_retired(self, kind: str, name: str) -> None:
+        """Record a resource that an earlier export had without recording it."""
+        entry = HistoryEntry(kind, name, compute_digest(None), has_changed=True, is_current=False)
+        self._earlier.setdefault((kind, name), entry)
 
     def was_exported(self, kind: str, name: str) -> bool:
         """Return whether any earlier export had a resource."""

@@ -13,6 +13,7 @@ from typing import Any, Final
 from advisor.addons.cluster import get_mirror_prefix, lacks_internet_egress
 from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref, to_logical_id
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.bundle.stacks import ENDPOINTS_FILE
 from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_suffix
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
 from advisor.formats.exporting.comments import render_yaml_stream
@@ -21,8 +22,6 @@ from advisor.formats.exporting.shell import format_command
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Cni, Encryption, ImageFamily
-
-ENDPOINTS_FILE: Final = "aws/endpoints.yaml"
 
 _GATEWAY_SERVICES: Final = ("s3", "dynamodb")
 

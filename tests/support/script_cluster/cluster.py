@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 import subprocess
 import threading
 import time
@@ -134,6 +135,9 @@ class ScriptCluster:
             position = 1 if arguments[0] == "pull" else 3
             name = arguments[position].rpartition("/")[2]
             arguments[position] = str(stand_ins.find_chart(name, self._root))
+            if "--untardir" in arguments:
+                shutil.copytree(arguments[position], Path(arguments[-1], name))
+                return ""
             if arguments[0] == "pull":
                 arguments[0] = "package"
         return self.run_tool("helm", arguments, call.input)

@@ -56,12 +56,12 @@ check_tools() {
   done
 }
 
-# check_placeholder PATTERN MESSAGE: reports PATTERN if an exported file has it outside a comment.
+# check_placeholder PATTERN MESSAGE...: reports PATTERN if a file has it outside a comment.
 check_placeholder() {
   local files
   files=$(grep -rlE --include='*.yaml' --include='*.json' --include='*.tf' --include='*.sh' \
     --exclude-dir=regions --exclude-dir=.terraform -e "^[^#]*$1" . | sort | xargs) || true
-  [ -z "$files" ] || problem "$2 Found in: $files"
+  [ -z "$files" ] || problem "${*:2} Found in: $files"
 }
 
 # look_up NAME COMMAND...: sets the variable NAME to the output of COMMAND, which must not be empty.
@@ -102,7 +102,8 @@ require_cluster() {
   CONTEXT=$(kubectl config current-context) || fail "kubectl has no current context. $CONNECT"
   actual=$(kubectl config view --minify --context "$CONTEXT" -o "jsonpath={.clusters[0].$1}")
   if [ "$(lowercase "$actual")" != "$(lowercase "$2")" ]; then
-    fail "The kubectl context \"$CONTEXT\" is for $actual, not for $2. Nothing was changed. $CONNECT"
+    fail "The kubectl context \"$CONTEXT\" is for $actual, not for $2. Nothing was changed." \
+      "$CONNECT"
   fi
   retry "${API_WAIT_SECONDS:-0}" kube get --raw /readyz --request-timeout=20s >/dev/null ||
     fail "Cannot reach the API of $CLUSTER. Check your credentials, the allowlist and your route."
@@ -124,8 +125,9 @@ stack_output() {
 
 # Prints the ARN of the issued or pending ACM certificate for a domain and its subdomains.
 find_certificate() {
+  local covers="DomainName=='$1' && contains(SubjectAlternativeNameSummaries, '*.$1')"
   aws acm list-certificates --certificate-statuses ISSUED PENDING_VALIDATION --output text \
-    --query "CertificateSummaryList[?DomainName=='$1' && contains(SubjectAlternativeNameSummaries, '*.$1')].CertificateArn" |
+    --query "CertificateSummaryList[?$covers].CertificateArn" |
     awk 'NF && !found { print $1; found = 1 }'
 }
 
@@ -164,12 +166,14 @@ describe_eks_cluster() {
 get_eks_api_host() { describe_eks_cluster endpoint | sed 's|^https://||'; }
 
 find_file_system() {
-  aws efs describe-file-systems --creation-token "${CLUSTER:0:64}" --query 'FileSystems[0].FileSystemId' --output text
+  aws efs describe-file-systems --creation-token "${CLUSTER:0:64}" \
+    --query 'FileSystems[0].FileSystemId' --output text
 }
 
 describe_instances() {
   aws ec2 describe-instances --output text --query "Reservations[].Instances[].$1" \
-    --filters "Name=tag-key,Values=kubernetes.io/cluster/$CLUSTER" Name=instance-state-name,Values=running "${@:2}" |
+    --filters "Name=tag-key,Values=kubernetes.io/cluster/$CLUSTER" \
+    Name=instance-state-name,Values=running "${@:2}" |
     tr '\t' '\n' | sort -u
 }
 
@@ -182,7 +186,8 @@ find_instance_roles() {
     filter=instance-id
     nodes=$(tr ' ' '\n' <<<"$nodes" | cut -d. -f1 | xargs)
   fi
-  profiles=$(describe_instances IamInstanceProfile.Arn "Name=$filter,Values=${nodes// /,}") || return
+  profiles=$(describe_instances IamInstanceProfile.Arn "Name=$filter,Values=${nodes// /,}") ||
+    return
   for profile in $profiles; do
     aws iam get-instance-profile --instance-profile-name "${profile##*/}" --output text \
       --query 'InstanceProfile.Roles[0].RoleName' || return

@@ -1,11 +1,12 @@
-# select_steps ALL [STEP...]: without a STEP, all steps run.
+define_steps() { STEPS=$*; }
+
+# select_steps [STEP...]: without a STEP, all steps run.
 select_steps() {
-  local all=$1 name
-  shift
+  local name
   for name in "$@"; do
-    [[ " $all " == *" $name "* ]] || fail "Unknown step \"$name\". Steps: $all"
+    [[ " $STEPS " == *" $name "* ]] || fail "Unknown step \"$name\". Steps: $STEPS"
   done
-  SELECTED=${*:-$all}
+  SELECTED=${*:-$STEPS}
   echo "Steps: $SELECTED"
 }
 
@@ -44,7 +45,9 @@ apply_storage_class() {
 # remove_item STEP NAMESPACE ITEM
 remove_item() {
   case $3 in
-    manual) warn "The cluster may depend on $1. When it does not, run: helm uninstall $1 --namespace $2" ;;
+    manual)
+      warn "The cluster may depend on $1. When it does not, run: helm uninstall $1 --namespace $2"
+      ;;
     workloads) kube --namespace "$2" delete deployments --all --timeout "$TIMEOUT" ;;
     release) helm uninstall "$1" --kube-context "$CONTEXT" --namespace "$2" --timeout "$TIMEOUT" ;;
     *) kube --namespace "$2" delete "$3" --ignore-not-found --timeout "$TIMEOUT" ;;
@@ -53,48 +56,125 @@ remove_item() {
 
 remove_items() {
   local name namespace item output
-  [ -z "$1" ] || while read -r name namespace item; do
-    output=$(remove_item "$name" "$namespace" "$item" 2>&1) || [[ $output =~ not\ found|have\ a\ resource ]] || fail "$output"
+  [ -n "$1" ] || return 0
+  while read -r name namespace item; do
+    if ! output=$(remove_item "$name" "$namespace" "$item" 2>&1); then
+      [[ $output =~ release:\ not\ found|have\ a\ resource ]] || fail "$output"
+    fi
     printf '%s\n' "$output"
-    [[ $item == */* ]] || ! compgen -G "clusters/*/addons/$name.yaml" || warn "GitOps installed $name. Delete that file from Git, and prune it."
   done <<<"$1"
 }
 
-# remove_retired [STEP]: removes what only the last run's inventory has. The old ingress serves until
-# STEP has started the new controller, unless the controller of its load balancer is removed too.
-remove_retired() {
-  local earlier current retired answer=${REMOVE:-}
-  earlier=$(kube --namespace kube-system get configmap k8s-advisor --ignore-not-found -o 'jsonpath={.data.installed}')
-  current=$(render addons/manifests.yaml inventory | sed -n 's/^    //p')
-  retired=$(grep -vxF "$current" <<<"$earlier") || true
-  [ -n "$retired" ] || answer=no
-  [ -n "$answer" ] || { printf '%s\nRemove these? Their pods and load balancers stop serving. A new load balancer takes minutes, and has a new address (yes/no): ' "$retired" && read -r answer; } || true
-  [[ $answer =~ ^(yes|no)$ ]] || fail "Nothing was changed. Set REMOVE=yes to remove them, or REMOVE=no to keep them."
-  [[ $answer == yes || -z $(grep -o ' gateway\..*' <<<"$retired"$'\n'"$current" | sort | uniq -d) ]] || fail "Nothing was changed. The old Gateway cannot stay, because the new one has its name."
-  [ "$answer" = yes ] || retired=''
-  [[ " $SELECTED " != *" ${1:-} "* || $retired == *aws-load-balancer-controller* ]] || OLD_INGRESS=$(awk '/^(ingress-|envoy-gateway |skipper |traefik )/ && !/ certificate\./' <<<"$retired")
-  remove_items "$(grep -vxF "${OLD_INGRESS:-none}" <<<"$retired")"
-  [ -n "${OLD_INGRESS:-}" ] || apply addons/manifests.yaml inventory
+# The cluster keeps an inventory of what the last run installed. RETIRED gets the lines of it that
+# are not in this folder's INVENTORY.
+find_retired() {
+  local earlier
+  earlier=$(kube --namespace kube-system get configmap k8s-advisor --ignore-not-found \
+    -o 'jsonpath={.data.installed}')
+  INVENTORY=$(render addons/manifests.yaml inventory | sed -n 's/^    //p')
+  RETIRED=$(grep -vxF "$INVENTORY" <<<"$earlier") || true
 }
 
-remove_old_ingress() { [ -z "${OLD_INGRESS:-}" ] || { remove_items "$OLD_INGRESS" && apply addons/manifests.yaml inventory; }; }
+save_inventory() { apply addons/manifests.yaml inventory; }
+
+warn_of_retired() {
+  if [ -n "$RETIRED" ]; then
+    warn "Another folder installed these. Remove them manually if they are unused:"$'\n'"$RETIRED"
+  fi
+}
+
+confirm_removal() {
+  REMOVE=${REMOVE:-}
+  [ -n "$RETIRED" ] || return 0
+  if [ -z "$REMOVE" ]; then
+    printf '%s\n' "$RETIRED" 'Remove these? Their pods and load balancers stop serving.'
+    printf 'A new load balancer takes minutes, and has a new address (yes/no): '
+    read -r REMOVE || true
+  fi
+  if [[ ! $REMOVE =~ ^(yes|no)$ ]]; then
+    fail "Nothing was changed. Set REMOVE=yes to remove them, or REMOVE=no to keep them."
+  fi
+}
+
+warn_of_gitops_files() {
+  local name item
+  [ "$REMOVE" = yes ] || return 0
+  while read -r name _ item; do
+    if [[ $item != */* ]] && compgen -G "clusters/*/addons/$name.yaml"; then
+      warn "GitOps installed $name. Delete that file from Git, and prune it."
+    fi
+  done <<<"$RETIRED"
+}
+
+# keep_old_ingress STEP OLD_STEP...: the old ingress serves until STEP has started the new
+# controller, unless the controller of its load balancer is removed too.
+keep_old_ingress() {
+  local same_name
+  if [ "$REMOVE" != yes ]; then
+    same_name=$(printf '%s\n' "$RETIRED" "$INVENTORY" | awk '$3 ~ /^gateway\./ && seen[$3]++')
+    if [ -n "$same_name" ]; then
+      fail "Nothing was changed. The old Gateway cannot stay, because the new one has its name."
+    fi
+  elif [[ " $SELECTED " == *" $1 "* && $RETIRED != *aws-load-balancer-controller* ]]; then
+    POSTPONED=$(awk -v old=" ${*:2} " 'index(old, " " $1 " ") && !/ certificate\./' <<<"$RETIRED")
+  fi
+}
+
+remove_retired() {
+  if [ "$REMOVE" = yes ]; then
+    remove_items "$(grep -vxF "${POSTPONED:-none}" <<<"$RETIRED")"
+  fi
+  [ -n "${POSTPONED:-}" ] || save_inventory
+}
+
+remove_old_ingress() {
+  if [ -n "${POSTPONED:-}" ]; then
+    remove_items "$POSTPONED"
+    save_inventory
+  fi
+}
 
 render_values() { [[ " ${WITHOUT_VALUES:-} " == *" $1 "* ]] || render "addons/values/$1.yaml"; }
 
-# install_chart RELEASE NAMESPACE CHART OPTIONS...
-install_chart() {
-  local release=$1 namespace=$2 overrides=addons/overrides/$1.yaml
+# apply_crds CHART OPTIONS...: Helm installs the CRDs in a chart's crds folder, but never upgrades
+# them. Copies of the Gateway API CRDs are left out, because other controllers share those.
+apply_crds() {
+  local file
+  CHART_DIRECTORY=$(mktemp -d)
+  helm pull "$@" --untar --untardir "$CHART_DIRECTORY"
+  for file in "$CHART_DIRECTORY"/*/{crds,charts/crds/crds}/*.yaml; do
+    if grep -qs '^kind: CustomResourceDefinition' "$file" &&
+      ! grep -q '^  group: gateway\.networking\.' "$file"; then
+      kube apply --server-side --force-conflicts -f "$file"
+    fi
+  done
+  clean_up
+}
+
+# install_release RELEASE NAMESPACE CHART OPTIONS...
+install_release() {
+  local release=$1 namespace=$2 overrides=addons/overrides/$1.yaml values
   shift 2
   set -- "$@" --values -
   [ ! -f "$overrides" ] || set -- "$@" --values "$overrides"
-  # Argo CD leaves objects but no release. Taking them over needs Helm 3.17, and a client-side apply.
-  if [ -n "$(kube --namespace argocd get "application.argoproj.io/$release" -o name 2>/dev/null)" ]; then
+  values=$(render_values "$release")
+  helm upgrade --install "$release" "$@" --kube-context "$CONTEXT" --namespace "$namespace" \
+    --create-namespace --timeout "$TIMEOUT" <<<"$values"
+}
+
+install_chart() {
+  apply_crds "${@:3}"
+  install_release "$@"
+}
+
+# Argo CD leaves objects but no release. Taking them over needs Helm 3.17, and a client-side apply.
+take_over_chart() {
+  apply_crds "${@:3}"
+  if [ -n "$(kube --namespace argocd get "application.argoproj.io/$1" -o name 2>/dev/null)" ]; then
     set -- "$@" --take-ownership
     [[ $(helm version --short) == v3* ]] || set -- "$@" --server-side=false
   fi
-  render_values "$release" |
-    helm upgrade --install "$release" "$@" --kube-context "$CONTEXT" --namespace "$namespace" \
-      --create-namespace --timeout "$TIMEOUT"
+  install_release "$@"
 }
 
 # merge_overrides TEXT PATH FILE: merges the values in FILE into the last object of TEXT, at PATH.
@@ -116,16 +196,20 @@ merge_overrides() {
 }
 
 # The first line of a file for Git has the checksum of the rest, which reveals later edits.
-describe_for_git() { echo "# Written by addons/install.sh. Commit this file. Checksum: $(cksum | cut -d' ' -f1)"; }
+describe_for_git() {
+  echo "# Written by addons/install.sh. Commit this file. Checksum: $(cksum | cut -d' ' -f1)"
+}
 
 # apply_gitops TEMPLATE VALUES_PATH: writes the filled-in objects for Git, and applies them.
 apply_gitops() {
   local file=$GITOPS_DIRECTORY/${1##*/} overrides=addons/overrides/${1##*/} text
-  if [ -f "$file" ] && [ "$(head -n 1 "$file")" != "$(tail -n +2 "$file" | describe_for_git)" ]; then
+  if [ -f "$file" ] &&
+    [ "$(head -n 1 "$file")" != "$(tail -n +2 "$file" | describe_for_git)" ]; then
     warn "$file was edited, so it is applied as it is. To use $1 and $overrides again, delete it."
   else
     text=$(render "$1" | sed -n '/^apiVersion:/,$p')
-    text=$(merge_overrides "$text" "$2" "$overrides") || fail "Cannot merge $overrides. It must be a YAML mapping."
+    text=$(merge_overrides "$text" "$2" "$overrides") ||
+      fail "Cannot merge $overrides. It must be a YAML mapping."
     mkdir -p "$GITOPS_DIRECTORY"
     printf '%s\n' "$(describe_for_git <<<"$text")" "$text" >"$file.tmp"
     mv "$file.tmp" "$file"
@@ -133,7 +217,7 @@ apply_gitops() {
   apply "$file"
 }
 
-# The same arguments, for a chart that is too large to be stored as a Helm release. The chart is
+# Like install_release, for a chart that is too large to be stored as a Helm release. The chart is
 # pulled first, because Helm prints its download progress to stdout, where kubectl would read it.
 apply_chart() {
   local release=$1 namespace=$2
@@ -170,10 +254,13 @@ stop_daemonset() {
 restart_pods_outside_cilium() {
   local columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name
   local pods nodes endpoints namespace name node host_network owner
+  local details='NODE:.spec.nodeName,HOST:.spec.hostNetwork,OWNER:.metadata.ownerReferences[0].kind'
   pods=$(kube get pods --all-namespaces --field-selector=status.phase=Running --no-headers -o \
-    "custom-columns=$columns,NODE:.spec.nodeName,HOST:.spec.hostNetwork,OWNER:.metadata.ownerReferences[0].kind")
-  nodes=$(kube get pods --namespace kube-system --selector=k8s-app=cilium --no-headers -o custom-columns=NODE:.spec.nodeName)
-  endpoints=$(kube get ciliumendpoints --all-namespaces --no-headers -o "custom-columns=$columns" | tr -s ' ' /)
+    "custom-columns=$columns,$details")
+  nodes=$(kube get pods --namespace kube-system --selector=k8s-app=cilium --no-headers \
+    -o custom-columns=NODE:.spec.nodeName)
+  endpoints=$(kube get ciliumendpoints --all-namespaces --no-headers \
+    -o "custom-columns=$columns" | tr -s ' ' /)
   while read -r namespace name node host_network owner; do
     if [ -z "$owner" ] || [ "$host_network" = true ] || ! grep -qxF "$node" <<<"$nodes" ||
       grep -qxF "$namespace/$name" <<<"$endpoints"; then
@@ -196,7 +283,9 @@ find_ami_release() {
   fi
   version=$(describe_eks_cluster version) || return
   case $1 in
-    al2023) parameter=eks/optimized-ami/$version/amazon-linux-2023/x86_64/standard/recommended/image_name ;;
+    al2023)
+      parameter=eks/optimized-ami/$version/amazon-linux-2023/x86_64/standard/recommended/image_name
+      ;;
     bottlerocket) parameter=bottlerocket/aws-k8s-$version/x86_64/latest/image_version ;;
   esac
   aws ssm get-parameter --name "/aws/service/$parameter" --query Parameter.Value --output text |
@@ -221,13 +310,16 @@ register_oidc_issuer() {
   found=$(aws iam list-open-id-connect-providers --output text \
     --query "OpenIDConnectProviderList[?ends_with(Arn, '/$OIDC_ISSUER')].Arn")
   [ -n "$found" ] ||
-    aws iam create-open-id-connect-provider --url "https://$OIDC_ISSUER" --client-id-list sts.amazonaws.com
+    aws iam create-open-id-connect-provider --url "https://$OIDC_ISSUER" \
+      --client-id-list sts.amazonaws.com
 }
 
 find_prometheus_url() {
   local id
-  id=$(aws amp list-workspaces --output text --query "workspaces[?alias=='$CLUSTER'].workspaceId | [0]") &&
-    aws amp describe-workspace --workspace-id "$id" --query workspace.prometheusEndpoint --output text
+  id=$(aws amp list-workspaces --output text \
+    --query "workspaces[?alias=='$CLUSTER'].workspaceId | [0]") &&
+    aws amp describe-workspace --workspace-id "$id" --query workspace.prometheusEndpoint \
+      --output text
 }
 
 # attach_policy ROLES ARN
@@ -250,7 +342,8 @@ terraform_output() {
 get_role_arn() { aws iam get-role --role-name "$1" --query Role.Arn --output text; }
 
 get_kubeconfig_host() {
-  kube config view --minify -o 'jsonpath={.clusters[0].cluster.server}' | sed -E 's|^https://||; s|:[0-9]+$||'
+  kube config view --minify -o 'jsonpath={.clusters[0].cluster.server}' |
+    sed -E 's|^https://||; s|:[0-9]+$||'
 }
 
 # find_subnet VPC ZONE: a mount target in any subnet serves the whole AZ.
@@ -263,10 +356,13 @@ find_subnet() {
 subscribe_to_alerts() {
   local found
   if [ -n "${ALERT_EMAIL:-}" ]; then
-    aws sns subscribe --topic-arn "$ALERT_TOPIC" --protocol email --notification-endpoint "$ALERT_EMAIL"
+    aws sns subscribe --topic-arn "$ALERT_TOPIC" --protocol email \
+      --notification-endpoint "$ALERT_EMAIL"
     return
   fi
-  found=$(aws sns list-subscriptions-by-topic --topic-arn "$ALERT_TOPIC" --query 'Subscriptions[].Protocol' --output text)
+  found=$(aws sns list-subscriptions-by-topic --topic-arn "$ALERT_TOPIC" \
+    --query 'Subscriptions[].Protocol' --output text)
   [ -n "$found" ] ||
-    warn "$ALERT_TOPIC has no subscription, so alerts reach no one. Run: ALERT_EMAIL=ADDRESS ./addons/install.sh aws"
+    warn "$ALERT_TOPIC has no subscription, so alerts reach no one." \
+      "Run: ALERT_EMAIL=ADDRESS ./addons/install.sh aws"
 }

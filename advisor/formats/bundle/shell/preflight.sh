@@ -6,7 +6,8 @@ read_version() {
     helm | kops) "$1" version --short ;;
     kubectl) kubectl version --client ;;
     *) "$1" version ;;
-  esac | awk '!found && match($0, /[0-9]+\.[0-9]+/) { print substr($0, RSTART, RLENGTH); found = 1 }'
+  esac |
+    awk '!found && match($0, /[0-9]+\.[0-9]+/) { print substr($0, RSTART, RLENGTH); found = 1 }'
 }
 
 is_older() { ((${1%.*} < ${2%.*} || (${1%.*} == ${2%.*} && ${1#*.} < ${2#*.}))); }
@@ -126,7 +127,8 @@ check_eks_zones() {
 check_vpc() {
   local found
   VPC_ID=$1
-  if ! found=$(aws ec2 describe-vpcs --filters "Name=vpc-id,Values=$1" --query 'Vpcs[].VpcId' --output text); then
+  if ! found=$(aws ec2 describe-vpcs --filters "Name=vpc-id,Values=$1" --query 'Vpcs[].VpcId' \
+    --output text); then
     warn "Not checked: $1. This needs ec2:DescribeVpcs."
   elif [ -z "$found" ]; then
     problem "network.vpc_id: cannot find $1."
@@ -135,13 +137,15 @@ check_vpc() {
 
 # find_vpc SUBNET_ID: sets VPC_ID, which is empty if the subnet cannot be read.
 find_vpc() {
-  VPC_ID=$(aws ec2 describe-subnets --filters "Name=subnet-id,Values=$1" --query 'Subnets[].VpcId' --output text) ||
+  VPC_ID=$(aws ec2 describe-subnets --filters "Name=subnet-id,Values=$1" --query 'Subnets[].VpcId' \
+    --output text) ||
     VPC_ID=
 }
 
 # query_vpc OPERATION QUERY
 query_vpc() {
-  [ -n "$VPC_ID" ] && aws ec2 "$1" --filters "Name=vpc-id,Values=$VPC_ID" --query "$2" --output text | xargs
+  [ -n "$VPC_ID" ] &&
+    aws ec2 "$1" --filters "Name=vpc-id,Values=$VPC_ID" --query "$2" --output text | xargs
 }
 
 # select_words in|not-in LIST WORDS: prints those of WORDS that are, or are not, in LIST.
@@ -182,7 +186,8 @@ check_other_tagged_subnets() {
   fi
   others=$(select_words not-in "${*:2}" "$tagged")
   [ -z "$others" ] ||
-    warn_if_new "Subnets outside the design have the tag $1, so load balancers may use them: $others." \
+    warn_if_new "Subnets outside the design have the tag $1, so load balancers may use" \
+      "them: $others." \
       "To prevent that, name the subnets in the configuration of each load balancer."
 }
 
@@ -196,13 +201,18 @@ query_endpoints() {
 list_interface_endpoints() {
   local names
   names=$(printf "'$CLUSTER-%s'," "$@")
-  query_endpoints "PrivateDnsEnabled && !(Tags[?Key=='Name' && contains([${names%,}], Value)])" ServiceName |
+  query_endpoints "PrivateDnsEnabled && !(Tags[?Key=='Name' && contains([${names%,}], Value)])" \
+    ServiceName |
     sed "s/[^ ]*\.$REGION\.//g"
 }
 
-list_gateway_route_tables() { query_endpoints "ends_with(ServiceName, '.$REGION.$1')" 'RouteTableIds[]'; }
+list_gateway_route_tables() {
+  query_endpoints "ends_with(ServiceName, '.$REGION.$1')" 'RouteTableIds[]'
+}
 
-warn_of_unread_endpoints() { warn "Not checked: the VPC endpoints for $*. This needs ec2:DescribeVpcEndpoints."; }
+warn_of_unread_endpoints() {
+  warn "Not checked: the VPC endpoints for $*. This needs ec2:DescribeVpcEndpoints."
+}
 
 report_duplicate_endpoints() {
   problem_if_new "$VPC_ID already has endpoints for $*, and AWS rejects duplicates." \
@@ -249,7 +259,8 @@ check_new_gateway_endpoint() {
   elif [ -n "$(select_words in "$tables" "${*:2}")" ]; then
     report_duplicate_endpoints "$1"
   elif [ -n "$tables" ] && [ $# -eq 1 ]; then
-    warn_if_new "A gateway endpoint for $1 is already in $tables. If the nodes use such a route table," \
+    warn_if_new "A gateway endpoint for $1 is already in $tables." \
+      "If the nodes use such a route table," \
       "set network.endpoints_exist to true and export again."
   fi
 }
@@ -263,7 +274,8 @@ check_gateway_endpoint() {
   fi
   missing=$(select_words not-in "$tables" "${*:2}")
   if [ -z "$tables" ] || [ -n "$missing" ]; then
-    warn "Found no gateway endpoint for $1 in ${missing:-$VPC_ID}. Have it added to the route tables of the" \
+    warn "Found no gateway endpoint for $1 in ${missing:-$VPC_ID}." \
+      "Have it added to the route tables of the" \
       "nodes. Otherwise this traffic needs your egress, which the estimate does not include."
   else
     pass "The gateway endpoint for $1 is in $tables."
@@ -276,7 +288,8 @@ check_capacity() {
   if ((needed > free)); then
     problem_if_new "$subject: $free free, but the cluster needs $needed. $remedy"
   elif ((at_maximum > free)); then
-    warn "$subject: $free free, but the cluster needs $at_maximum to reach its maximum size. $remedy"
+    warn "$subject: $free free, but the cluster needs $at_maximum to reach its maximum size." \
+      "$remedy"
   else
     pass "$subject: $free free, and the cluster needs up to $at_maximum."
   fi
@@ -297,7 +310,8 @@ check_subnet() {
     needed=0
   fi
   if [ -z "$found" ]; then
-    problem_if_new "Cannot find $id in this account and Region. Correct the design and export again."
+    problem_if_new "Cannot find $id in this account and Region." \
+      "Correct the design and export again."
   elif [ "$actual_zone" != "$zone" ]; then
     problem_if_new "$id is in $actual_zone, not in $zone. Correct the design and export again."
   else
@@ -310,7 +324,8 @@ check_subnet() {
 check_quota() {
   local name=$1 needed=$4 at_maximum=$5 quota used request
   local codes=(--service-code "$2" --quota-code "$3")
-  if ! quota=$(aws service-quotas get-service-quota "${codes[@]}" --query Quota.Value --output text) ||
+  if ! quota=$(aws service-quotas get-service-quota "${codes[@]}" --query Quota.Value \
+    --output text) ||
     [[ ! $quota =~ ^[0-9]+(\.[0-9]+)?$ ]]; then
     warn "Not checked: $name, of which the cluster needs up to $at_maximum." \
       "Cannot read quota $3 (servicequotas:GetServiceQuota)."
@@ -323,7 +338,8 @@ check_quota() {
     return
   fi
   request="aws service-quotas request-service-quota-increase --region $REGION ${codes[*]}"
-  check_capacity "$name (quota $quota)" $((quota > used ? quota - used : 0)) "$needed" "$at_maximum" \
+  check_capacity "$name (quota $quota)" $((quota > used ? quota - used : 0)) \
+    "$needed" "$at_maximum" \
     "Run: $request --desired-value $((used + at_maximum))"
 }
 
@@ -331,7 +347,8 @@ check_quota() {
 exclude_own() {
   local by_key="ends_with(Key, '/cluster/$CLUSTER')"
   local by_eksctl="Key=='alpha.eksctl.io/cluster-name' && Value=='$CLUSTER'"
-  local by_stack="Key=='aws:cloudformation:stack-name' && contains(['$CLUSTER', '$CLUSTER-network', '$CLUSTER-endpoints'], Value)"
+  local stacks="['$CLUSTER', '$CLUSTER-network', '$CLUSTER-endpoints']"
+  local by_stack="Key=='aws:cloudformation:stack-name' && contains($stacks, Value)"
   local by_terraform="Key=='Name' && (Value=='$CLUSTER' || starts_with(Value, '$CLUSTER-nat'))"
   echo "!(Tags[?$by_key || ($by_eksctl) || ($by_stack) || ($by_terraform)])"
 }
@@ -355,8 +372,10 @@ count_elastic_ips() {
 # count_vcpus on-demand|spot SERIES: SERIES is a pattern such as "g|vt".
 count_vcpus() {
   local lifecycle="not_null(InstanceLifecycle, 'on-demand')=='$1'" types sizes type vcpus total=0
-  types=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running --output text \
-    --query "Reservations[].Instances[] | [?$lifecycle && Placement.Tenancy!='host' && $(exclude_own)].[InstanceType]" |
+  local counted
+  counted="$lifecycle && Placement.Tenancy!='host' && $(exclude_own)"
+  types=$(aws ec2 describe-instances --filters Name=instance-state-name,Values=pending,running \
+    --output text --query "Reservations[].Instances[] | [?$counted].[InstanceType]" |
     awk "/^($2)[0-9-]/") || return
   if [ -n "$types" ]; then
     sizes=$(sort -u <<<"$types" | xargs -n 100 aws ec2 describe-instance-types --output text \
@@ -386,7 +405,8 @@ check_hosted_zone() {
   if [ -n "$zone" ]; then
     pass "Hosted zone $zone contains $2."
   else
-    problem "$1: no ${3:+public }Route 53 hosted zone contains $2. Create one and delegate the domain to it."
+    problem "$1: no ${3:+public }Route 53 hosted zone contains $2." \
+      "Create one and delegate the domain to it."
   fi
 }
 

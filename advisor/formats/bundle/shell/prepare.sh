@@ -10,7 +10,8 @@ create_bucket() {
 }
 
 enable_versioning() {
-  aws s3api put-bucket-versioning --bucket "$1" --region "$2" --versioning-configuration Status=Enabled
+  aws s3api put-bucket-versioning --bucket "$1" --region "$2" \
+    --versioning-configuration Status=Enabled
 }
 
 # lacks_setting COMMAND BUCKET REGION ERROR: whether the bucket has no such setting yet. S3 replaces
@@ -33,19 +34,22 @@ is_empty() {
 
 # set_lifecycle BUCKET REGION RULES: only on an empty bucket, so that no existing data expires.
 set_lifecycle() {
-  lacks_setting get-bucket-lifecycle-configuration "$1" "$2" NoSuchLifecycleConfiguration || return 0
+  lacks_setting get-bucket-lifecycle-configuration "$1" "$2" NoSuchLifecycleConfiguration ||
+    return 0
   if is_empty "$1" "$2"; then
-    aws s3api put-bucket-lifecycle-configuration --bucket "$1" --region "$2" --lifecycle-configuration "$3" >/dev/null
+    aws s3api put-bucket-lifecycle-configuration --bucket "$1" --region "$2" \
+      --lifecycle-configuration "$3" >/dev/null
   else
     warn "Bucket $1 already holds data, so no lifecycle rule was added. Intended rule: $3"
   fi
 }
 
-# publish_bucket BUCKET POLICY: for files that are read anonymously, such as an issuer's public keys.
+# publish_bucket BUCKET POLICY: for files read anonymously, such as an issuer's public keys.
 publish_bucket() {
   lacks_setting get-bucket-policy "$1" "$REGION" NoSuchBucketPolicy || return 0
   is_empty "$1" "$REGION" ||
-    fail "Bucket $1 already holds data, so its public access was not changed. Use a new bucket, or attach this policy: $2"
+    fail "Bucket $1 already holds data, so its public access was not changed." \
+      "Use a new bucket, or attach this policy: $2"
   aws s3api put-public-access-block --bucket "$1" --public-access-block-configuration \
     BlockPublicAcls=true,IgnorePublicAcls=true,BlockPublicPolicy=false,RestrictPublicBuckets=false
   aws s3api put-bucket-policy --bucket "$1" --policy "$2"
@@ -53,7 +57,8 @@ publish_bucket() {
 
 # replicate_bucket BUCKET RULES: copies new objects with the role from the backup stack.
 replicate_bucket() {
-  lacks_setting get-bucket-replication "$1" "$REGION" ReplicationConfigurationNotFoundError || return 0
+  lacks_setting get-bucket-replication "$1" "$REGION" ReplicationConfigurationNotFoundError ||
+    return 0
   aws s3api put-bucket-replication --bucket "$1" \
     --replication-configuration "{\"Role\":\"$REPLICATION_ROLE\",\"Rules\":$2}"
 }
@@ -63,12 +68,14 @@ create_vault() {
   local found
   found=$(aws backup list-backup-vaults --region "$2" --output text \
     --query "BackupVaultList[?BackupVaultName=='$1'].BackupVaultName")
-  [ -n "$found" ] || aws backup create-backup-vault --backup-vault-name "$1" --region "$2" >/dev/null
+  [ -n "$found" ] ||
+    aws backup create-backup-vault --backup-vault-name "$1" --region "$2" >/dev/null
 }
 
 create_prometheus_workspace() {
   local found
-  found=$(aws amp list-workspaces --output text --query "workspaces[?alias=='$CLUSTER'].workspaceId")
+  found=$(aws amp list-workspaces --output text \
+    --query "workspaces[?alias=='$CLUSTER'].workspaceId")
   [ -n "$found" ] || aws amp create-workspace --alias "$CLUSTER"
 }
 
@@ -86,16 +93,19 @@ request_certificate() {
     arn=$(aws acm request-certificate --domain-name "$1" --subject-alternative-names "*.$1" \
       --validation-method DNS --query CertificateArn --output text)
   fi
-  state=$(aws acm describe-certificate --certificate-arn "$arn" --query Certificate.Status --output text)
+  state=$(aws acm describe-certificate --certificate-arn "$arn" --query Certificate.Status \
+    --output text)
   if [ "$state" != ISSUED ]; then
     retry 60 read_validation_record "$arn" || fail "ACM provided no validation record for $arn."
     read -r name value <<<"$RECORD"
     zone=$(find_hosted_zone "$1" '!(Config.PrivateZone)')
     if [ -n "$zone" ]; then
+      local record_set="{Name=$name,Type=CNAME,TTL=300,ResourceRecords=[{Value=$value}]}"
       aws route53 change-resource-record-sets --hosted-zone-id "$zone" --change-batch \
-        "Changes=[{Action=UPSERT,ResourceRecordSet={Name=$name,Type=CNAME,TTL=300,ResourceRecords=[{Value=$value}]}}]" >/dev/null
+        "Changes=[{Action=UPSERT,ResourceRecordSet=$record_set}]" >/dev/null
     else
-      warn "No public hosted zone contains $1. Create this record at your DNS provider: $name CNAME $value"
+      warn "No public hosted zone contains $1." \
+        "Create this record at your DNS provider: $name CNAME $value"
     fi
     echo "Waiting for ACM to validate $1."
     # Each wait gives up after about 4 minutes, but validation can take 30.
@@ -109,7 +119,8 @@ create_file_system() {
   local found
   found=$(find_file_system)
   [ "$found" != None ] ||
-    aws efs create-file-system --creation-token "${CLUSTER:0:64}" --encrypted --tags "Key=Name,Value=$CLUSTER" >/dev/null
+    aws efs create-file-system --creation-token "${CLUSTER:0:64}" --encrypted \
+      --tags "Key=Name,Value=$CLUSTER" >/dev/null
 }
 
 create_spot_role() {

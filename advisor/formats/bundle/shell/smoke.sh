@@ -28,7 +28,8 @@ apply_objects() {
 wait_for_deployment() { in_test rollout status "deployment/$1" --timeout "$TIMEOUT"; }
 
 check_dns() {
-  if retry 60 in_test exec deployment/dns -- nslookup kubernetes.default.svc.cluster.local >/dev/null; then
+  if retry 60 in_test exec deployment/dns \
+    -- nslookup kubernetes.default.svc.cluster.local >/dev/null; then
     pass "Pods resolve Service names."
   else
     problem "A pod cannot resolve kubernetes.default.svc.cluster.local."
@@ -36,7 +37,8 @@ check_dns() {
 }
 
 check_volume() {
-  if in_test exec deployment/volume -- sh -c 'echo ok > /data/test && sync && grep -q ok /data/test'; then
+  if in_test exec deployment/volume \
+    -- sh -c 'echo ok > /data/test && sync && grep -q ok /data/test'; then
     pass "A pod writes to a volume of the default StorageClass."
   else
     problem "A pod cannot write to its volume."
@@ -68,12 +70,16 @@ check_http() {
 # check_nodes MINIMUM ESTIMATED SPOT TYPES: TYPES is empty if AWS selects the instance types.
 check_nodes() {
   local nodes ready unready spot type
-  nodes=$(kube get nodes --selector '!node-role.kubernetes.io/control-plane,!node-role.kubernetes.io/api-server,eks.amazonaws.com/compute-type!=fargate' \
-    -o 'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status} {.metadata.labels.node\.kubernetes\.io/instance-type}{"\n"}{end}')
+  local workers='!node-role.kubernetes.io/control-plane,!node-role.kubernetes.io/api-server'
+  local columns='{.status.conditions[?(@.type=="Ready")].status} '
+  columns+='{.metadata.labels.node\.kubernetes\.io/instance-type}{"\n"}'
+  nodes=$(kube get nodes --selector "$workers,eks.amazonaws.com/compute-type!=fargate" \
+    -o "jsonpath={range .items[*]}$columns{end}")
   ready=$(grep -c '^True' <<<"$nodes") || true
   unready=$(grep -cE '^(False|Unknown)' <<<"$nodes") || true
   spot=$(aws ec2 describe-instances --output text --query 'Reservations[].Instances[].InstanceId' \
-    --filters "Name=tag-key,Values=kubernetes.io/cluster/$CLUSTER" Name=instance-state-name,Values=running \
+    --filters "Name=tag-key,Values=kubernetes.io/cluster/$CLUSTER" \
+    Name=instance-state-name,Values=running \
     Name=instance-lifecycle,Values=spot | wc -w | tr -d ' ')
   [ "$unready" -eq 0 ] || warn "Worker nodes that are not Ready: $unready."
   if [ "$ready" -lt "$1" ]; then
@@ -81,7 +87,8 @@ check_nodes() {
   elif [ "$ready" -eq "$2" ] && [ "$spot" -eq "$3" ]; then
     pass "Ready worker nodes: $ready ($spot Spot), as in the cost estimate."
   else
-    warn "Ready worker nodes: $ready ($spot Spot). The cost estimate assumes $2 ($3 Spot) at your usual load."
+    warn "Ready worker nodes: $ready ($spot Spot)." \
+      "The cost estimate assumes $2 ($3 Spot) at your usual load."
   fi
   [ -n "$4" ] || return 0
   while read -r type; do

@@ -2,7 +2,9 @@ confirm() {
   local answer=''
   [ "$*" != --yes ] || return 0
   reject_arguments "$@"
-  printf 'This deletes the load balancers, Prometheus data and add-on permissions of %s. Type the cluster name: ' "$CLUSTER"
+  printf 'This deletes the load balancers, Prometheus data and add-on permissions of %s. ' \
+    "$CLUSTER"
+  printf 'Type the cluster name: '
   read -r answer || true
   [ "$answer" = "$CLUSTER" ] || fail "Cancelled. Nothing was changed."
 }
@@ -27,10 +29,12 @@ delete_load_balancers() {
   local services namespace name
   delete_custom_resources gateways.gateway.networking.k8s.io
   kube delete ingresses --all --all-namespaces --timeout "$TIMEOUT"
+  local each='{.metadata.namespace} {.metadata.name}{"\n"}'
   services=$(kube get services --all-namespaces \
-    -o 'jsonpath={range .items[?(@.spec.type=="LoadBalancer")]}{.metadata.namespace} {.metadata.name}{"\n"}{end}')
+    -o "jsonpath={range .items[?(@.spec.type==\"LoadBalancer\")]}$each{end}")
   while read -r namespace name; do
-    [ -z "$name" ] || kube --namespace "$namespace" delete service "$name" --ignore-not-found --timeout "$TIMEOUT"
+    [ -z "$name" ] ||
+      kube --namespace "$namespace" delete service "$name" --ignore-not-found --timeout "$TIMEOUT"
   done <<<"$services"
 }
 
@@ -39,7 +43,8 @@ delete_namespace() { kube delete namespace "$1" --ignore-not-found --timeout "$T
 list_volumes() {
   local volumes
   volumes=$(kube get persistentvolumes -o 'jsonpath={.items[*].spec.csi.volumeHandle}')
-  [ -z "$volumes" ] || warn "These volumes are billed until you delete them or their claims: $volumes"
+  [ -z "$volumes" ] ||
+    warn "These volumes are billed until you delete them or their claims: $volumes"
 }
 
 # A PodDisruptionBudget blocks the draining of a node when its pods have nowhere else to go.

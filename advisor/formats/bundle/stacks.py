@@ -1,0 +1,85 @@
+"""Record the CloudFormation stacks of a folder, and find those that it no longer has."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Final, NamedTuple
+
+from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
+from advisor.formats.aws.writing.stack_network import get_network_stack_name
+from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, get_addon_stack_name
+from advisor.formats.bundle.backups import BACKUP_STACK_FILE, get_backup_stack_name
+from advisor.formats.bundle.key_stack import get_key_stack_name
+from advisor.formats.exporting.bundle_model.description import Deployment
+from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
+from advisor.formats.exporting.history import History
+
+ENDPOINTS_FILE: Final = "aws/endpoints.yaml"
+
+_STACK: Final = "stack"
+
+
+class Stack(NamedTuple):
+    """A stack that an export can have beside its cluster."""
+
+    name: str
+    files: tuple[str, ...]
+    """The names that the targets give its template."""
+    contents: str
+    is_kept: bool = False
+    """Whether a running cluster or its data can depend on it after the design has dropped it."""
+
+    def describe_retirement(self) -> str:
+        """Say what happens to the stack once the design no longer has it."""
+        subject = f"The design no longer has the stack {self.name}"
+        if self.is_kept:
+            return f"{subject}. It holds {self.contents}, so delete it only after the cluster."
+        return f"{subject}. These steps delete it, with {self.contents}."
+
+
+def track_stacks(
+    deployment: Deployment, files: Collection[str], history: History, *, is_incomplete: bool
+) -> Iterator[Stack]:
+    """Record the stacks whose templates are among ``files``, and yield the retired ones.
+
+    If the history ``is_incomplete``, a template in the folder shows that it once had the stack.
+    """
+    for role, stack in _list_stacks(deployment).items():
+        if any(file in files for file in stack.files):
+            history.track(_STACK, role)
+            continue
+        if is_incomplete and not history.earlier_files.isdisjoint(stack.files):
+            history.add_retired(_STACK, role)
+        if history.was_exported(_STACK, role):
+            yield stack
+
+
+def _list_stacks(deployment: Deployment) -> dict[str, Stack]:
+    design = deployment.design
+    return {
+        "addons": Stack(
+            get_addon_stack_name(deployment),
+            (ADDON_STACK_FILE,),
+            "the IAM permissions of removed add-ons and any VPC Flow Logs",
+        ),
+        "backups": Stack(
+            get_backup_stack_name(design),
+            (BACKUP_STACK_FILE,),
+            "the backup plan and any role for S3 replication. Existing backups stay",
+        ),
+        "endpoints": Stack(
+            to_stack_name(f"{deployment.cluster}-endpoints"),
+            (ENDPOINTS_FILE, deployment.draft.file("endpoints")),
+            "its VPC endpoints",
+        ),
+        "secrets key": Stack(
+            get_key_stack_name(deployment),
+            (KEY_STACK_FILE,),
+            "the KMS key for Secrets",
+            is_kept=True,
+        ),
+        "network": Stack(
+            get_network_stack_name(design), (NETWORK_STACK_FILE,), "subnets", is_kept=True
+        ),
+    }
