@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 import subprocess
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -430,3 +431,23 @@ def test_install_subscribes_an_address_to_the_alerts(folder: ExportedFolder) -> 
     assert not folder.run(INSTALL, "aws").find("sns subscribe")
     run = folder.run(INSTALL, "aws", ALERT_EMAIL="on-call@acme.test")
     assert run.find("--protocol email --notification-endpoint on-call@acme.test")
+
+
+def test_crds_are_applied_before_their_chart_is_upgraded(tmp_path: Path) -> None:
+    folder = ExportedFolder(tmp_path, "eksctl", answer_preset("spot-saver"))
+    charts = ("karpenter", "aws-load-balancer-controller")
+    run = folder.run("addons/install.sh", *charts)
+    assert run.code == 0, run.output
+    for chart in charts:
+        assert run.find(f"/{chart}/crds/examples") < run.find(f"upgrade --install {chart}")
+        assert run.find(f"/{chart}/crds/examples")
+    failed = folder.run("addons/install.sh", *charts, FAKE_FAILURE="/crds/")
+    assert (failed.code, failed.find("helm upgrade")) == (1, [])
+
+
+@pytest.mark.parametrize(("preset", "target"), PRESET_TARGETS[::3])
+def test_only_a_single_argument_makes_a_long_line(preset: str, target: str) -> None:
+    files = list_text(export(target, answer_preset(preset), bundled()))
+    lines = (line for name in files if name.endswith(".sh") for line in files[name].splitlines())
+    long = [line.removesuffix(" \\") for line in lines if len(line) > 100]
+    assert [line for line in long if len(shlex.split(line)) > 1] == []
