@@ -96,7 +96,7 @@ def test_removed_cidr_leaves_the_stack_parameter(tmp_path):
         ("eksctl", "update-cluster-vpc-config", "eksctl create cluster"),
         ("kops", "kops replace", "kops create -f"),
         ("cloudformation", "--no-fail-on-empty-changeset", "= 0 ] &&\naws cloudformation deploy"),
-        ("terraform", "Review what the plan replaces", '2>/dev/null)" ] &&\ntofu apply'),
+        ("terraform", "Review what the plan replaces", "fi &&\ntofu apply"),
     ],
 )
 def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target, update, guard):

@@ -56,6 +56,21 @@ def describe_network_prerequisites(deployment: Deployment) -> Iterator[str]:
         yield from steps
 
 
+def summarize_network_prerequisites(deployment: Deployment) -> Iterator[str]:
+    """Yield that step in a few lines, for the header of a main file."""
+    if _lacks_default_route(deployment):
+        yield f"{_NO_DEFAULT_ROUTE} Create and connect the VPC first."
+    if not vpc_exists(deployment.design):
+        return
+    tags = _map_load_balancer_subnets(deployment.design)
+    if tags and not deployment.tags_existing_subnets:
+        yield f"Tag the subnets for load balancers with {' or '.join(f'{t}=1' for t in tags)}."
+    if expected := _list_expected_endpoints(deployment):
+        yield f"These VPC endpoints must exist: {', '.join(expected)}."
+    if not GATEWAY_ENDPOINTS.issuperset(deployment.added_endpoints):
+        yield "The new interface endpoints affect every client in the VPC, through private DNS."
+
+
 def list_network_checks(deployment: Deployment) -> Iterator[str]:
     """Yield the preflight commands that check that step."""
     design = deployment.design

@@ -11,7 +11,10 @@ from advisor.addons.target import Distribution, infer_target
 from advisor.formats.bundle import account_scripts, backups
 from advisor.formats.bundle.addon_files import get_committed_folder, get_overrides_file
 from advisor.formats.bundle.key_stack import get_key_stack_name
-from advisor.formats.bundle.network_prerequisites import describe_network_prerequisites
+from advisor.formats.bundle.network_prerequisites import (
+    describe_network_prerequisites,
+    summarize_network_prerequisites,
+)
 from advisor.formats.bundle.network_step import describe_network_creation, describe_network_deletion
 from advisor.formats.bundle.regions import describe_additional_regions
 from advisor.formats.bundle.smoke_script import (
@@ -89,6 +92,7 @@ def _list_file_steps(deployment: Deployment, own: TargetInstructions) -> Iterato
         return
     if export_header.has_no_internet_egress(deployment.design):
         yield "The nodes have no internet egress, so mirror the container images first."
+    yield from summarize_network_prerequisites(deployment)
     yield from own.create_from_file
 
 

@@ -423,10 +423,9 @@ def build_header(draft: CapaDraft, deployment: Deployment) -> Instructions:
         title=build_title(draft, f"Cluster {draft.cluster}"),
         create=create,
         create_from_file=[
-            (
-                "You need a management cluster with CAPA that can reach the new API, and the "
-                "IAM roles of clusterawsadm. With its kubeconfig, run:"
-            ),
+            *_describe_api_access_requirement(draft),
+            *_warn_if_kubernetes_untested(draft),
+            "In a management cluster with CAPA, and with the IAM roles of clusterawsadm, run:",
             *map(Command, (*_build_cluster_setup_commands(draft), *build_manifest_commands(draft))),
         ],
         notes=[*_build_closing_notes(draft), *_describe_validation_scope(draft)],

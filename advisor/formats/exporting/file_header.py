@@ -12,7 +12,7 @@ from advisor.formats.exporting.result import Placeholder
 
 MAX_LINES: Final = 20
 SEE_FOLDER: Final = (
-    "For the other files and a README with all steps, run k8s-advisor export with -o DIR."
+    "For the other files and a README with all steps, run k8s-advisor export -o DIR."
 )
 
 _LINE_LENGTH: Final = 94

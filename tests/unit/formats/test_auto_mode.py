@@ -5,6 +5,7 @@ import yaml
 
 from advisor import presets
 from advisor.catalog import bundled
+from advisor.formats.coverage import State
 from advisor.formats.writing import export
 from advisor.model.paths import replace
 from tests.support.exported_folders import read_install_script
@@ -65,6 +66,10 @@ def test_ordinary_pods_do_not_prefer_gpu_nodes():
 
 
 def test_a_volume_that_the_default_node_class_does_not_create_is_reported():
-    text = export_pool(**{"root.size_gib": 200}).text
+    def list_gaps(exported):
+        gaps = (State.APPROXIMATED, State.NOT_EXPRESSIBLE)
+        return " ".join(f"{f.path}: {f.note}" for f in exported.coverage if f.state in gaps)
+
+    text = list_gaps(export_pool(**{"root.size_gib": 200}))
     assert "root.size_gib: Auto Mode nodes get an encrypted 80 GiB gp3" in text
-    assert "root.size_gib" not in export_pool().text
+    assert "root.size_gib" not in list_gaps(export_pool())

@@ -21,6 +21,7 @@ from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.coverage import fields
 from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line
 from advisor.formats.exporting.folder import README, list_files_with_readme
 from advisor.formats.exporting.history import History
@@ -97,7 +98,7 @@ def runs_nothing_of_it(found: Export) -> None:
     """No command holds live text of the design, and a shell finds all of them whole."""
     for command in commands(found):
         assert RUN not in live(command), command
-    script = "\n".join(commands(found))
+    script = "\n".join(format_block(commands(found)))
     asked = subprocess.run(["bash", "-n"], input=script, text=True, stderr=-1, check=False)
     assert not asked.stderr
 
@@ -111,7 +112,7 @@ def files_stay_whole(found: Export) -> None:
             script = re.sub(r"(?ms)<<'OBJECTS'$.*?^OBJECTS$", "", file.text)
             assert not any(RUN in live(line) for line in script.splitlines())
     fences = [token.content for token in PAGE.parse(_readme(found)) if token.type == "fence"]
-    assert "".join(fences).splitlines() == commands(found)
+    assert " &&\n".join(map(str.rstrip, fences)).splitlines() == format_block(commands(found))
 
 
 @cache

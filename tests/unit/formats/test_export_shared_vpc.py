@@ -84,7 +84,7 @@ def test_existing_endpoints_are_neither_created_nor_priced(target, exist):
     exported = export(target, design, bundled())
     text = "".join(list_texts(exported).values())
     assert bool(re.search('::VPCEndpoint|"aws_vpc_endpoint"|additionalEndpoint', text)) != exist
-    assert ("Step 2 adds these endpoints" in exported.text) != exist
+    assert ("Step 2 adds these endpoints" in " ".join(exported.header)) != exist
     assert ("skipEndpointCreation: true" in text) == (exist and target == "eksctl")
     assert (ResourceKind.VPC_ENDPOINT in list_planned_kinds(design)) != exist
 
@@ -101,7 +101,8 @@ def test_a_new_vpc_with_external_egress_is_connected_before_nodes_join(target, l
     design = paths.replace(build_design("private-only", target), changes)
     exported = export(target, design, bundled())
     step = "add a default route" if target == "eksctl" else "Create and connect the VPC first"
-    assert step in exported.text.partition("Step 2: ")[0]
+    assert step in " ".join(exported.header).partition("Step 2: ")[0]
+    assert re.search("cannot be deployed alone|connect the VPC", " ".join(exported.file_steps))
     text, is_used = "".join(list_texts(exported).values()), layout == "compact"
     assert bool(re.search("::InternetGateway|aws_internet_gateway", text)) == is_used
     assert (ResourceKind.INTERNET_GATEWAY in list_planned_kinds(design)) == is_used

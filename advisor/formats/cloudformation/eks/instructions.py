@@ -141,6 +141,7 @@ def build_header(
         ],
         create_from_file=[
             *describe_template_bucket(commands[0], draft.design.placement.region),
+            *([] if reasons else ["Explanatory comments are omitted to keep the template small."]),
             "Create the cluster with the AWS CLI:",
             *map(Command, (*commands, format_kubeconfig_command(draft.design))),
         ],

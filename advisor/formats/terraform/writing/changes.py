@@ -18,7 +18,7 @@ from advisor.formats.aws.writing.resource_selection import (
 )
 from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.exporting.change_plan import ChangePlan, CreationGuard
-from advisor.formats.exporting.conditional_commands import pipe_on_success
+from advisor.formats.exporting.conditional_commands import pipe_on_success, run_if_present
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import (
@@ -71,7 +71,8 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
     launch = [_get_launch_settings(pool) for pool in _list_unrefreshed_pools(design)]
     if launch and history.track("setting", "self-managed nodes", launch):
         steps += replace_older_nodes(_KEEPS_INSTANCES, options)
-    guard = CreationGuard(" apply plan", '[ -z "$(tofu state list 2>/dev/null)" ]')
+    is_new = run_if_present("tofu state list", '[ -z "$answer" ]', not_found="No state file")
+    guard = CreationGuard(" apply plan", is_new)
     return ChangePlan(
         steps,
         partial(find_fixed_network_fields, after=design),

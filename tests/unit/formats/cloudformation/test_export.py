@@ -76,8 +76,7 @@ def further(part: str, name: str, changes: dict[str, Any] | None = None) -> list
 
 
 def commands(name: str = "eks-standard", changes: dict[str, Any] | None = None) -> list[str]:
-    lines = exported(name, changes).text.splitlines()
-    return [line.removeprefix("#   $ ") for line in lines if line.startswith("#   $ aws ")]
+    return [line for line in exported(name, changes).commands if line.startswith("aws ")]
 
 
 # --- whole files, and what the others hold -------------------------------------------------------
@@ -298,8 +297,7 @@ def test_text_inside_a_substitution_stays_text() -> None:
 def test_a_label_that_cloudformation_would_resolve_is_left_out_and_said() -> None:
     changes = {"nodes.pools[0].labels": {"Ref": "Cluster"}}
     assert all("Labels" not in g for g in of(changes).of("EKS::Nodegroup").values())
-    header = exported(changes=changes).text.partition("AWSTemplate")[0]
-    assert "'Ref'" in header
+    assert any("'Ref'" in field.note for field in exported(changes=changes).coverage)
     both = of({"nodes.pools[0].labels": {"Ref": "x", "team": "1e3"}})
     assert {json.dumps(g["Labels"]) for g in both.of("EKS::Nodegroup").values()} == {
         '{"team": "1e3"}'
@@ -620,13 +618,14 @@ def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     assert readme.count("Run export BUCKET=NAME") == readme.count("--s3-bucket") == 2
 
 
+@pytest.mark.slow
 def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
-    for count in range(0, 100, 8):
+    for count in range(0, 100, 2):
         found = exported(
             changes={"network.peer_cidrs": [f"10.{128 + i}.0.0/16" for i in range(count)]}
         )
         assert len(found.text.encode()) <= MAX_INLINE_BYTES
-        if "./smoke.sh" not in found.text:
+        if "update-kubeconfig" not in found.header_comment:
             assert "export -o DIR" in found.text
             assert "--s3-bucket" not in found.commands[1]
             return
@@ -636,7 +635,7 @@ def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
 def test_reasons_go_before_a_bucket_is_needed() -> None:
     """Somewhere between a template that fits and one that does not, the reasons make it fit."""
     pools = [{"name": f"p{i}", "kind": "managed-node-group"} for i in range(1)]
-    for number in range(0, 40, 3):
+    for number in range(0, 100, 6):
         ranges = [f"10.{128 + i}.0.0/16" for i in range(number)]
         text = exported(changes={"nodes.pools": pools, "network.peer_cidrs": ranges}).text
         if "Explanatory comments are omitted" in text:
@@ -649,7 +648,7 @@ def test_reasons_go_before_a_bucket_is_needed() -> None:
     pytest.fail("the reasons were never left out")
 
 
-def test_notes_stand_beside_their_lines_and_the_others_in_the_header() -> None:
+def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     notes = {
         "control_plane.support_type": "We upgrade\nevery spring.",
         "nodes.pools[0].min": "Four carry the peak.",
@@ -659,4 +658,4 @@ def test_notes_stand_beside_their_lines_and_the_others_in_the_header() -> None:
     text = export("cloudformation", design, CATALOG).text
     assert "        # We upgrade every spring.\n        SupportType: STANDARD\n" in text
     assert "  # Four carry the peak.\n  WorkersMin:\n" in text
-    assert "#   goals.rto_minutes: Agreed with support.\n" in text.partition("AWSTemplate")[0]
+    assert text.endswith("#   goals.rto_minutes: Agreed with support.\n")

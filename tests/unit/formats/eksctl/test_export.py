@@ -58,8 +58,7 @@ def further(part: str, name: str, changes: dict[str, Any] | None = None) -> list
 
 
 def commands(name: str, changes: dict[str, Any] | None = None) -> list[str]:
-    lines = exported(name, changes).text.splitlines()
-    return [line.removeprefix("#   $ ") for line in lines if line.startswith("#   $ ")]
+    return list(exported(name, changes).commands)
 
 
 # --- the whole file ------------------------------------------------------------------------------
@@ -627,15 +626,15 @@ def test_commands_of_the_presets_are_in_order() -> None:
 
 def test_machines_without_egress_wait_for_the_endpoint_of_their_credentials() -> None:
     steps = commands("eks-private")
-    assert steps[1].endswith(" eks-private.yaml | eksctl create cluster -f - --without-nodegroup")
+    assert any("| eksctl create cluster -f - --without-nodegroup ||" in step for step in steps)
     endpoints = next(i for i, step in enumerate(steps) if "eks-private-endpoints.yaml" in step)
     assert steps[endpoints + 1].startswith("aws eks update-kubeconfig ")
     assert steps[endpoints + 2] == "eksctl create nodegroup -f eks-private.yaml"
     by_machine = commands("eks-private", {"identity.pod_identity": False})
-    assert by_machine[1].endswith(" eks-private.yaml | eksctl create cluster -f -")
+    assert any("| eksctl create cluster -f - ||" in step for step in by_machine)
 
 
-def test_notes_stand_beside_their_lines_and_the_others_in_the_header() -> None:
+def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     notes = {
         "control_plane.support_type": "We upgrade\nevery spring.",
         "nodes.pools[0].min": "Four carry the peak.",

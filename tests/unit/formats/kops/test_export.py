@@ -558,7 +558,7 @@ def header(changes: dict[str, Any] | None = None) -> str:
 
 def test_header_lists_the_commands_in_order() -> None:
     text = header({"security.ssh_cidrs": ["203.0.113.0/24"], "network.encryption": "ipsec"})
-    steps = ["./prepare.sh", "export KOPS_STATE_STORE", "kops create -f ha-kops.yaml",
+    steps = ["S3 buckets", "export KOPS_STATE_STORE", "kops create -f ha-kops.yaml",
              "secret encryptionconfig", "secret ciliumpassword", "create sshpublickey",
              "kops update cluster --name ha-kops --yes", "kops validate cluster"]  # fmt: skip
     places = [text.index(step) for step in steps]

@@ -15,6 +15,7 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
+from advisor.formats.coverage import State
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import Export, export
 from advisor.model.paths import replace
@@ -313,7 +314,8 @@ def test_a_label_no_kubelet_may_set_is_left_out_and_said_so(labels: dict[str, st
     (join,) = further("join-workers", found)
     arguments = {e["name"]: e["value"] for e in join["nodeRegistration"]["kubeletExtraArgs"]}
     assert arguments["node-labels"] == "ok=y"
-    assert "nodes.pools[workers].labels" in found.text
+    (field,) = (each for each in found.coverage if each.path == "nodes.pools[workers].labels")
+    assert field.state is State.APPROXIMATED
 
 
 def test_pods_per_node_are_a_patch_of_the_pool() -> None:

@@ -22,7 +22,7 @@ def test_every_variable_in_a_file_is_set_and_substituted(changes):
         name = re.sub(r"etcd-eu-[\w-]+", "MEMBER", file.name)
         for variable in re.findall(r"\$\{(\w+)}", file.text):
             assert re.search(rf"envsubst '[^']*\${variable}\b[^']*' < {name}", commands), name
-            assert re.search(rf"(?m)^(export )?{variable}=", commands)
+            assert re.search(rf"(?m)(^|&& ){variable}=", commands)
 
 
 def test_oidc_issuer_is_filled_in_without_editing_the_file(tmp_path):
