@@ -27,7 +27,7 @@ from advisor.model.design import Design
 from advisor.rules import Severity
 from advisor.rules.order import sort_findings
 from advisor.store.designs import DesignStore
-from advisor.store.files import is_path
+from advisor.store.files import is_path, is_stream
 from advisor.store.origins import make_relative, save_original_file
 
 STDOUT: Final = "-"
@@ -91,6 +91,7 @@ def archive_original(cluster: Cluster, destination: str, store: DesignStore) -> 
     design, imported = cluster.design, cluster.imported
     if imported is None or imported.running:
         return design
+    destination = STDOUT if is_stream(Path(destination)) else destination
     folder = Path(destination).parent if is_path(destination) else store.folder
     origin: dict[str, Any] = {}
     if cluster.keeps_source:

@@ -125,6 +125,7 @@ def check(
     output_format = choose_format(output_format, output, _FORMATS)
     baseline_file = baseline or write_baseline
     variant = "verbose" if verbose and output_format == "text" else output_format
+    common.protect_inputs(output, designs, *filter(None, [baseline_file]))
     with redirect_output(output):
         if variant in _PER_CLUSTER_VARIANTS and not baseline_file:
             return _check_cached(designs, variant, fail_on, common, use_cache=not no_cache)

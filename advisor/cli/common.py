@@ -80,6 +80,17 @@ class CommonOptions(InputValues):
             streams=self.streams,
         )
 
+    def protect_inputs(self, output: str | None, references: Sequence[str], *files: str) -> None:
+        """Reject an ``-o`` that names a file of the clusters, of an option or among ``files``."""
+        if output is None or output == "-":
+            return
+        from pathlib import Path
+
+        from advisor.inputs.overlap import reject_output_over_input
+
+        others = (*self.manifests, *self.rules, *files)
+        reject_output_over_input(Path(output), references, others, self.input_options())
+
     def list_value_options(self) -> list[str]:
         """Return the options that another command needs to read the same variable values."""
         return self.list_options(VAR_FILES, WORKSPACE)

@@ -86,6 +86,7 @@ def compare(
     if (line_items or output_format == "html") and (base is not None or len(designs) != 2):
         option = "--line-items" if line_items else "HTML output"
         raise click.UsageError(f"{option} requires exactly two designs, and no --base.")
+    common.protect_inputs(output, designs)
     with redirect_output(output):
         if base is not None:
             return _compare_with_base(

@@ -52,6 +52,7 @@ def diagram(
     from advisor.report.architecture import build_architecture, render_diagram
 
     output_format = choose_format(output_format, output, _FORMATS)
+    common.protect_inputs(output, [design])
     cluster = common.load(design)
     failure = simulate_failure(cluster, fail).impact if fail else None
     architecture = build_architecture(cluster.design_evaluation, failure)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -35,6 +36,7 @@ from advisor.errors import ExitCode
 
 if TYPE_CHECKING:
     from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.request import ExportRequest
     from advisor.report.export import ExportView
 
 
@@ -64,12 +66,12 @@ def export(
     With -o DIR, the export also has the add-ons, the scripts and a README with the commands.
     Another export to DIR prints what changed and the commands that apply it.
 
-    If -o FILE names a file that DESIGN was imported from, only your changes are made in it, and
-    what was edited there since is kept. Any other file that is replaced is copied first.
+    If DESIGN is an import and -o names files of the same cluster, only your changes are made in
+    them, and what was edited there since is kept. Any other file that is replaced is copied first.
 
     Exits with 1 and writes nothing if TARGET would reject the design, or the cluster could not
-    start. Exits with 2 and writes nothing
-    if that would replace a file in DIR that you wrote or edited.
+    start. Exits with 2 and writes nothing if that would replace a file in DIR that you wrote or
+    edited, or if an import would replace or join the files of another cluster.
     """
     from advisor.formats.writing import check_target
 
@@ -92,10 +94,14 @@ def print_export(
     verbose: bool = False,
 ) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
-    from advisor.actions.export.design import is_directory_output
+    from advisor.actions.export.file import reject_outdated_names
+    from advisor.actions.export.request import ExportRequest
     from advisor.report.export import ExportView, describe_unwritten_files, format_approximations
+    from advisor.store.designs import DesignStore
 
-    write_back = _plan_write_back(cluster, target, output, tool_version, overwrite=overwrite)
+    output = None if output == "-" else output
+    request = ExportRequest.from_cluster(cluster, DesignStore())
+    write_back = _plan_write_back(request, target, output, tool_version, overwrite=overwrite)
     if write_back is not None and write_back.source.text is None:
         return _save_write_back(cluster, write_back)  # no export is merged, so none is needed
     result = api.export(cluster, target, tool_version=tool_version)
@@ -105,31 +111,54 @@ def print_export(
         return ExitCode.FINDINGS
     view = ExportView(detect_screen(stderr=True), cluster.imported is None)
     if write_back is not None:
+        if output and write_back.source.is_copy:
+            reject_outdated_names(request, result.export, Path(output))
         for line in view.screen.wrap(describe_unwritten_files(result.export.files)):
             print_status(line)
         return _save_write_back(cluster, write_back)
-    if output is not None and is_directory_output(output):
-        _write_folder(cluster, result, Path(output), view, overwrite=overwrite)
-    else:
-        _write_main_file(result, output, view)
+    _write_export(cluster, request, result, output, view, overwrite=overwrite)
     if verbose:
         report_details(cluster, format_approximations(result.export, view))
     return ExitCode.OK
 
 
+def _write_export(
+    cluster: api.Cluster,
+    request: ExportRequest,
+    result: api.ExportResult,
+    output: str | None,
+    view: ExportView,
+    *,
+    overwrite: bool,
+) -> None:
+    from advisor.actions.export.design import is_directory_output
+    from advisor.actions.export.file import check_destination
+    from advisor.report.export import format_file_export
+
+    if output is None:
+        click.echo(result.export.text, nl=False)
+        print_report(format_file_export(result.export, "", view), stderr=True)
+        return
+    path, is_folder = Path(output), is_directory_output(output)
+    check_destination(request, result.export, path, is_folder=is_folder, overwrite=overwrite)
+    if is_folder:
+        _write_folder(cluster, result, path, view, overwrite=overwrite)
+    else:
+        _write_main_file(request, result, path, view)
+        _record_restored_file(cluster, request, result.export.target, path)
+
+
 def _plan_write_back(
-    cluster: api.Cluster, target: str, output: str | None, version: str | None, *, overwrite: bool
+    request: ExportRequest, target: str, output: str | None, version: str | None, *, overwrite: bool
 ) -> WriteBack | None:
-    origin = cluster.design.origin
-    is_import = cluster.imported or origin.tool or origin.location or origin.assumed
-    if output is None or output == "-" or not is_import:
+    if output is None or request.source is None:
         return None
     from advisor.actions.editing.write_back import ConflictingEditsError
     from advisor.actions.export.file import plan_export_write_back
 
     try:
         return plan_export_write_back(
-            cluster, target, Path(output), tool_version=version or "", overwrite=overwrite
+            request, target, Path(output), tool_version=version or "", overwrite=overwrite
         )
     except ConflictingEditsError as error:
         hint = f"{error.hint} Or add --overwrite to write the values of the design."
@@ -137,8 +166,9 @@ def _plan_write_back(
 
 
 def _save_write_back(cluster: api.Cluster, write_back: WriteBack) -> int:
-    from advisor.actions.export.file import save_export_write_back
+    from advisor.actions.editing.saving import save_export_write_back
     from advisor.formats.exporting.command_blocks import format_steps
+    from advisor.report.changes.design_update import describe_design_update, describe_no_edits
     from advisor.report.changes.write_back import describe_write_back
     from advisor.store.designs import DesignStore
     from advisor.store.files import format_path
@@ -147,13 +177,28 @@ def _save_write_back(cluster: api.Cluster, write_back: WriteBack) -> int:
     saved = save_export_write_back(cluster, write_back, DesignStore())
     if notes:
         print_status("\n".join(format_steps(notes, detect_screen(stderr=True).wrap)) + "\n")
-    for file in saved:
+    for file in saved.files:
         print_status(f"Wrote your changes to {format_path(file.path)}. {describe_undo(file.name)}")
-    if not saved:
-        print_status(
-            f"No changes to write to {format_path(Path(write_back.edit.before.input.name))}."
-        )
+    if not saved.files:
+        print_status(describe_no_edits(write_back))
+    for line in describe_design_update(write_back, saved):
+        print_status(line)
     return ExitCode.OK
+
+
+def _record_restored_file(
+    cluster: api.Cluster, request: ExportRequest, target: str, path: Path
+) -> None:
+    """If the export has filled in for the recorded file, that file is the design's new base."""
+    source = request.source
+    if not (source and source.location and Path(source.location.path).resolve() == path.resolve()):
+        return
+    from advisor.actions.editing.saving import save_export_write_back
+
+    with suppress(api.AdvisorError):  # the next export tries again, and reports the reason
+        write_back = _plan_write_back(request, target, str(path), None, overwrite=False)
+        if write_back is not None and not write_back.edits:
+            save_export_write_back(cluster, write_back, request.store)
 
 
 def _report_problems(result: api.ExportResult, *, force: bool) -> bool:
@@ -199,25 +244,14 @@ def _write_folder(
     print_report(text, stderr=True)
 
 
-def _write_main_file(result: api.ExportResult, output: str | None, view: ExportView) -> None:
-    from advisor.actions.export.design import rename_main_file_in_commands
+def _write_main_file(
+    request: ExportRequest, result: api.ExportResult, path: Path, view: ExportView
+) -> None:
+    from advisor.actions.export.file import write_export_file
     from advisor.report.export import format_file_export
-
-    exported, verdict = result.export, ""
-    if output is None or output == "-":
-        click.echo(exported.text, nl=False)
-    else:
-        path = Path(output)
-        verdict = _replace_file(path, rename_main_file_in_commands(exported, path.name).text)
-    print_report(format_file_export(exported, verdict, view), stderr=True)
-
-
-def _replace_file(path: Path, text: str) -> str:
-    """Write the file, and return the lines that say so."""
-    from advisor.store.designs import DesignStore
     from advisor.store.files import format_path
-    from advisor.store.user_files import replace_file
+    from advisor.store.user_files import describe_copy
 
-    copy = replace_file(path, text, DesignStore())
-    previous = f"\nIts previous content is in {format_path(copy)}" if copy else ""
-    return f"Wrote {format_path(path)}.{previous}"
+    copy = write_export_file(request, result.export, path)
+    verdict = f"Wrote {format_path(path)}." + (f"\n{describe_copy(copy)}" if copy else "")
+    print_report(format_file_export(result.export, verdict, view), stderr=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shlex
+from pathlib import Path
 from typing import Any
 
 import click
@@ -118,6 +119,7 @@ def import_file(
     elif file is None:
         raise click.UsageError("Missing argument 'FILE|DIR', or --live eks:NAME.")
     else:
+        common.protect_inputs(output, [file])
         manifests = common.read_manifests([file], for_sizing=True)
         cluster = import_files(file, common.open_context(), common.input_options(source))
         report_input(cluster.input)
@@ -164,13 +166,18 @@ def _save(cluster: api.Cluster, destination: str, *, overwrite: bool) -> None:
     from advisor.actions.import_ import archive_original
     from advisor.model.document import write_design
     from advisor.store.designs import DesignStore
+    from advisor.store.files import is_path
+    from advisor.store.user_files import describe_copy, keep_copy
 
     store = DesignStore()
     design = archive_original(cluster, destination, store)
     if destination == _STDOUT:
         click.echo(write_design(design), nl=False)
     else:
+        copy = keep_copy(Path(destination), store) if overwrite and is_path(destination) else None
         saved = store.save(destination, design, overwrite=overwrite)
         print_status(
             f"\nSaved {saved.path}. To check it, run: k8s-advisor check {shlex.quote(destination)}"
         )
+        if copy is not None:
+            print_status(describe_copy(copy))

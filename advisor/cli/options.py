@@ -96,7 +96,7 @@ output_option = click.option(
 overwrite_option = click.option(
     "--overwrite",
     is_flag=True,
-    help="Replace files in DIR that you wrote or edited, and keep a copy of each.",
+    help="Replace files or values that you wrote or edited, and keep a copy of each file.",
 )
 
 force_option = click.option(

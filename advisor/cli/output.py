@@ -67,7 +67,9 @@ def write_text(text: str, output: str | None) -> None:
     from pathlib import Path
 
     from advisor.errors import StorageError
-    from advisor.store.files import format_path, write_file
+    from advisor.store.designs import DesignStore
+    from advisor.store.files import format_path
+    from advisor.store.user_files import describe_copy, replace_file
 
     path = Path(output)
     if path.is_dir():
@@ -75,8 +77,10 @@ def write_text(text: str, output: str | None) -> None:
             f"Cannot write to {format_path(path)}: it is a directory.",
             hint="Pass a file name, such as -o cluster.yaml",
         )
-    write_file(path, text)
+    copy = replace_file(path, text, DesignStore())
     print_status(f"Wrote {format_path(path)}.")
+    if copy is not None:
+        print_status(describe_copy(copy))
 
 
 @contextlib.contextmanager

@@ -46,6 +46,7 @@ def report(
     """
     output_format = choose_format(output_format, output, _FORMATS)
     references = [design] if against is None else [design, against]
+    common.protect_inputs(output, references)
     clusters = common.load_several(references, one_each=True)
     write_text(render_record(output_format, *clusters), output)
 

@@ -27,9 +27,11 @@ from advisor.store.files import (
     format_path,
     get_data_folder,
     is_path,
+    is_stream,
     is_valid_design_name,
     is_writable_folder,
     lock_folder,
+    read_destination,
     read_file,
     slugify_design_name,
     sync_folder,
@@ -374,7 +376,9 @@ class DesignStore:
         overwrite: bool,
         copy_of: Path | None = None,
     ) -> SavedDesignFile:
-        present = self._read_if_exists(target)
+        present = None if is_stream(target.path) else self._read_if_exists(target)
+        if present == b"" and expected is None and target.path.parent != self._designs:
+            present = None  # such as a file from mktemp
         if present is not None and expected is None and not overwrite:
             raise _create_name_taken_error(target)
         if present == data:
@@ -416,7 +420,7 @@ class DesignStore:
     def _read_if_exists(self, target: _ResolvedReference) -> bytes | None:
         # Not read_file: even a file too large to be a design must not be lost.
         try:
-            return target.path.read_bytes()
+            return read_destination(target.path) or target.path.read_bytes()
         except FileNotFoundError:
             return None
         except OSError as error:

@@ -25,6 +25,7 @@ from advisor.store.files import (
     create_storage_error,
     format_path,
     get_allowed_permissions,
+    read_destination,
 )
 from advisor.store.folder_transaction import (
     FileReplacement,
@@ -269,7 +270,7 @@ def _hash_content(data: bytes) -> str:
 def _read_content(path: Path) -> bytes | None:
     """Return the content of a regular file, or None for anything else."""
     try:
-        return path.read_bytes() if path.is_file() else None
+        return read_destination(path) if path.is_file() else None
     except OSError as error:
         raise create_storage_error(error, path, "read") from None
 

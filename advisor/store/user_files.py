@@ -1,20 +1,27 @@
 """Replace a file of the user's without losing its content, and remember what was written to it.
 
-The records are a convenience. Without one, a file is copied before it is replaced, and a value that
-was written back earlier counts as an edit that the user made.
+The records are a convenience. Without one, a file is copied before it is replaced.
 """
 
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from contextlib import suppress
 from itertools import count
 from pathlib import Path
 from typing import Final
 
-from advisor.errors import AdvisorError
+from advisor.errors import AdvisorError, StorageError
 from advisor.store.designs import DesignStore
-from advisor.store.files import compute_digest, create_storage_error, make_folder, write_file
+from advisor.store.files import (
+    compute_digest,
+    format_path,
+    is_stream,
+    make_folder,
+    read_destination,
+    write_file,
+)
 from advisor.store.output_folder import COPY_SUFFIX
 
 _FOLDER: Final = "written"
@@ -29,18 +36,40 @@ def replace_file(path: Path, text: str, store: DesignStore) -> Path | None:
         StorageError: The file or its copy cannot be written. The old content is intact.
     """
     data = text.encode("utf-8", errors="surrogateescape")
-    try:
-        old = path.read_bytes() if path.is_file() else b""
-    except (OSError, ValueError) as error:
-        raise create_storage_error(error, path, "read") from None
-    is_disposable = old in (b"", data) or (
-        read_record(store, "export", path).get("sha256") == compute_digest(old)
-    )
-    copy = None if is_disposable else store.keep_version(path, old) or _copy_beside(path, old)
+    old = read_destination(path)
+    copy = None if old == data or is_own_output(path, store) else keep_copy(path, store)
     write_file(path, data)
-    if path.is_file():  # not a pipe
+    if not is_stream(path):
         write_record(store, "export", path, {"sha256": compute_digest(data)})
     return copy
+
+
+def is_own_output(path: Path, store: DesignStore) -> bool:
+    """Return whether the file is known to be still as ``replace_file`` wrote it."""
+    digest = read_record(store, "export", path).get("sha256")
+    return digest is not None and digest == compute_digest(read_destination(path))
+
+
+def keep_copy(path: Path, store: DesignStore) -> Path | None:
+    """Copy a file that is about to be replaced, and return the copy; None if it has no content."""
+    old = read_destination(path)
+    return (store.keep_version(path, old) or _copy_beside(path, old)) if old else None
+
+
+def describe_copy(copy: Path) -> str:
+    """Say where the content of the file that was just replaced is."""
+    return f"Its previous content is in {format_path(copy)}"
+
+
+def reject_input(path: Path, inputs: Iterable[Path | str]) -> None:
+    """Raise ``StorageError`` if writing to ``path`` would replace an input, under any name."""
+    for name in () if is_stream(path) else inputs:
+        with suppress(OSError, ValueError):
+            if path.samefile(name):
+                raise StorageError(
+                    f"Cannot write to {format_path(path)}: it is also an input.",
+                    hint="Nothing was written. Choose another file for the output.",
+                )
 
 
 def _copy_beside(path: Path, data: bytes) -> Path:

@@ -9,6 +9,7 @@ import pytest
 from advisor import api
 from advisor.actions.export.folder import write_export_directory
 from advisor.model import paths
+from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
 from tests.support import company_vpc
 from tests.support.loopback import LoopbackHandler, LoopbackServer, running
@@ -154,12 +155,17 @@ def test_missing_permissions_and_credentials_are_named(run, monkeypatch):
 
 
 @pytest.mark.slow
-def test_an_import_does_not_replace_the_config_beside_a_network_stack(run, tmp_path):
-    folder = tmp_path / "exported"
+def test_an_import_is_edited_into_the_config_beside_a_network_stack(run, tmp_path):
+    folder, store = tmp_path / "exported", DesignStore()
     write_export_directory(export_case("node-groups", "eksctl"), folder)
     config = folder / "shop.yaml"
-    before = config.read_text()
+    before = config.read_text().splitlines()
     run("import", str(folder), "--name", "again")
-    result = run("export", "eksctl", "again", "-o", str(config))
-    assert (result.code, config.read_text()) == (2, before)
-    assert "--overwrite" in result.err
+    imported = store.load("again").design
+    changes = {f"nodes.pools[{imported.nodes.pools[0].name}].root.size_gib": 77}
+    store.save("again", apply_changes(imported, changes), overwrite=True)
+    assert run("export", "eksctl", "again", "-o", str(config)).code == 0
+    lines = zip(before, config.read_text().splitlines(), strict=True)
+    assert {new.split("#")[0].strip() for old, new in lines if old != new} == {"volumeSize: 77"}
+    assert store.load("again").design.network == imported.network
+    assert "No changes" in run("export", "eksctl", "again", "-o", str(config)).err

@@ -13,6 +13,8 @@ from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
+from tests.support.interruptions import fill_disk, run_killed
+from tests.support.shared_cluster import SYNTAXES
 
 pytestmark = pytest.mark.slow
 
@@ -167,3 +169,104 @@ def test_owner_and_mode_are_kept(run, config, command):
     status = config.stat()
     assert config.read_text() != EKSCTL
     assert (status.st_uid, status.st_gid, status.st_mode & 0o777) == (1234, 5678, 0o640)
+
+
+def test_outside_edits_enter_the_design_which_keeps_its_comments_and_answers(run, config):
+    change({"workload.pods": 30, "goals.environment": "staging", MAX: 9})
+    run("export", "eksctl", "shop", "-o", "shop.yaml")
+    file = DesignStore().folder / "shop.yaml"
+    file.write_text(file.read_text().replace("max: 9\n", "max: 9  # Black Friday\n"))
+    config.write_text(EKSCTL + "  - {name: extra, instanceType: c6i.large, desiredCapacity: 4}\n")
+    done = run("export", "eksctl", "shop", "-o", "shop.yaml")
+    assert f"{MAX}: 9 -> 6\n  nodes.pools[extra]: added" in done.err
+    assert "max: 6  # Black Friday" in file.read_text()
+    run("import", "shop.yaml", "--name", "fresh")
+    change({"workload.pods": 30, "goals.environment": "staging"}, "fresh")
+    updated, fresh = (DesignStore().load(name).design for name in ("shop", "fresh"))
+    assert updated.origin.assumed == fresh.origin.assumed
+    assert updated.model_copy(update={"origin": fresh.origin}) == fresh
+
+
+def test_values_from_outside_the_files_stay_in_the_design(run, monkeypatch):
+    text = TERRAFORM.replace('"m6i.large"', "var.type").replace('region = "eu-west-1"', "")
+    Path("main.tf").write_text(text + 'variable "type" {}\n')
+    Path("pool.yaml").write_text(
+        "apiVersion: karpenter.sh/v1\nkind: NodePool\nmetadata: {name: burst}\n"
+        "spec: {template: {spec: {requirements: []}}}\n"
+    )
+    with monkeypatch.context() as patch:
+        patch.setenv("TF_VAR_type", "c7i.xlarge")
+        patch.setenv("AWS_REGION", "us-east-2")
+        run("import", ".")
+    for size in (9, 12):
+        change({MAX: size})
+        before = DesignStore().load("shop").design
+        done = run("export", "terraform", "shop", "-o", "main.tf")
+        after = DesignStore().load("shop").design
+        assert f"max_size     = {size}" in Path("main.tf").read_text(), done.err
+        assert (after.nodes, after.placement) == (before.nodes, before.placement)
+        assert after.origin.assumed.keys() == before.origin.assumed.keys()
+        assert "edits of the files" not in done.err
+    assert [pool.name for pool in after.nodes.pools] == ["web", "burst"]
+
+
+@pytest.mark.parametrize("tool", ["eksctl", "cloudformation"])
+def test_a_node_group_in_another_file_stays_pending(run, tool):
+    syntax = SYNTAXES[tool]
+    Path("infra").mkdir()
+    main, added = Path("infra/cluster.yaml"), Path("infra/batch.yaml")
+    main.write_text(syntax.render("web"))
+    start = (
+        EKSCTL.partition("  version")[0] + "managedNodeGroups:\n"
+        if tool == "eksctl"
+        else "Resources:\n"
+    )
+    added.write_text(text := start + syntax.render_group("batch").replace("!Ref Cluster", "shop"))
+    assert run("import", "infra").code == 0
+    for size in (9, 6):
+        change({MAX: size, "nodes.pools[batch].max": 12})
+        done = run("export", tool, "shop", "-o", str(main))
+        assert "Not written: nodes.pools[batch].max" in done.err
+        assert main.read_text() == syntax.set(syntax.render("web"), "web", "max", size)
+        assert added.read_text() == text
+
+
+@pytest.mark.parametrize("reference", ["shop", "-"])
+def test_a_read_only_or_piped_design_still_writes(run, config, reference):
+    change({MAX: 9})
+    file = DesignStore().folder / "shop.yaml"
+    file.chmod(0o444)
+    text = file.read_text()
+    done = run("export", "eksctl", reference, "-o", "shop.yaml", stdin=text)
+    assert (done.code, file.read_text()) == (0, text)
+    assert "maxSize: 9" in config.read_text()
+    assert "Note: The design was not updated" in done.err
+
+
+@pytest.mark.parametrize("has_same_home", [True, False])
+@pytest.mark.parametrize("interruption", ["kill", "full disk"])
+def test_the_next_run_recovers_from_an_interruption_between_the_two_writes(
+    run, config, monkeypatch, interruption, has_same_home
+):
+    run("import", "shop.yaml", "-o", "design.yaml")
+    change({MAX: 9}, "design.yaml")
+    design = Path("design.yaml").read_text()
+
+    def export():
+        return run("export", "eksctl", "design.yaml", "-o", "shop.yaml")
+
+    def is_writing_design():
+        return config.read_text() != EKSCTL and any(Path().glob(".*.tmp"))
+
+    if interruption == "kill":
+        assert run_killed(export, is_writing_design)
+    else:
+        with fill_disk(is_writing_design):
+            assert "the disk is full" in export().err
+        assert config.read_text() == EKSCTL
+    assert Path("design.yaml").read_text() == design
+    if not has_same_home:
+        monkeypatch.setenv("K8S_ADVISOR_HOME", "other-home")
+    assert (export().code, config.read_text()) == (0, EKSCTL.replace("maxSize: 6", "maxSize: 9"))
+    change({MAX: 6}, "design.yaml")
+    assert (export().code, config.read_text()) == (0, EKSCTL)

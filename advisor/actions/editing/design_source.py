@@ -67,6 +67,11 @@ class DesignSource:
         return replace(self, location=location, relation=relation)
 
     @property
+    def is_copy(self) -> bool:
+        """Whether writing to these files leaves the design as it is."""
+        return self.relation is Relation.COPY
+
+    @property
     def is_located(self) -> bool:
         """Whether the files are still where they were."""
         return self.location is not None and os.path.lexists(self.location.path)

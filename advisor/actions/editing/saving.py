@@ -10,8 +10,9 @@ from typing import NamedTuple
 from advisor.actions.editing.cluster_files import encode_text
 from advisor.actions.editing.earlier_records import delete_earlier_record
 from advisor.actions.editing.file_edits import FileEdit, save_file_edits
-from advisor.actions.editing.updated_design import UpdatedDesign
+from advisor.actions.editing.updated_design import UpdatedDesign, update_design
 from advisor.actions.editing.write_back import WriteBack
+from advisor.actions.loading.load import Cluster
 from advisor.errors import AdvisorError
 from advisor.formats.editing.design_text import edit_design_text
 from advisor.formats.input_files import InputFile, Role
@@ -33,6 +34,15 @@ class SavedWriteBack(NamedTuple):
     """Why the design could not be updated, as a clause."""
     is_reformatted: bool = False
     """Whether the design's layout allowed no edit, so that only its history has its comments."""
+
+
+def save_export_write_back(
+    cluster: Cluster, write_back: WriteBack, store: DesignStore
+) -> SavedWriteBack:
+    """Save the edits, and update the design of ``cluster`` unless they only go to a copy."""
+    if cluster.imported is not None or write_back.source.is_copy:
+        return SavedWriteBack(save_file_edits(write_back.edits, store))
+    return save_write_back(write_back, update_design(write_back), cluster.input.saved, store)
 
 
 def save_write_back(

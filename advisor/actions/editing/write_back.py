@@ -233,7 +233,7 @@ def _find_lost_writes(
     if source.relation is Relation.OWN and not overwrite:
         return [], []
     written, outdated, contested = design.origin.written, [], []
-    takes_all = overwrite and source.relation is Relation.COPY
+    takes_all = overwrite and source.is_copy
     for change in list_changed_values(files.design, own):
         if written.get(change.path) == digest_value(change.old):
             outdated.append(change.path)

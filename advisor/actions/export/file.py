@@ -1,125 +1,120 @@
-"""Decide whether the file that an export is to replace is one that the design was imported from."""
+"""The rule for the destination of an export.
+
+1. A device, a pipe or an empty file is written without inspection.
+2. An import is edited into files of the same cluster: ``plan_export_write_back``.
+3. It replaces or joins no other cluster's files without consent: ``check_destination``.
+4. Anything else is replaced, after a copy of what the user wrote: ``write_export_file``.
+"""
 
 from __future__ import annotations
 
-from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from advisor.actions.editing.cluster_files import ClusterFiles
-from advisor.actions.editing.design_source import (
-    DesignSource,
-    find_design_source,
-)
-from advisor.actions.editing.file_edits import save_file_edits
-from advisor.actions.editing.saving import save_write_back
-from advisor.actions.editing.updated_design import update_design
-from advisor.actions.editing.write_back import WriteBack, plan_write_back
-from advisor.actions.loading.load import Cluster
-from advisor.errors import AdvisorError
-from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
-from advisor.formats.registry import get_reader
-from advisor.formats.yaml.documents import parse_documents
+from advisor.actions.export.changes import plan_export_update
+from advisor.actions.export.design import rename_main_file_in_commands
+from advisor.actions.export.folder import read_earlier_export
+from advisor.actions.export.request import ExportRequest
+from advisor.errors import StorageError
+from advisor.formats.exporting.result import Export
 from advisor.model import paths
-from advisor.model.baseline import record_baseline
-from advisor.model.design import is_imported
-from advisor.model.text import MAX_FOREIGN_BYTES, printable
-from advisor.model.vocabulary import Tool
-from advisor.store.boundary import read_inside
-from advisor.store.designs import DesignStore, SavedDesignFile
+from advisor.model.shell import quote_shell_word
+from advisor.store.files import format_path, read_destination
+from advisor.store.user_files import reject_input, replace_file
+
+if TYPE_CHECKING:
+    from advisor.actions.editing.write_back import WriteBack
+
+
+class OccupiedDestinationError(StorageError):
+    """The destination holds a cluster into which the design cannot be edited."""
+
+    def __init__(self, path: Path, reason: str) -> None:
+        super().__init__(
+            f"Nothing was written to {format_path(path)}. {reason}",
+            hint="Correct the files, or choose another path. --overwrite writes a full export "
+            "there, and keeps a copy of what it replaces.",
+        )
+        self.reason = reason
 
 
 def plan_export_write_back(
-    cluster: Cluster, target: str, path: Path, *, tool_version: str = "", overwrite: bool = False
+    request: ExportRequest,
+    target: str,
+    path: Path,
+    *,
+    tool_version: str = "",
+    overwrite: bool = False,
 ) -> WriteBack | None:
-    """Return the edits if ``path`` is one of the cluster's own files; None if it is another file.
+    """Return the edits if ``path`` holds the cluster of an import; None if it holds anything else.
 
     Raises:
-        AdvisorError: It is one of them, but the changes cannot be written to it.
+        AdvisorError: It holds that cluster, but the changes cannot be written to it.
     """
-    if not path.is_file():
-        return None
-    if cluster.imported is not None:
-        return _keep_loaded_files(cluster, target, path)
-    design, saved = cluster.without_manifests.design, cluster.input.saved
-    source = find_design_source(
-        design, cluster.original_text().text, saved.path if saved else None, cluster.context.store
-    )
-    if source is None and is_imported(design) and target == Tool.EKSCTL and not overwrite:
-        _reject_config_with_network_stack(path)
+    design, source = request.design, request.source
     if source is None or source.format != target:
         return None
-    if (located := _read_own_files(cluster, source, path)) is None:
+    from advisor.actions.editing.write_back import plan_write_back  # only an import needs these
+    from advisor.actions.export.same_cluster import find_files_to_edit
+
+    if (located := find_files_to_edit(request, source, path)) is None:
         return None
-    if tool_version:
-        design = paths.replace(design, {"provisioner.version": tool_version})
-    return plan_write_back(design, *located, overwrite=overwrite, as_export=True)
+    if not tool_version or request.loaded is not None:
+        return plan_write_back(design, *located, overwrite=overwrite, as_export=True)
+    pinned = paths.replace(design, {"provisioner.version": tool_version})
+    planned = plan_write_back(pinned, *located, overwrite=overwrite, as_export=True)
+    # The option applies to this export, and is not saved with the design.
+    merged = planned.merged.model_copy(update={"provisioner": design.provisioner})
+    return replace(planned, design=design, merged=merged)
 
 
-def _reject_config_with_network_stack(path: Path) -> None:
-    """An import of both files keeps no copy of them, so it cannot tell what to edit."""
-    if (path.parent / NETWORK_STACK_FILE).is_file():
-        raise AdvisorError(
-            f"Cannot edit {printable(str(path), 300)} together with {NETWORK_STACK_FILE}.",
-            hint="Import that config alone to edit it, or replace it with --overwrite.",
+def check_destination(
+    request: ExportRequest, export: Export, path: Path, *, is_folder: bool, overwrite: bool = False
+) -> None:
+    """Verify that generated files may go to ``path``.
+
+    Raises:
+        OccupiedDestinationError: They may only with ``overwrite``.
+        AdvisorError: They may not.
+    """
+    if not is_folder:
+        content = read_destination(path)
+        if path.exists() and content in (b"", _render_file(export, path).encode(errors="replace")):
+            return
+        reject_input(path, [request.design_file] if request.design_file else [])
+        reject_outdated_names(request, export, path)
+    if overwrite or not request.is_import:
+        return
+    from advisor.actions.export.other_clusters import explain_occupied_file, explain_occupied_folder
+
+    explain = explain_occupied_folder if is_folder else explain_occupied_file
+    if reason := explain(request, export.target, path):
+        raise OccupiedDestinationError(path, reason)
+
+
+def reject_outdated_names(request: ExportRequest, export: Export, path: Path) -> None:
+    """Raise ``StorageError`` if the export in the folder of ``path`` has other node group names.
+
+    Only an export to the whole folder records the names of the node groups that it replaces.
+    """
+    earlier = read_earlier_export(path.parent)
+    if earlier is None:
+        return
+    update = plan_export_update(export, earlier, request.catalog, is_first=False)
+    if update.export.text != export.text:
+        folder = f"{format_path(path.parent)}/"
+        raise StorageError(
+            f"Cannot write {format_path(path)} alone: it would have the old names of node groups "
+            f"that the export in {folder} replaces.",
+            hint=f"Nothing was written. Export the whole folder with -o {quote_shell_word(folder)}",
         )
 
 
-def _keep_loaded_files(cluster: Cluster, target: str, path: Path) -> WriteBack | None:
-    """Files that were only just read have no changes, and must not be replaced by an export."""
-    files = ClusterFiles.from_cluster(cluster)
-    if files.imported is None or files.imported.source != target or not _has_file(files, path):
-        return None
-    return plan_write_back(record_baseline(files.design), DesignSource(target), files)
+def write_export_file(request: ExportRequest, export: Export, path: Path) -> Path | None:
+    """Write the main file after ``check_destination``. Return the copy of what it replaced."""
+    return replace_file(path, _render_file(export, path), request.store)
 
 
-def _read_own_files(
-    cluster: Cluster, source: DesignSource, path: Path
-) -> tuple[DesignSource, ClusterFiles] | None:
-    reader = get_reader(source.format)
-    if source.location is not None and source.is_located:
-        location = Path(source.location.path).resolve()
-        if location in (path.resolve(), path.resolve().parent):
-            return _read_files_that_include(cluster, source, path)
-        is_elsewhere = reader.merges_exports and not path.resolve().is_relative_to(location)
-        candidates = [] if is_elsewhere else [source]
-    else:
-        # The design does not know where its files are, so any that define its cluster are its own.
-        is_split = reader.edits_folders and _lacks_documents(path, source.text or "")
-        candidates = [source.at(path.parent)] if is_split or not reader.merges_exports else []
-        candidates += [source.at(path)] if reader.merges_exports else []
-    for candidate in candidates:
-        with suppress(AdvisorError):
-            if located := _read_files_that_include(cluster, candidate, path):
-                return located
-    return None
-
-
-def _read_files_that_include(
-    cluster: Cluster, source: DesignSource, path: Path
-) -> tuple[DesignSource, ClusterFiles] | None:
-    context = cluster.context
-    files = source.read_files(
-        cluster.design, context.catalog, context.evaluate, cluster.options.environment
-    )
-    return (source, files) if _has_file(files, path) else None
-
-
-def _lacks_documents(path: Path, imported_text: str) -> bool:
-    """Return whether the file has fewer documents than were imported, as one of a folder does."""
-    with suppress(AdvisorError):
-        own = parse_documents(read_inside(path, None, MAX_FOREIGN_BYTES), name=str(path))
-        return len(own.documents) < len(parse_documents(imported_text, name="the import").documents)
-    return False
-
-
-def _has_file(files: ClusterFiles, path: Path) -> bool:
-    return any(Path(file.name).resolve() == path.resolve() for file in files.input.files)
-
-
-def save_export_write_back(
-    cluster: Cluster, write_back: WriteBack, store: DesignStore
-) -> list[SavedDesignFile]:
-    """Save the edits, and the design with its new base."""
-    if cluster.imported is not None:
-        return save_file_edits(write_back.edits, store)
-    return save_write_back(write_back, update_design(write_back), cluster.input.saved, store).files
+def _render_file(export: Export, path: Path) -> str:
+    return rename_main_file_in_commands(export, path.name).text

@@ -26,7 +26,7 @@ from advisor.formats.exporting.folder import (
 )
 from advisor.formats.exporting.result import Export
 from advisor.model.text import printable
-from advisor.store.files import format_path, read_file
+from advisor.store.files import format_path, read_destination, read_file
 from advisor.store.output_folder import (
     DamagedRecordError,
     FolderRecord,
@@ -128,6 +128,17 @@ def update_export_directory(
     return FolderUpdate(export, written, changes if earlier else None, is_first, reasons)
 
 
+def holds_export(folder: Path) -> bool:
+    """Return whether any release has exported a project to ``folder``."""
+    record = read_record(folder, overwrite=True)
+    return bool(record and _EXPORT.name in record.digests) or is_earlier_output(folder, _EXPORT)
+
+
+def read_earlier_export(folder: Path) -> ExportRecord | None:
+    """Return the record of the export in ``folder``; None if it has no readable one."""
+    return _parse_earlier_export(folder, read_record(folder, overwrite=True), overwrite=True)
+
+
 def _parse_earlier_export(
     folder: Path, record: FolderRecord | None, *, overwrite: bool
 ) -> ExportRecord | None:
@@ -194,11 +205,11 @@ def _carry_backends_over(folder: Path, files: Sequence[OutputFile]) -> Iterator[
     for name in replaced:
         from advisor.formats.terraform.writing.backend import BACKEND_FILE, extract_backend
 
-        if (backend := extract_backend((folder / name).read_bytes())) is None:
+        if (backend := extract_backend(read_destination(folder / name))) is None:
             continue
         backend_file = PurePosixPath(name).with_name(BACKEND_FILE)
         path = folder / backend_file
-        existing = path.read_bytes() if path.is_file() else b""
+        existing = read_destination(path)
         if extract_backend(existing) is None:
             data = existing + b"\n" + backend if existing else backend
             yield OutputFile(str(backend_file), data)

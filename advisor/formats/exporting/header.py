@@ -88,3 +88,11 @@ def kops_asset_mirror_instructions(design: Design) -> list[str]:
 def kubeadm_image_mirror_instructions(design: Design) -> list[str]:
     """Return the mirroring instructions for a kubeadm cluster without egress, if needed."""
     return [_KUBEADM, ""] if has_no_internet_egress(design) else []
+
+
+def has_title_line(data: bytes) -> bool:
+    """Return whether a file began as an export of any release. It may have been edited since."""
+    first_lines = b" ".join(data[:400].replace(b"#", b" ").split())
+    return data.startswith(b"#") and any(
+        b", %s by k8s-advisor " % verb in first_lines for verb in (b"generated", b"written")
+    )
