@@ -80,7 +80,7 @@ _MODULE = 'resource "aws_db_instance" "orders" {}\n\n' + TERRAFORM.replace(
     'node_group_name = "web"', 'node_group_name_prefix = "web-"'
 ).replace(
     "  scaling_config",
-    "  disk_size       = 50\n  lifecycle {\n    create_before_destroy = true\n  }\n  scaling_config",
+    "  disk_size = 50\n  lifecycle {\n    create_before_destroy = true\n  }\n  scaling_config",
 )
 SYNTAXES = {
     "eksctl": Syntax(

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rewrite import OriginalFile
 from advisor.actions.editing.verified_edit import VerifiedEdit, verify_texts
-from advisor.formats.editing.concurrent_edits import ChangedValue
+from advisor.formats.editing.concurrent_edits import ChangedValue, merge_concurrent_edits
 from advisor.formats.registry import get_reader
 from advisor.model.design import Design
 
@@ -41,8 +41,9 @@ def write_main_file(files: ClusterFiles, design: Design) -> VerifiedEdit:
     """
     assert files.imported is not None, "a design file is edited directly"
     main = _find_main_file(files)
-    original = OriginalFile(files.texts[main], files.imported.source, files.catalog, files.design)
-    return verify_texts(files, {main: original.edit_to_match(design)})
+    original = OriginalFile(files.texts[main], files.imported.source, files.catalog)
+    wanted = merge_concurrent_edits(files.design, design, original.design).design
+    return verify_texts(files, {main: original.edit_to_match(wanted)})
 
 
 def _get_deciding_path(path: str) -> str:

@@ -81,7 +81,7 @@ def _keep_stated_fields(stated: Any, needed: Any, old: Any, new: Any) -> Any:
         return stated
     if isinstance(new, str) and isinstance(needed, int | float) and str(needed) != new:
         # A stand-in is recognized by its spelling, and the parser reads 6.0 as 6.
-        return float(new) if str(float(new)) == new else new
+        return new
     if stated is ABSENT or new is ABSENT:
         return needed
     is_omitted_section = needed is ABSENT and isinstance(new, dict)

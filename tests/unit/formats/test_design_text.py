@@ -24,7 +24,7 @@ title: Shop
     ("old", "new"),
     [
         ("max: 9", "max: 6"),
-        ("6.0", "10.0"),
+        ("6.0", '"10.0"'),
         ("name: web", "name: web-2"),
         ("pools:\n", "pools:\n    - name: first\n"),
         ("    - name: jobs  # nightly\n", ""),
