@@ -9,7 +9,7 @@ from typing import Any, Final
 from advisor.errors import AdvisorError
 from advisor.formats.editing.user_edits import ABSENT, pair_children, rebuild_container
 from advisor.formats.yaml.documents import parse_documents
-from advisor.formats.yaml.merge import DocumentEdit, EditOperation, compute_three_way_edits
+from advisor.formats.yaml.merge import DocumentEdit, EditOperation, Tree, compute_three_way_edits
 from advisor.formats.yaml.splice import apply_edits_to_text, compose_documents, require_child_nodes
 from advisor.model.design import Design
 from advisor.model.document import read_design, write_design
@@ -28,19 +28,29 @@ def edit_design_text(text: str, design: Design) -> str | None:
     with suppress(AdvisorError, LookupError):
         renamed = _rename_groups(text, old, new)
         text, old = renamed, read_design(renamed, _NAME)
-    stated, needed = (parse_documents(each, name=_NAME).documents[0] for each in (text, generated))
+    stated = parse_documents(text, name=_NAME).documents[0]
+    # This parser keeps the spelling of a fraction, by which a stand-in is recognized.
+    needed = parse_yaml(generated, name=_NAME).tree
     values = (each.model_dump(mode="json") for each in (old, new))
     # A line with a default value may have a comment. It goes only if it would read as an answer.
-    for tree in (
-        _keep_stated_fields(stated, needed, *values),
-        parse_yaml(generated, name=_NAME).tree,
-    ):
+    for tree in (_keep_stated_fields(stated, needed, *values), needed):
         with suppress(AdvisorError, LookupError):
-            edited = apply_edits_to_text(text, compute_three_way_edits([stated], [stated], [tree]))
+            edited = apply_edits_to_text(text, _list_edits(stated, tree))
             edited = _sort_groups(edited, _list_names(new))
             if read_design(edited, _NAME) == new:
                 return edited
     return None
+
+
+def _list_edits(stated: Tree, wanted: Tree) -> list[DocumentEdit]:
+    """The lists in ``origin`` are replaced whole, because their names repeat and have an order."""
+    old, new = [stated], [wanted]
+    by_name = compute_three_way_edits(old, old, new)
+    whole = compute_three_way_edits(old, old, new, called=lambda _: None)
+    return [
+        *(edit for edit in by_name if edit.place[1:2] != ("origin",)),
+        *(edit for edit in whole if edit.place[1:2] == ("origin",)),
+    ]
 
 
 def _list_names(design: Design) -> list[str]:
@@ -79,9 +89,6 @@ def _keep_stated_fields(stated: Any, needed: Any, old: Any, new: Any) -> Any:
     """Return the fields that the file states or needs, given all ``old`` and ``new`` values."""
     if old == new:
         return stated
-    if isinstance(new, str) and isinstance(needed, int | float) and str(needed) != new:
-        # A stand-in is recognized by its spelling, and the parser reads 6.0 as 6.
-        return new
     if stated is ABSENT or new is ABSENT:
         return needed
     is_omitted_section = needed is ABSENT and isinstance(new, dict)
