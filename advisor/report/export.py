@@ -114,6 +114,9 @@ def describe_existing_files(folder: Path, written: WrittenFolder) -> Iterator[st
         )
     if written.leftovers:
         yield f"In the folder, but not part of this output: {_join_names(written.leftovers)}."
+    if edited := written.edited_leftovers:
+        place = "there" if edited == written.leftovers else f"in {_join_names(edited)}"
+        yield f"The new files lack any edits that you made {place}. Repeat those that you need."
 
 
 def _join_names(names: Sequence[str]) -> str:

@@ -29,6 +29,7 @@ from advisor.store.files import (
 )
 from advisor.store.folder_transaction import (
     FileReplacement,
+    is_inside_folder,
     lock_output_folder,
     replace_files,
     roll_back_folder,
@@ -90,20 +91,24 @@ class WrittenFolder:
     """Files that an earlier output had and this one does not. They are not deleted."""
     backends: tuple[str, ...] = ()
     """Files that received the Terraform backend of a replaced file."""
+    edited_leftovers: tuple[str, ...] = ()
+    """The ``leftovers`` that have or may have edits, which the new files lack."""
 
 
 class EditedFilesError(StorageError):
-    """Writing a folder would replace files that the user wrote or edited."""
+    """Writing a folder would replace, or stop using, files that the user wrote or edited."""
 
-    def __init__(self, folder: Path, names: Sequence[str]) -> None:
+    def __init__(self, folder: Path, names: Sequence[str], dropped: Sequence[str] = ()) -> None:
         listing = "".join(f"\n  {printable(name, 200)}" for name in names)
+        listing += "".join(f"\n  {printable(name, 200)} (no longer generated)" for name in dropped)
+        kept = f"a copy of each file in {COPIES_FOLDER}" if names else "these files"
+        hint = f"Choose another folder, or use --overwrite, which keeps {kept}."
         super().__init__(
-            f"Nothing was written to {format_path(folder)}, because it would replace what you "
-            f"wrote or edited in:{listing}",
-            hint=f"Choose another folder, or use --overwrite, which keeps a copy of each file in "
-            f"{COPIES_FOLDER}.",
+            f"Nothing was written to {format_path(folder)}, because it would "
+            f"{'replace' if names else 'leave out'} what you wrote or edited in:{listing}",
+            hint=hint + " Then repeat your edits in the new files." * bool(dropped),
         )
-        self.names = tuple(names)
+        self.names = (*names, *dropped)
 
 
 class DamagedRecordError(EditedFilesError):
@@ -168,8 +173,12 @@ def write_output_folder(
     generated = [file for file in files if file.name not in kept]
     changed = [file for file in generated if not _is_up_to_date(folder / file.name, file)]
     edited = [file.name for file in changed if _is_edited(folder / file.name, file, recorded)]
-    if edited and not overwrite and not (record is None and is_earlier_output(folder, kind)):
-        raise EditedFilesError(folder, edited)
+    leftovers = _find_leftovers(folder, recorded, files)
+    dropped = _list_edited_leftovers(folder, leftovers) if kind.keeps_edits else ()
+    if (edited or dropped) and not (
+        overwrite or (record is None and is_earlier_output(folder, kind))
+    ):
+        raise EditedFilesError(folder, edited, dropped)
 
     copied = edited
     if copy_all:
@@ -177,10 +186,9 @@ def write_output_folder(
         copied = [file.name for file in generated if os.path.lexists(folder / file.name)]
     copies_folder = _choose_copies_folder(folder) if copied else ""
     copy_names = {name: f"{copies_folder}/{name}{COPY_SUFFIX}" for name in copied}
-    leftovers = _find_leftovers(folder, recorded, files)
-    digests = leftovers | {
-        file.name: _hash_content(file.data) for file in files if not file.is_user_owned
-    }
+    # An edited leftover is the user's file from now on, and does not stop the next write.
+    digests = {name: digest for name, digest in leftovers.items() if name not in dropped}
+    digests |= {file.name: _hash_content(file.data) for file in files if not file.is_user_owned}
     new_record = FolderRecord(earlier.digests | {kind.name: digests}, export or earlier.export)
     bookkeeping = _list_bookkeeping_files(folder, new_record, copied)
     replacements = [
@@ -190,7 +198,14 @@ def write_output_folder(
     if replacements:
         replace_files(folder, replacements)
     names = tuple(file.name for file in files)
-    return WrittenFolder(names, tuple(kept), tuple(edited), copies_folder, tuple(sorted(leftovers)))
+    return WrittenFolder(
+        names,
+        tuple(kept),
+        tuple(edited),
+        copies_folder,
+        tuple(sorted(leftovers)),
+        edited_leftovers=dropped,
+    )
 
 
 def read_record(folder: Path, *, overwrite: bool = False) -> FolderRecord | None:
@@ -282,6 +297,16 @@ def _find_leftovers(folder: Path, recorded: _Digests, files: Sequence[OutputFile
         for name, digest in recorded.items()
         if name not in names and os.path.lexists(folder / name)
     }
+
+
+def _list_edited_leftovers(folder: Path, leftovers: _Digests) -> tuple[str, ...]:
+    """What such a file configured may have moved to another one, which would undo the edit."""
+    return tuple(
+        name
+        for name, digest in sorted(leftovers.items())
+        if is_inside_folder(folder, name)
+        and _hash_content(_read_content(folder / name) or b"") != digest
+    )
 
 
 def _choose_copies_folder(folder: Path) -> str:

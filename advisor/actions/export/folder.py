@@ -116,15 +116,19 @@ def update_export_directory(
         files = list(_list_output_files(export, reasons))
         replaced = [file for file in files if not is_kept(path, file, _EXPORT, record)]
         backends = list(_carry_backends_over(path, replaced))
+        # Without the earlier design, only the earlier files show what has changed.
+        is_change_unknown = earlier is None and not is_first and new_record is not None
         written = write_output_folder(
             path,
             list({file.name: file for file in (*files, *backends)}.values()),
             _EXPORT,
             overwrite=overwrite,
             export=serialize_record(new_record) if new_record else None,
-            copy_all=bool(fixed),
+            copy_all=bool(fixed) or is_change_unknown,
         )
     written = _note_other_files(path, written, backends)
+    if record is None and not is_first:
+        written = replace(written, edited_leftovers=written.leftovers)
     return FolderUpdate(export, written, changes if earlier else None, is_first, reasons)
 
 

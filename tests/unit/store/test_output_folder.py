@@ -240,3 +240,18 @@ def test_writes_without_a_usable_data_folder(tmp_path, monkeypatch):
     monkeypatch.setenv("K8S_ADVISOR_HOME", str(tmp_path / "file" / "home"))
     folder = interrupt_overwrite(tmp_path / "out")
     assert write(folder, NEW, overwrite=True).copied == ("a.tf",)
+
+
+def test_an_edited_file_is_not_dropped_without_consent(tmp_path):
+    kind = KIND._replace(keeps_edits=True)
+    write(tmp_path, OLD, kind)
+    (tmp_path / "values/b.yaml").write_text("ttl: 8760h\n")
+    before = read_tree(tmp_path)
+    with pytest.raises(EditedFilesError, match=r"values/b.yaml \(no longer generated\)"):
+        write(tmp_path, NEW[:1], kind)
+    assert read_tree(tmp_path) == before
+    assert write(tmp_path, NEW[:1], kind, overwrite=True).edited_leftovers == ("values/b.yaml",)
+    assert write(tmp_path, OLD[:1], kind).edited_leftovers == ()
+    with pytest.raises(EditedFilesError, match="would replace"):
+        write(tmp_path, NEW, kind)
+    assert (tmp_path / "values/b.yaml").read_text() == "ttl: 8760h\n"
