@@ -109,7 +109,7 @@ class ClusterFiles:
     def original_file(self) -> OriginalFile:
         """``text``, ready to be edited. For formats that merge exports."""
         assert self.imported is not None, "a design file is edited directly"
-        if self.input.is_split and not get_reader(self.imported.source).edits_folders:
+        if len(self.input.files) > 1 and not get_reader(self.imported.source).edits_folders:
             raise AdvisorError(
                 f"Cannot edit directory {self.input.name}: fix needs a single file for this "
                 f"format.",

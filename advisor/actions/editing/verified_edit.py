@@ -152,7 +152,7 @@ def write_design_as_edit(
     """
     assert files.imported is not None, "a design file is edited directly"
     source, file = files.imported.source, files.input.files[0]
-    if files.input.is_split:
+    if len(files.input.files) > 1:
         edits = files.original_file.list_edits(design)
         edited = YamlFiles(files.texts)
         original = edited.documents

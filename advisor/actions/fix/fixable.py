@@ -78,7 +78,7 @@ def _is_editable(cluster: Cluster) -> bool:
         return False
     reader = get_reader(cluster.imported.source)
     if reader.merges_exports:
-        return reader.edits_folders or not cluster.input.is_split
+        return reader.edits_folders or len(cluster.input.files) == 1
     return any(file.editable for file in cluster.input.files)
 
 
