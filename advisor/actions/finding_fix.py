@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.actions.partial_fixes import get_node_group
 from advisor.changes import Loss, LossKind, describe_losses
+from advisor.changes.guards.network import list_disabled_vpc_dns
 from advisor.errors import NotFoundError
 from advisor.evaluate import Evaluation, compute_fix_changes
 from advisor.model.design import Design, is_imported
@@ -68,6 +69,8 @@ def find_fix(
     values, design = compute_fix_changes(evaluation, rules, rule_id), evaluation.design
     if not values:
         return Fix({}, "the fix has no effect on this design or needs a value that is not set")
+    if values.get("control_plane.endpoint.private"):
+        values |= dict.fromkeys(list_disabled_vpc_dns(design), True)
     if not (running or is_imported(design)):
         return Fix(values)
     if changes_minor_version(design, values):

@@ -8,6 +8,7 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
+from advisor.model.design import Design
 from advisor.model.gaps import GapKind
 from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode
 
@@ -72,6 +73,9 @@ def find_redirected_api_clients(transition: Transition) -> Iterator[Loss]:
     is_enabled = after.control_plane.endpoint.private and not before.control_plane.endpoint.private
     if not (is_enabled and before.control_plane.managed) or transition.irreversible_fields:
         return
+    if list_disabled_vpc_dns(after):
+        message = "the private API endpoint needs the VPC's DNS hostnames and DNS resolution"
+        yield Loss(LossKind.PREREQUISITE, "VPC DNS needed", message, "Both are enabled.")
     confirm = "The cluster's security groups allow port 443 from them, or they do not use the API."
     hosts = [
         gap.subject
@@ -87,6 +91,18 @@ def find_redirected_api_clients(transition: Transition) -> Iterator[Loss]:
     else:
         message = "any bastion host or CI runner in the VPC switches to the private API endpoint"
         yield Loss(LossKind.ADDRESS, "private API address", message, confirm)
+
+
+def list_disabled_vpc_dns(design: Design) -> list[str]:
+    """Return the fields to enable before the name of a private EKS endpoint resolves.
+
+    Amazon EKS user guide, "Cluster API server endpoint".
+    """
+    enabled = {
+        "network.vpc_dns_hostnames": design.network.vpc_dns_hostnames,
+        "network.vpc_dns_resolution": design.network.vpc_dns_resolution,
+    }
+    return [path for path, is_on in enabled.items() if design.control_plane.managed and not is_on]
 
 
 def find_rerouted_traffic(transition: Transition) -> Iterator[Loss]:
