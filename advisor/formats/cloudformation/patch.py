@@ -418,14 +418,49 @@ def edit_values_in_place(theirs: Tree, wanted: Mapping[str, Any], catalog: Catal
             continue
         if path.rpartition(".")[2] in _COMPOSITE_FIELDS:
             continue
-        spelt = _format_like_current_value(path, value, _get_current_value(theirs, reading))
+        now = _get_current_value(theirs, reading)
+        spelt = _format_like_current_value(path, value, now)
+        edits = {reading.place: spelt}
         if spelt is None:
-            continue
-        if changes.setdefault(reading.place, spelt) != spelt:
+            edits = _edit_list_with_functions(theirs, reading.place, now, value)
+        if any(changes.setdefault(place, new) != new for place, new in edits.items()):
             raise ValueError("two values at one place")
     found: Tree = apply_edits(
         [theirs], [DocumentEdit(EditOperation.SET, place, v) for place, v in changes.items()]
     )[0]
+    return found
+
+
+def _edit_list_with_functions(theirs: Tree, place: Place, now: Any, new: Any) -> dict[Place, Any]:
+    """Keep items such as ``!Ref NodeType``, and change the parameter or mapping that they read."""
+    if not (isinstance(now, list) and isinstance(new, list)):
+        return {}
+    functions = IntrinsicEvaluator([theirs])
+    sources = [functions.resolve(item, (*place, index)) for index, item in enumerate(now)]
+    if not all(isinstance(value, str) for value in (*new, *(s.value for s in sources))):
+        return {}
+    items = {source.value: item for source, item in zip(sources, now, strict=True)}
+    added = [value for value in new if value not in items]
+    freed = [s for s in sources if s.value not in new and s.literal and s.place[1] != "Resources"]
+    edits: dict[Place, Any] = {}
+    for source, value in zip(freed, added, strict=False):
+        edits[source.place], items[value] = value, items[source.value]
+    return edits | {place: [items.get(value, value) for value in new]}
+
+
+def _allow_new_defaults(theirs: Tree, edited: Tree) -> Tree:
+    """CloudFormation rejects a template whose default is not among the allowed values."""
+    edits = []
+    for name in get_nested(edited, "Parameters") or ():
+        old, new = (get_nested(tree, "Parameters", name, "Default") for tree in (theirs, edited))
+        allowed = get_nested(edited, "Parameters", name, "AllowedValues")
+        if old != new and isinstance(allowed, list):
+            values = new.split(",") if isinstance(new, str) else [new]
+            known = {str(value).lower() for value in allowed}
+            missing = [value for value in values if str(value).lower() not in known]
+            place: Place = (0, "Parameters", name, "AllowedValues")
+            edits.append(DocumentEdit(EditOperation.SET, place, [*allowed, *missing]))
+    found: Tree = apply_edits([edited], edits)[0] if edits else edited
     return found
 
 
@@ -535,7 +570,7 @@ def compute_template_edits(
     )
     for way in ways:
         try:
-            found = way()
+            found = _allow_new_defaults(theirs, way())
         except (AdvisorError, LookupError, TypeError, ValueError):
             continue
         if assessor.accepts(found):
