@@ -169,8 +169,12 @@ def advise_savings(cluster: Cluster, selectors: Sequence[str]) -> SavingsAdvice:
     assert total is not None, "an edit was written for it"
     advice = advise_edit(cluster, edit, total.evaluation.design)
     advice = replace(advice, complete=advice.complete and not manual)
-    ignored = {loss.node_group for loss in total.losses if loss.kind is LossKind.NO_EFFECT}
-    sizes = {p.name: p.desired for p in total.evaluation.design.nodes.pools if p.name in ignored}
+    unapplied = {update.path for update in total.assessment.transition.unapplied}
+    sizes = {
+        pool.name: pool.desired
+        for pool in total.evaluation.design.nodes.pools
+        if f"nodes.pools[{pool.name}].desired" in unapplied
+    }
     return SavingsAdvice(advice, written, total, manual, _sum_applied(search, total), sizes)
 
 
@@ -188,8 +192,8 @@ def _advise_upgrade(cluster: Cluster, saving: Saving) -> SavingsAdvice:
 
 
 def _sum_applied(search: SavingSearch, total: Saving) -> Decimal:
-    """Return what is saved without the fields that the tool ignores."""
-    ignored = total.assessment.transition.edit.ignored_fields
+    """Return what is saved without the fields that the tool never applies."""
+    ignored = {update.path for update in total.assessment.transition.unapplied}
     if not ignored:
         return total.monthly_usd
     values = {path: new for path, new in total.candidate.values.items() if path not in ignored}

@@ -115,8 +115,18 @@ class Assessment:
 
     @property
     def is_safe(self) -> bool:
-        """Whether nothing was found, and no measurement is needed."""
-        return not (
+        """Whether nothing was found, and a running cluster takes the change in place.
+
+        No guard can show that replacing nodes is harmless: that depends on what runs on them.
+        """
+        transition = self.transition
+        is_in_place = transition.behavior is UpdateBehavior.IN_PLACE
+        return (is_in_place or not transition.is_running) and not self.has_drawbacks
+
+    @property
+    def has_drawbacks(self) -> bool:
+        """Whether anything was found, apart from the way in which the change is applied."""
+        return bool(
             self.losses
             or self.added_findings
             or self.undecided_findings
@@ -176,7 +186,9 @@ class Assessor:
             return assessment
         facts = inspector.inspect(change.values)
         assessment = assessment.with_edit(facts)
-        if assessment.is_safe and (others := inspector.find_other_clusters(change.values)):
+        if not assessment.has_drawbacks and (
+            others := inspector.find_other_clusters(change.values)
+        ):
             return assessment.with_edit(facts._replace(other_clusters=others))
         return assessment
 

@@ -92,7 +92,7 @@ def explore(
     """List the savings of a cluster by dollars, then alternative designs.
 
     DESIGN is a saved design, a preset or another tool's file. Each saving is one change, with what
-    to confirm first and its place in the files. A safe one loses nothing, also while it is applied,
+    to confirm first and its place in the files. A safe one loses nothing, replaces no running node,
     and needs no measurement. For a diff, run `fix DESIGN --saving N`. Add --load to check the
     node counts against your pods.
 

@@ -14,7 +14,14 @@ from advisor.model.design import is_imported
 from advisor.savings.group_usage import list_group_usage
 from advisor.savings.node_groups import propose_group_changes
 from advisor.savings.right_sizing import propose_sizes
-from advisor.savings.saving import Candidate, Saving, SavingKind, SavingsList, merge_candidates
+from advisor.savings.saving import (
+    Candidate,
+    Risk,
+    Saving,
+    SavingKind,
+    SavingsList,
+    merge_candidates,
+)
 from advisor.savings.shared_costs import propose_shared_changes
 from advisor.savings.volumes import propose_volume_types
 from advisor.update_behavior import UpdateBehavior
@@ -30,7 +37,7 @@ _GROUP_TITLES: Final[Mapping[SavingKind, str]] = {
 _CONDITIONAL_KINDS: Final = (
     SavingKind.RIGHT_SIZE, SavingKind.GRAVITON, SavingKind.SPOT, SavingKind.SCALE_TO_ZERO,
 )  # fmt: skip
-"""No row of these is safe, so a smaller batch would not be either."""
+"""Every row of these is a trade-off, so a smaller batch would be one too."""
 _MIN_MONTHLY_USD: Final = Decimal(1)
 """A smaller saving is not worth a change to a cluster."""
 _MAX_ROWS_PER_KIND: Final = 12
@@ -62,7 +69,7 @@ def build_saving(assessor: Assessor, candidate: Candidate) -> Saving | None:
     if amount is None or amount.counted_usd < _MIN_MONTHLY_USD:
         return None
     is_migration = assessment.update_behavior is UpdateBehavior.NEW_CLUSTER
-    if is_migration and is_imported(assessor.now.design):
+    if is_migration and candidate.kind is SavingKind.SETTING and is_imported(assessor.now.design):
         return None
     # The upgrade plan resolves the errors that a new version alone would add.
     is_ruled_out = assessment.is_blocked or assessment.breaks_goal
@@ -85,7 +92,7 @@ def find_savings(
     # A row that is only another option of the same setting adds nothing.
     best: dict[str, Saving] = {}
     for row in sorted(rows, key=lambda row: (-row.monthly_usd, row.id)):
-        if row.is_safe or row.candidate.kind is not SavingKind.SETTING:
+        if row.risk is not Risk.TRADE_OFF or row.candidate.kind is not SavingKind.SETTING:
             best.setdefault(row.id, row)
     total, combined = _combine_safe_rows(assessor, [row for row in best.values() if row.is_safe])
     return SavingsList(tuple(best.values()), total, tuple(row.id for row in combined))
@@ -161,7 +168,7 @@ def _assess_batch(assessor: Assessor, batch: Sequence[Candidate]) -> list[Saving
     title = f"{first.subject} and {len(batch) - 1} more groups: {_GROUP_TITLES[first.kind]}"
     merged = merge_candidates(batch, first.kind, f"{first.subject}+{len(batch) - 1}", title)
     saving = build_saving(assessor, merged)
-    if saving and (saving.is_safe or first.kind in _CONDITIONAL_KINDS):
+    if saving and (saving.risk is not Risk.TRADE_OFF or first.kind in _CONDITIONAL_KINDS):
         return [saving]
     middle = len(batch) // 2
     return [*_assess_batch(assessor, batch[:middle]), *_assess_batch(assessor, batch[middle:])]

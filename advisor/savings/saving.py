@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from enum import StrEnum
+from enum import IntEnum, StrEnum
 from typing import Final, NamedTuple
 
 from advisor.changes import Assessment, Change, Loss
 from advisor.evaluate import Evaluation
-from advisor.update_behavior import UpdateBehavior
 
 MACHINES: Final = "machines"
 """The name by which ``--hold`` and ``--free`` refer to instance types and node counts.
@@ -38,6 +37,15 @@ class SavingKind(StrEnum):
     COMMITMENT = "commitment"
     SETTING = "setting"
     COMBINED = "combined"
+
+
+class Risk(IntEnum):
+    """What stands between a saving and "safe", least first."""
+
+    NONE = 0
+    ROLLOUT = 1
+    """The result is as good as now, but a running cluster does not get there in place."""
+    TRADE_OFF = 2
 
 
 class SettingChange(NamedTuple):
@@ -106,8 +114,15 @@ class Saving:
 
     @property
     def is_safe(self) -> bool:
-        """Whether the assessment found nothing, and no measurement is needed."""
+        """Whether the assessment found nothing, and a running cluster keeps its nodes."""
         return self.assessment.is_safe
+
+    @property
+    def risk(self) -> Risk:
+        """The section of the list that the saving belongs to."""
+        if self.is_safe:
+            return Risk.NONE
+        return Risk.TRADE_OFF if self.assessment.has_drawbacks else Risk.ROLLOUT
 
     @property
     def cautions(self) -> tuple[str, ...]:
@@ -123,7 +138,7 @@ class Saving:
     @property
     def replaces_nodes(self) -> bool:
         """Whether the running nodes must be replaced to make the change."""
-        return self.assessment.update_behavior is not UpdateBehavior.IN_PLACE
+        return self.assessment.transition.replaces_nodes
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +154,7 @@ class SavingsList:
     @property
     def listed(self) -> tuple[Saving, ...]:
         """The rows as they are shown. Safe ones lead, because scripts apply ``--take 1``."""
-        return tuple(sorted(self.rows, key=lambda row: not row.is_safe))
+        return tuple(sorted(self.rows, key=lambda row: row.risk))
 
     @property
     def numbered(self) -> tuple[Saving, ...]:

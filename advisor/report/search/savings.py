@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
-from typing import Any
+from typing import Any, Final
 
 from advisor.actions.savings import ClusterSavings, SavingsAdvice, SavingSource
 from advisor.changes import LossKind
@@ -18,6 +18,14 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.losses import loss_data
 from advisor.report.wording.repairs import describe_rollout
 from advisor.savings import Saving, SavingsList
+from advisor.savings.saving import Risk
+from advisor.update_behavior import UpdateBehavior
+
+_ROLLOUT_RISKS: Final = {
+    UpdateBehavior.UNKNOWN: "unknown rollout",
+    UpdateBehavior.MANUAL: "manual steps",
+    UpdateBehavior.NEW_CLUSTER: "new cluster",
+}
 
 
 def describe_safe_total(
@@ -30,6 +38,11 @@ def describe_safe_total(
         subject = format_count(len(ranked.combined_ids), "safe change")
         amount = format_amount(total.monthly_usd)
         return f"Making {subject} saves {amount}/month{share}. No failure scenario gets worse."
+    if ranked.rows and (first := ranked.listed[0]).risk is Risk.ROLLOUT:
+        return (
+            f"Change 1 saves {format_amount(first.monthly_usd)}/month, but "
+            f"{describe_rollout(first.assessment.update_behavior)}. No saving is without risk."
+        )
     if ranked.rows:
         return "Every saving has a risk, or needs a measurement or a commitment."
     if now.bill.is_lower_bound:
@@ -58,6 +71,8 @@ def summarize_risk(saving: Saving) -> str:
     if saving.is_safe:
         return "safe"
     assessment = saving.assessment
+    if saving.risk is Risk.ROLLOUT:
+        return _ROLLOUT_RISKS.get(assessment.update_behavior, "replaces nodes")
     # A failure scenario says more than a changed address.
     losses = [
         loss
@@ -73,6 +88,13 @@ def summarize_risk(saving: Saving) -> str:
     if assessment.undecided_findings:
         return f"may add {assessment.undecided_findings[0].rule}"
     return "more to operate" if assessment.adds_work else "Pending pods"
+
+
+def summarize_nodes(saving: Saving) -> str:
+    """Say in one word what happens to the running nodes."""
+    if saving.replaces_nodes:
+        return "replaced"
+    return "kept" if saving.assessment.update_behavior is UpdateBehavior.IN_PLACE else "unknown"
 
 
 def describe_saving(saving: Saving, source: SavingSource | None = None) -> list[str]:
@@ -91,7 +113,7 @@ def describe_saving(saving: Saving, source: SavingSource | None = None) -> list[
         ("Caution", "; ".join(saving.cautions)),
         ("Scenarios", f"worse: {', '.join(worse)}" if worse else _describe_no_change(saving)),
         ("Adds", "; ".join(f"{found.rule} {found.title}" for found in added)),
-        ("Nodes", describe_rollout(behavior) if saving.replaces_nodes else "kept"),
+        ("Nodes", "kept" if behavior is UpdateBehavior.IN_PLACE else describe_rollout(behavior)),
         ("Changes", "; ".join(f"{s.title}: {s.after}" for s in candidate.settings) * is_batch),
         ("File", format_location(source) if source else ""),
         ("Also read by", ", ".join(source.shared_with) if source else ""),
@@ -155,6 +177,7 @@ def serialize_saving(saving: Saving, source: SavingSource | None = None) -> dict
         ],
         "added_findings": [finding.rule for finding in saving.assessment.added_findings],
         "replaces_nodes": saving.replaces_nodes,
+        "how": saving.assessment.update_behavior.value,
         "file": source.file or None,
         "line": source.line,
         "shared_with": list(source.shared_with),
@@ -197,7 +220,8 @@ def _describe_total_saving(result: SavingsAdvice) -> Iterator[str]:
     worse = [change.scenario.short_title for change in result.total.assessment.worse_scenarios]
     effect = f"Worse: {', '.join(worse)}." if worse else "No failure scenario gets worse."
     amount = f"{format_usd(result.monthly_usd)}/month" if result.monthly_usd else "nothing"
-    yield f"The diff{' alone' * bool(result.unscaled_groups)} saves {amount}. {effect}"
+    is_partial = bool(result.total.assessment.transition.unapplied)
+    yield f"The diff{' alone' * is_partial} saves {amount}. {effect}"
     for name, size in result.unscaled_groups.items():
         yield (
             f"Terraform ignores the new desired size of {printable(name)}. Scale the group to "

@@ -14,8 +14,9 @@ from advisor.plan.required_sizes import is_workload_assumed
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Cell, Row, Screen, Style
 from advisor.report.layout.text import format_count, join_words
-from advisor.report.search.savings import format_location, summarize_risk
+from advisor.report.search.savings import format_location, summarize_nodes, summarize_risk
 from advisor.savings import Saving, SavingKind, SavingsList
+from advisor.savings.saving import Risk
 
 _MAX_SUMMARY_ROWS: Final = 14
 _MAX_ROWS_WITH_DESIGNS: Final = 8
@@ -34,9 +35,9 @@ def format_savings_table(
     header = ("N", "Saves", "Change", "Risk", "Nodes", "File" if names_file else "Line")
     limit = _MAX_ROWS_WITH_DESIGNS if design_rows else _MAX_SUMMARY_ROWS
     rows: list[Row] = []
-    for is_safe in (True, False):
-        section = [saving for saving in ranked.rows if saving.is_safe == is_safe]
-        shown = _select_shown(ranked, limit, is_safe=is_safe)
+    for risk in Risk:
+        section = [saving for saving in ranked.rows if saving.risk is risk]
+        shown = _select_shown(ranked, limit, risk)
         rows += (_build_row(savings, saving, names_file=names_file) for saving in shown)
         if hidden := section[len(shown) :]:
             rows.append(_build_hidden_row(ranked, hidden))
@@ -47,10 +48,10 @@ def format_savings_table(
     return screen.format_table(header[:columns], [row[:columns] for row in rows], (0, 1))
 
 
-def _select_shown(ranked: SavingsList, limit: int, *, is_safe: bool) -> list[Saving]:
-    """Return the safe or the other rows among the largest, and at least one if there is any."""
-    count = sum(saving.is_safe == is_safe for saving in ranked.rows[:limit])
-    section = [saving for saving in ranked.rows if saving.is_safe == is_safe]
+def _select_shown(ranked: SavingsList, limit: int, risk: Risk) -> list[Saving]:
+    """Return the rows with this risk among the largest, and at least one if there is any."""
+    count = sum(saving.risk is risk for saving in ranked.rows[:limit])
+    section = [saving for saving in ranked.rows if saving.risk is risk]
     # A line about one hidden row would be as long as the row.
     return section if len(section) <= count + 1 else section[: max(1, count)]
 
@@ -63,7 +64,7 @@ def _build_row(savings: ClusterSavings, saving: Saving, *, names_file: bool) -> 
         Cell(format_dollars(saving.monthly_usd), Style.GOOD if saving.is_safe else Style.PLAIN),
         printable(saving.candidate.title, 200),
         Cell(summarize_risk(saving), Style.GOOD if saving.is_safe else Style.WARNING),
-        "replaced" if saving.replaces_nodes else "kept",
+        summarize_nodes(saving),
         format_location(short) if names_file else str(source.line or ""),
     )
 
@@ -75,11 +76,11 @@ def _build_hidden_row(ranked: SavingsList, hidden: Sequence[Saving]) -> Row:
 
 
 def describe_conditions(ranked: SavingsList) -> str:
-    """Say what must be true for the safe rows, each text once."""
+    """Say what must be true for the rows without a trade-off, each text once."""
     numbers: dict[str, list[str]] = {}
     # The safe total and its diff include the hidden rows, so their conditions count too.
-    for saving in ranked.rows:
-        for text in saving.confirm if saving.is_safe else ():
+    for saving in ranked.listed:
+        for text in saving.confirm if saving.risk is not Risk.TRADE_OFF else ():
             numbers.setdefault(text, []).append(str(ranked.get_number(saving)))
     conditions: dict[str, list[str]] = {}
     for text, same in list(numbers.items())[:_MAX_CONDITIONS]:
@@ -94,7 +95,11 @@ def format_next_commands(
     cluster: Cluster, savings: ClusterSavings, screen: Screen, *, is_filtered: bool
 ) -> list[str]:
     """Render the commands that apply the savings, and that plan an upgrade."""
-    lines = _format_diff_command(cluster, savings, screen, is_filtered=is_filtered)
+    lines = _format_safe_command(cluster, savings, screen, is_filtered=is_filtered)
+    if first := _find_next_diff(savings, Risk.ROLLOUT if lines else Risk.TRADE_OFF):
+        arguments = (*cluster.arguments, *cluster.load_arguments, "--saving", first.id)
+        label = f"Diff for {savings.ranked.get_number(first)}"
+        lines += screen.format_command(label, "fix", *arguments)
     for row in savings.ranked.rows:
         if row.candidate.kind is SavingKind.EXTENDED_SUPPORT:
             arguments = (*cluster.arguments, "--to", row.evaluation.design.kubernetes.version)
@@ -103,30 +108,35 @@ def format_next_commands(
     return lines
 
 
-def _format_diff_command(
+def _format_safe_command(
     cluster: Cluster, savings: ClusterSavings, screen: Screen, *, is_filtered: bool
 ) -> list[str]:
-    """Render the command for the safe savings, or else for the largest that needs no consent."""
-    ranked = savings.ranked
-    safe = savings.list_writable_safe_ids()
-    harmless = (row for row in ranked.rows if not any(loss.needs_consent for loss in row.losses))
-    others = (row.id for row in harmless if savings.sources[row.id].has_diff)
-    largest = "" if safe else next(others, "")
-    if safe or largest:
-        # Numbers and "safe" refer to the list without --free and --hold.
-        selector = (",".join(safe) if is_filtered else SAFE) if safe else largest
-        numbers = {row.id: ranked.get_number(row) for row in ranked.rows}
-        label = "Diff for the safe changes" if safe else f"Diff for {numbers[largest]}"
-        manual = [
-            str(ranked.get_number(row))
-            for row in ranked.rows
-            if row.id in ranked.combined_ids and row.id not in safe
-        ]
-        if safe and manual:
-            label += f", except {join_words(manual)}"
-        arguments = (*cluster.arguments, *cluster.load_arguments, "--saving", selector)
-        return screen.format_command(label, "fix", *arguments)
-    return []
+    ranked, safe = savings.ranked, savings.list_writable_safe_ids()
+    if not safe:
+        return []
+    manual = [
+        str(ranked.get_number(row))
+        for row in ranked.rows
+        if row.id in ranked.combined_ids and row.id not in safe
+    ]
+    label = "Diff for the safe changes" + (f", except {join_words(manual)}" if manual else "")
+    # Numbers and "safe" refer to the list without --free and --hold.
+    selector = ",".join(safe) if is_filtered else SAFE
+    arguments = (*cluster.arguments, *cluster.load_arguments, "--saving", selector)
+    return screen.format_command(label, "fix", *arguments)
+
+
+def _find_next_diff(savings: ClusterSavings, highest_risk: Risk) -> Saving | None:
+    """Return the first row outside the safe total that has a diff and needs no consent."""
+    rows = (
+        row
+        for row in savings.ranked.listed
+        if row.id not in savings.ranked.combined_ids
+        and row.risk <= highest_risk
+        and not any(loss.needs_consent for loss in row.losses)
+        and savings.sources[row.id].has_diff
+    )
+    return next(rows, None)
 
 
 def describe_how_to_save(savings: ClusterSavings) -> str:
