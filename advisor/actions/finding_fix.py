@@ -6,7 +6,7 @@ counts of ``check``, the MCP server, the wizard, ``fix`` and ``advise`` all star
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.actions.partial_fixes import get_node_group
@@ -16,7 +16,13 @@ from advisor.errors import NotFoundError
 from advisor.evaluate import Evaluation, compute_fix_changes
 from advisor.model.design import Design, is_imported
 from advisor.rules import BROKEN_RULE, RuleBook
-from advisor.update_behavior import AUTH_MODE_MIGRATION_REASON, restrict_changes_for_running_cluster
+from advisor.scenarios import ScenarioChange
+from advisor.update_behavior import (
+    AUTH_MODE_MIGRATION_REASON,
+    FieldUpdate,
+    UpdateBehavior,
+    restrict_changes_for_running_cluster,
+)
 from advisor.versions import parse_major_minor
 
 NEEDS_MANUAL_DECISION: Final = "this finding requires a manual decision"
@@ -107,3 +113,25 @@ def explain_missing_consent(losses: Iterable[Loss], rule_id: str) -> str:
     """Return why a fix with these losses is made only when it is named; else an empty text."""
     serious = describe_losses(loss for loss in losses if loss.needs_consent)
     return serious and f"{serious}; apply it with --rule {rule_id}"
+
+
+def explain_unapplied(updates: Sequence[FieldUpdate]) -> str:
+    """Say why changes that the tool never applies are no fix, and what they take instead."""
+    if any(update.behavior is UpdateBehavior.NEW_CLUSTER for update in updates):
+        verdict = "the change needs a new cluster"
+    else:
+        verdict = "an edit alone does not change the running cluster"
+    instructions = dict.fromkeys(update.instruction.rstrip(".") for update in updates)
+    return ". ".join((verdict, *filter(None, instructions)))
+
+
+def explain_unapplied_fix(updates: Sequence[FieldUpdate], rule_id: str) -> str:
+    """Return ``explain_unapplied`` with the option that makes the edit all the same."""
+    return f"{explain_unapplied(updates)}. To make the edit anyway, use --rule {rule_id}"
+
+
+def explain_worse_scenarios(worse: Sequence[ScenarioChange], rule_id: str) -> str:
+    """Return why the fix of a warning is made only when it is named; empty if nothing is worse."""
+    titles = ", ".join(f'"{change.scenario.short_title}"' for change in worse)
+    subject = f"failure scenario{'s' * (len(worse) > 1)} {titles}"
+    return titles and f"the fix worsens the {subject}; apply it with --rule {rule_id}"

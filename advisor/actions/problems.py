@@ -8,21 +8,27 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from advisor.actions.finding_fix import (
     NEEDS_MANUAL_DECISION,
     NEEDS_UPGRADE_PLAN,
     changes_minor_version,
+    explain_unapplied,
 )
 from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
 from advisor.actions.repair import FixProposer, Repair
 from advisor.changes import Loss
+from advisor.changes.edit_facts import InspectEdit
+from advisor.changes.guards import build_transition
 from advisor.errors import AdvisorError
+from advisor.model.design import is_imported
 from advisor.rules import Finding, Findings
 from advisor.rules.architecture import ENVIRONMENT_PATH
 from advisor.savings import Saving, SavingsList
 from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
+from advisor.update_behavior import FieldUpdate
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage
@@ -42,6 +48,8 @@ class ProblemFix:
     losses: tuple[Loss, ...] = ()
     repair: Repair | None = None
     """Set if this is the fix of a rule, which the edited files can confirm."""
+    unapplied: tuple[FieldUpdate, ...] = ()
+    """For a ``manual_fix``, the changes that the tool never applies."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +66,8 @@ class Problem:
     """Why ``fix`` is None. It is empty while the fix has not been looked for."""
     failure: ScenarioResult | None = None
     """The scenario that names the problem, if it is ranked as an outage."""
+    manual_fix: ProblemFix | None = None
+    """In place of ``fix``, a change that the tool never makes to the running cluster."""
 
     @property
     def is_pending(self) -> bool:
@@ -75,6 +85,7 @@ def iter_problem_lists(
     findings: Findings,
     propose_fix: FixProposer | None,
     find_savings: Callable[[], SavingsList],
+    inspect: InspectEdit | None = None,
 ) -> Iterator[tuple[Problem, ...]]:
     """Yield the list three times: in its final order, with the findings' fixes, and with savings.
 
@@ -82,14 +93,15 @@ def iter_problem_lists(
     """
     from advisor.actions.outages import find_outages  # it imports networkx
 
+    withhold = partial(_withhold_unapplied_fix, session, inspect)
     ranked = rank_problems(session.evaluation, findings)
     problems = _merge_causes(session, _build_problems(session, ranked, list(find_outages(session))))
-    yield _sort(problems)
+    yield _sort(map(withhold, problems))
     problems = _merge_same_fixes(_add_fix(p, session, propose_fix) for p in problems)
-    yield _sort(problems)
+    yield _sort(map(withhold, problems))
     for saving in find_savings().listed:
         _add_saving(problems, saving)
-    yield _sort(problems)
+    yield _sort(map(withhold, problems))
 
 
 def _sort(problems: Iterable[Problem]) -> tuple[Problem, ...]:
@@ -217,6 +229,26 @@ def _add_fix(problem: Problem, session: Session, propose_fix: FixProposer | None
         return replace(problem, fix=ProblemFix(repair.edits, repair.effect, repair.losses, repair))
     effect = session.what_if(repair.edits)
     return replace(problem, fix=ProblemFix(repair.edits, effect, repair.losses))
+
+
+def _withhold_unapplied_fix(
+    session: Session, inspect: InspectEdit | None, problem: Problem
+) -> Problem:
+    """Such a change would take the problem off the list, and leave it in the running cluster."""
+    fix = problem.fix
+    if fix is None or problem.kind is ProblemKind.SAVING or not is_imported(session.design):
+        return problem
+    after, facts = (
+        apply_changes(session.design, fix.values),
+        inspect(fix.values) if inspect else None,
+    )
+    transition = build_transition(session.design, after, session.catalog, facts, running=True)
+    if not (unapplied := transition.unapplied):
+        return problem
+    manual_fix = replace(fix, unapplied=unapplied)
+    return replace(
+        problem, fix=None, no_fix_reason=explain_unapplied(unapplied), manual_fix=manual_fix
+    )
 
 
 def _merge_same_fixes(problems: Iterable[Problem]) -> list[Problem]:

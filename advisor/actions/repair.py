@@ -9,6 +9,9 @@ from typing import Any, Final, NamedTuple
 
 from advisor.actions.finding_fix import (
     explain_missing_consent,
+    explain_unapplied,
+    explain_unapplied_fix,
+    explain_worse_scenarios,
     find_fix,
     select_rollout_losses,
 )
@@ -20,6 +23,8 @@ from advisor.actions.partial_fixes import (
     select_other_groups,
 )
 from advisor.changes import Assessment, Loss, assess, list_losses
+from advisor.changes.edit_facts import InspectEdit
+from advisor.changes.transition import Transition
 from advisor.cost.scaling_range import scale_to_maximum
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation, check_design_transition
@@ -31,8 +36,8 @@ from advisor.session import ChangeEffect, Changes, Session, apply_changes, compu
 from advisor.update_behavior import (
     AUTH_MODE,
     AUTH_MODE_MIGRATION_REASON,
+    FieldUpdate,
     UpdateBehavior,
-    get_update_behavior,
     skips_auth_mode_migration,
 )
 
@@ -60,6 +65,8 @@ class Repair:
     """What is lost while the changes are applied to a running cluster."""
     skipped_groups: frozenset[str] = frozenset()
     """The node groups that cannot take the fix, and so keep the finding."""
+    unapplied: tuple[FieldUpdate, ...] = ()
+    """The changes that the tool never makes to a running cluster, where the problem then stays."""
 
     @property
     def edits(self) -> Changes:
@@ -78,6 +85,15 @@ class Repair:
         changes = tuple(change for change in self.changes if change.path in kept)
         skipped = self.skipped_groups.union(names)
         return replace(self, changes=changes, skipped_groups=skipped) if changes else None
+
+    def classify(self, transition: Transition) -> Repair:
+        """Return the fix with the way in which ``transition``, which includes it, applies it."""
+        if not transition.is_running:
+            return self
+        changes = tuple(c._replace(how=transition.find_behavior(c.path)) for c in self.changes)
+        updates = (update for path in self.edits for update in transition.select_updates(path))
+        unapplied = dict.fromkeys(u for u in updates if u.behavior.is_never_applied)
+        return replace(self, changes=changes, unapplied=tuple(unapplied))
 
 
 class UnfixedFinding(NamedTuple):
@@ -163,7 +179,8 @@ def apply_automatic_fixes(
 
     ``wanted`` lists rule IDs and defaults to all errors and, if ``warnings``, all warnings. A fix
     must be listed there if its finding is only advice, if it is irreversible or loses data on a
-    running cluster, or if it would take the total cost increase above 10%.
+    running cluster, or if it would take the total cost increase above 10%. So must the fix of a
+    warning that worsens a failure scenario of a running cluster.
 
     A fix that would cause a new error or reintroduce a resolved finding is skipped, which
     guarantees that the loop ends. ``running`` allows only changes that a running cluster supports.
@@ -173,23 +190,21 @@ def apply_automatic_fixes(
     budget = session.evaluation.bill.total * _MAX_COST_INCREASE_RATIO
     start, made = session.design, list[Repair]()
     running = running or is_imported(start)
+    is_unnamed = limits_cost or not wanted or not doors
     while True:
         left: list[UnfixedFinding] = []
         for finding in _select_findings_to_fix(session.evaluation, wanted, warnings=warnings):
             cleared = {each.finding.rule for each in made}
             attempt = propose_fix(session, rules, finding, cleared, running=running)
-            if isinstance(attempt, Repair) and (limits_cost or not wanted or not doors):
+            if isinstance(attempt, Repair) and is_unnamed:
                 attempt = _skip_groups_that_need_consent(session, attempt, cleared)
             changes = attempt.edits if isinstance(attempt, Repair) else {}
             if running and skips_auth_mode_migration(start, changes):
                 attempt = UnfixedFinding(finding, AUTH_MODE_MIGRATION_REASON)
-            if isinstance(attempt, Repair) and (limits_cost or not wanted):
+            if isinstance(attempt, Repair) and is_unnamed:
                 spent = sum((each.effect.usd for each in made), Decimal(0))
-                attempt = _reject_costly_or_irreversible_fix(
-                    session, rules, attempt, budget - spent
-                )
-            elif isinstance(attempt, Repair) and not doors:
-                attempt = _reject_irreversible_fix(session, rules, attempt)
+                limit = budget - spent if limits_cost or not wanted else None
+                attempt = _require_name(session, rules, attempt, limit, running=running)
             if isinstance(attempt, UnfixedFinding):
                 left.append(attempt)
                 continue
@@ -215,33 +230,33 @@ def _skip_groups_that_need_consent(
     return attempt if _explain_rejection(session, part, assessment, cleared) else part
 
 
-def _reject_costly_or_irreversible_fix(
-    session: Session, rules: RuleBook, attempt: Repair, budget: Decimal
+def _require_name(
+    session: Session, rules: RuleBook, attempt: Repair, budget: Decimal | None, *, running: bool
 ) -> Repair | UnfixedFinding:
-    """Return ``attempt``, or reject it if it exceeds ``budget`` or is irreversible."""
-    rule = attempt.finding.rule
-    if attempt.effect.usd > max(budget, Decimal(0)):
-        usd = f"${attempt.effect.usd:,.0f}/month"
-        return UnfixedFinding(attempt.finding, f"the fix adds {usd}; apply it with --rule {rule}")
-    return _reject_irreversible_fix(session, rules, attempt)
+    """Return ``attempt``, or reject it if it is made only when its rule is named."""
+    reason = _explain_needed_name(session, rules, attempt, budget, running=running)
+    if reason and attempt.unapplied:
+        reason = explain_unapplied_fix(attempt.unapplied, attempt.finding.rule)
+    return UnfixedFinding(attempt.finding, reason) if reason else attempt
 
 
-def _reject_irreversible_fix(
-    session: Session, rules: RuleBook, attempt: Repair
-) -> Repair | UnfixedFinding:
-    """Return ``attempt``, or reject it if it is irreversible or loses data on a running cluster."""
+def _explain_needed_name(
+    session: Session, rules: RuleBook, attempt: Repair, budget: Decimal | None, *, running: bool
+) -> str:
     rule = attempt.finding.rule
-    before = session.evaluation
-    after = session.evaluate(apply_changes(before.design, attempt.edits))
-    if doors := check_design_transition(before.design, after, rules).fired:
+    if budget is not None and attempt.effect.usd > max(budget, Decimal(0)):
+        return f"the fix adds ${attempt.effect.usd:,.0f}/month; apply it with --rule {rule}"
+    assessment = assess_changes(session, attempt.edits, running=running)
+    if doors := check_design_transition(session.design, assessment.after, rules).fired:
         named = ", ".join(sorted(door.rule for door in doors))
-        reason = (
+        return (
             f"the fix cannot be undone on a running cluster ({named}); apply it with --rule {rule}"
         )
-        return UnfixedFinding(attempt.finding, reason)
     if reason := explain_missing_consent(attempt.losses, rule):
-        return UnfixedFinding(attempt.finding, reason)
-    return attempt
+        return reason
+    if not running or attempt.finding.severity is Severity.ERROR:
+        return ""
+    return explain_worse_scenarios(assessment.worse_scenarios, rule)
 
 
 def _select_findings_to_fix(
@@ -294,6 +309,19 @@ def propose_fix(
     return repair
 
 
+def offer_fix(
+    session: Session, rules: RuleBook, finding: Finding, inspect: InspectEdit | None = None
+) -> Repair | UnfixedFinding:
+    """Like ``propose_fix``, but one that never reaches the cluster becomes a ``manual_fix``."""
+    fix = propose_fix(session, rules, finding)
+    if isinstance(fix, Repair) and inspect is not None:
+        assessment = assess_changes(session, fix.edits, running=False)
+        fix = fix.classify(assessment.with_edit(inspect(fix.edits)).transition)
+    if isinstance(fix, Repair) and fix.unapplied:
+        return UnfixedFinding(finding, explain_unapplied(fix.unapplied), fix)
+    return fix
+
+
 def build_repair(
     session: Session, finding: Finding, changes: Changes, assessment: Assessment
 ) -> Repair:
@@ -303,17 +331,12 @@ def build_repair(
     if any(path.startswith("nodes.pools") for path in changes):
         old, new = (session.evaluate(scale_to_maximum(design)).bill for design in (before, after))
         effect = replace(effect, usd_at_maximum=new.total - old.total)
-    is_running = assessment.transition.is_running
     listed = tuple(
-        FixFieldChange(
-            path,
-            paths.get_plain(before, path),
-            new_value,
-            get_update_behavior(before, after, path) if is_running else None,
-        )
-        for path, new_value in changes.items()
+        FixFieldChange(path, paths.get_plain(before, path), value)
+        for path, value in changes.items()
     )
-    return Repair(finding, listed, effect, select_rollout_losses(assessment.losses, before, after))
+    losses = select_rollout_losses(assessment.losses, before, after)
+    return Repair(finding, listed, effect, losses).classify(assessment.transition)
 
 
 def assess_changes(session: Session, changes: Changes, *, running: bool) -> Assessment:

@@ -39,12 +39,18 @@ class EditFacts(NamedTuple):
     """The managed node groups that leave the IMDS hop limit to EKS, which sets it by AMI type."""
     unwritten_fields: tuple[str, ...] = ()
     """The changed design paths for which the files have no setting."""
+    instructions: tuple[tuple[str, str], ...] = ()
+    """For some of ``ignored_fields``, the path and what its change takes, in full sentences."""
+
+
+InspectEdit = Callable[[Changes], EditFacts]
+"""Returns the facts of the edit that would write some values, without making it."""
 
 
 class EditInspector(NamedTuple):
     """Describes the edit that would write some values to a cluster's files."""
 
-    inspect: Callable[[Changes], EditFacts]
+    inspect: InspectEdit
     find_other_clusters: Callable[[Changes], tuple[str, ...]]
     """Slow, because it reads each deployment that shares a file before and after the edit."""
 

@@ -12,9 +12,10 @@ from pathlib import Path
 from typing import Any
 
 from advisor import api
+from advisor.actions.editing.fact_lookup import open_cluster_facts
 from advisor.actions.finding_fix import NEEDS_UPGRADE_PLAN
 from advisor.actions.fix.advise import explain_unwritable_fix
-from advisor.actions.repair import Repair, UnfixedFinding, propose_fix
+from advisor.actions.repair import Repair, UnfixedFinding, offer_fix
 from advisor.actions.whatif import FailureResult
 from advisor.availability import DowntimeBreakdown
 from advisor.errors import NotFoundError
@@ -255,11 +256,14 @@ def build_explain_response(
         evaluation = loaded.evaluation
     on = explain(context.rules, definition, evaluation).on_design
     fix = (
-        propose_fix(session, context.rules, on.finding)
-        if session and on and on.finding and on.finding.position is None
+        offer_fix(session, context.rules, on.finding, open_cluster_facts(loaded))
+        if loaded and session and on and on.finding and on.finding.position is None
         else None
     )
-    made = fix if isinstance(fix, Repair) else None
+    made = fix.manual_fix if isinstance(fix, UnfixedFinding) else fix
+    not_fixed = explain_unwritable_fix(loaded, definition.id) if loaded and made else None
+    if made and isinstance(fix, UnfixedFinding):
+        not_fixed = not_fixed or fix.reason
     return responses.ExplainResponse(
         id=definition.id,
         title=definition.title,
@@ -274,7 +278,7 @@ def build_explain_response(
         reason=on.reason if on else None,
         fix=dict(made.edits) if made else None,
         usd=_format_usd(made.effect.usd) if made else None,
-        not_fixed=explain_unwritable_fix(loaded, definition.id) if loaded and made else None,
+        not_fixed=not_fixed,
     )
 
 
@@ -442,8 +446,9 @@ def _summarize_findings(
     cluster = result.cluster
     session = Session(cluster.design, cluster.context.evaluate)
     has_several_files = cluster.input.is_folder or len(cluster.files) > 1
+    inspect = open_cluster_facts(cluster)
     for finding in result.findings:
-        offered = propose_fix(session, cluster.context.rules, finding)
+        offered = offer_fix(session, cluster.context.rules, finding, inspect)
         fix = offered if isinstance(offered, Repair) else None
         remedy = printable(finding.remedy, 200)
         if fix and (losses := [loss for loss in fix.losses if loss.needs_consent]):
@@ -451,6 +456,8 @@ def _summarize_findings(
             fix, remedy = None, f"{describe_loss(losses[0])} {remedy}"
         elif isinstance(offered, UnfixedFinding) and offered.reason == NEEDS_UPGRADE_PLAN:
             remedy = "Plan the upgrade with the upgrade tool."
+        elif isinstance(offered, UnfixedFinding) and offered.manual_fix:
+            remedy = f"{remedy} {capitalize_first(offered.reason)}."
         location = result.locate(finding) if cluster.imported else None
         summarized = responses.FindingSummary(
             id=finding.rule,

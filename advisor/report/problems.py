@@ -16,6 +16,7 @@ from advisor.report.search.savings import summarize_risk
 from advisor.report.wording.outages import name_damage, name_outage
 from advisor.report.wording.scenarios import name_failure
 from advisor.scenarios import Outcome
+from advisor.update_behavior import UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage
@@ -57,6 +58,10 @@ def name_fix(problem: Problem) -> str:
     """Return the fix in a few words, or "" if there is none. For a saving, return its risk."""
     if problem.needs_upgrade:
         return "Plan the upgrade"
+    if problem.manual_fix:
+        behaviors = {update.behavior for update in problem.manual_fix.unapplied}
+        is_fixed = UpdateBehavior.NEW_CLUSTER in behaviors
+        return "Needs a new cluster" if is_fixed else "Needs manual steps"
     if problem.outages and (mitigation := problem.outages[0].mitigation):
         return capitalize_first(printable(mitigation.title, _MAX_TEXT_LENGTH))
     if problem.findings:
@@ -97,9 +102,9 @@ def format_price(problem: Problem) -> str:
     """Return what the fix adds to the monthly cost, such as ``+$82``; "" if there is no fix."""
     if problem.saving is not None:
         return _format_change(-problem.saving.monthly_usd)
-    if problem.fix is None:
+    if (fix := problem.fix or problem.manual_fix) is None:
         return ""
-    effect = problem.fix.effect
+    effect = fix.effect
     if not effect.usd_known or effect.unpriced > 0:
         return "unknown"
     change = effect.cost_change

@@ -78,7 +78,7 @@ def measure(folder: Path) -> list[Measurement]:
     diffs = sum(savings.sources[row.id].has_diff for row in savings.ranked.rows)
     elapsed_ms = (time.process_time() - start) * 1000
     gc.set_threshold(*thresholds)
-    assert savings.ranked.safe_total is not None
+    assert savings.ranked.rows
     assert diffs
     title = f"savings, {_GROUPS} groups, {_DEPLOYMENTS} apps"
     return [Measurement(title, (elapsed_ms,))]

@@ -217,7 +217,7 @@ def test_a_pinned_node_group_is_upgraded_only_by_name(run):
 
 def test_replacing_a_node_group_that_is_behind_is_not_safe(run):
     older = TERRAFORM.replace("m6i.large", "m5.2xlarge")
-    assert "m6a.2xlarge" in run("advise", write(older), "--saving", "safe", *AT).out
+    assert "pinned version" not in run("explore", write(older), *AT).out
     reference = write(older.replace("  ami_type", '  version         = "1.33"\n  ami_type'))
     done = run("advise", reference, "--saving", "safe", *AT)
     assert done.out == ""

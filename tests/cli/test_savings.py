@@ -21,14 +21,17 @@ def config(run):
     return path
 
 
-def test_json_separates_the_safe_rows_from_the_others(run, config):
+def test_a_saving_that_replaces_nodes_is_listed_first_but_is_not_safe(run, config):
     found = json.loads(run("explore", "cluster.yaml", *ONLY_INSTANCES, "--format", "json").out)
-    (safe,), (graviton,) = found["savings"], found["conditional_savings"]
-    assert (safe["number"], safe["id"], safe["has_diff"]) == (1, "instance-type:web", True)
-    assert "m5.2xlarge" in config.read_text().splitlines()[safe["line"] - 1]
-    assert safe["changes"] == {"nodes.pools[web].instance_types": ["m6a.2xlarge"]}
+    assert (found["savings"], found["safe_total"]) == ([], None)
+    amd, graviton = found["conditional_savings"]
+    assert (amd["number"], amd["id"], amd["has_diff"]) == (1, "instance-type:web", True)
+    assert "m5.2xlarge" in config.read_text().splitlines()[amd["line"] - 1]
+    assert amd["changes"] == {"nodes.pools[web].instance_types": ["m6a.2xlarge"]}
+    assert (amd["safe"], amd["monthly_saving_usd"]) == (False, "168.18")
     assert (graviton["number"], graviton["safe"]) == (2, False)
-    assert found["safe_total"]["monthly_saving_usd"] == safe["monthly_saving_usd"] == "168.18"
+    unselected = run("fix", "cluster.yaml", "--saving", "safe", *AT)
+    assert (unselected.code, unselected.out) == (0, "")
 
 
 def test_numbers_run_down_the_screen_and_select_the_same_rows(run, config):
@@ -50,12 +53,12 @@ def test_a_long_list_names_the_numbers_that_it_leaves_out(run, config, monkeypat
     shown = run("explore", "cluster.yaml", *ONLY_INSTANCES).out
     numbers = re.findall(r"^ *(\d+(?:-\d+)?)  ", shown, re.MULTILINE)
     assert numbers[:5] == ["1", "2-3", "4", "5", "6"]
-    assert "2 smaller safe savings" in shown
+    assert "2 smaller savings" in shown
 
 
 def test_the_printed_command_writes_the_diff(run, config):
     shown = run("explore", "cluster.yaml", *ONLY_INSTANCES).out
-    assert shown.startswith("Making 1 safe change saves $168/month")
+    assert shown.startswith("Change 1 saves $168/month, but")
     command = shown.partition("k8s-advisor ")[2].splitlines()[0].split()
     done = run(*command, "--in-place", *AT)
     assert done.code == 0

@@ -1,6 +1,6 @@
-"""Applying a safe Terraform diff never leaves a node group without nodes.
+"""Applying a saving without a trade-off never leaves a node group without nodes.
 
-OpenTofu applies each root module to the mock, and then plans the diff of ``advise --saving safe``
+OpenTofu applies each root module to the mock, and then plans the diff of ``fix --saving``
 against that state.
 """
 
@@ -25,6 +25,7 @@ from advisor.rules import Severity
 from tests.conformance.sample_sizes import FULL
 from tests.corpus import cases
 from tests.support.opentofu import run_opentofu
+from tests.unit.savings.clusters import select_rows_without_trade_off
 
 pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
 
@@ -182,7 +183,7 @@ resource "aws_eks_node_group" "this" {
 The module itself needs four providers that the mirror does not have.
 """
 CORPUS_SAMPLE = (1, 7)
-"""The first designs of the corpus with a new VPC and, on an older instance type, a safe saving."""
+"""The first designs of the corpus with a new VPC and, on an older instance type, such a saving."""
 NAMED_GROUPS = {
     "web": ('"web"', ""),
     "computed": ("local.team", LIFECYCLE),
@@ -225,9 +226,10 @@ def plan_edits(root: Path, advice, context) -> dict[str, dict]:
     }
 
 
-def plan_safe_diff(root: Path, context) -> dict[str, dict]:
-    """Return the planned change of each node group that the safe diff changes, by its label."""
-    advice = advise_savings(load(root, context), ["safe"]).advice
+def plan_savings(root: Path, context) -> dict[str, dict]:
+    """Return the planned change of each node group that those savings change, by its label."""
+    cluster = load(root, context)
+    advice = advise_savings(cluster, [select_rows_without_trade_off(cluster)]).advice
     groups = {}
     for address, change in plan_edits(root, advice, context).items():
         if label := address.partition("aws_eks_node_group.")[2]:
@@ -255,7 +257,7 @@ def test_a_named_node_group_is_replaced_only_after_its_successor_exists(tmp_path
     )
     root = write_root(tmp_path, CLUSTER + "".join(groups))
     expected = {label: ["create", "delete"] for label in ("web", "computed", "longest")}
-    assert list_actions(plan_safe_diff(root, context)) == expected
+    assert list_actions(plan_savings(root, context)) == expected
 
 
 @pytest.mark.skipif(not FULL, reason="each apply takes half a minute")
@@ -264,7 +266,7 @@ def test_a_long_rolling_update_gets_a_longer_timeout(tmp_path, context):
     large = group.replace("desired_size = 4", "desired_size = 80").replace("= 6", "= 90")
     large = large.replace("m5.", "m6a.")  # a cheaper type would replace the group
     root = write_root(tmp_path, CLUSTER + GP2_TEMPLATE + large)
-    assert list_actions(plan_safe_diff(root, context)) == {"web": ["update"]}
+    assert list_actions(plan_savings(root, context)) == {"web": ["update"]}
     assert re.search(r'timeouts {\s+update = "\d+h"', (root / "main.tf").read_text("utf-8"))
 
 
@@ -273,7 +275,7 @@ def test_the_inputs_of_the_eks_module(tmp_path, context):
     (tmp_path / "eks").mkdir()
     (tmp_path / "eks" / "main.tf").write_text(LOCAL_MODULE, "utf-8")
     network = CLUSTER[: CLUSTER.index('\nresource "aws_eks_cluster"')]
-    changes = plan_safe_diff(write_root(tmp_path, network + MODULE_CALL), context)
+    changes = plan_savings(write_root(tmp_path, network + MODULE_CALL), context)
     assert list_actions(changes) == {
         'this["web"]': ["create", "delete"],
         'this["large"]': ["update"],
@@ -301,6 +303,6 @@ def test_the_node_groups_of_an_exported_design(source, tmp_path, context):
         f"nodes.pools[{pool.name}].instance_types": ["m5.2xlarge"] for pool in design.nodes.pools
     }
     text = export("terraform", apply_changes(design, older), context.catalog).text
-    planned = list_actions(plan_safe_diff(write_root(tmp_path, text), context))
+    planned = list_actions(plan_savings(write_root(tmp_path, text), context))
     assert planned
     assert all(actions in (["create", "delete"], ["update"]) for actions in planned.values())

@@ -6,10 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from advisor.actions.editing.fact_lookup import open_fact_lookup
 from advisor.actions.editing.rewrite import OriginalFile
 from advisor.actions.loading.load import Cluster
 from advisor.catalog import Catalog
 from advisor.changes import EditFacts
+from advisor.changes.edit_facts import InspectEdit
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.formats.editing.risks import list_groups_with_boot_commands
@@ -98,6 +100,11 @@ class ClusterFiles:
                 and f"nodes.pools[{pool.name}].imds.hops" in defaults
             ),
         )
+
+    @cached_property
+    def inspect_edit(self) -> InspectEdit:
+        """The lookup of what the format knows about applying an edit of these files."""
+        return open_fact_lookup(self.input, self.imported, self.catalog)
 
     @cached_property
     def evaluation(self) -> Evaluation:

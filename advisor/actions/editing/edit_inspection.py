@@ -14,12 +14,9 @@ from advisor.model.changes import Changes
 
 
 def open_edit_inspector(files: ClusterFiles) -> EditInspector | None:
-    """Return the inspector for ``files``, or None if their format adds nothing to the designs."""
+    """Return the inspector for ``files``, or None for a design file."""
     imported, resolved = files.imported, files.input
     if imported is None:
-        return None
-    inspect = get_reader(imported.source).inspect_patches(resolved.files, imported, files.catalog)
-    if inspect is None:
         return None
 
     @cache
@@ -28,7 +25,7 @@ def open_edit_inspector(files: ClusterFiles) -> EditInspector | None:
         return bool(resolved.cluster or find_other_roots(files, names))
 
     def find_other_clusters(values: Changes) -> tuple[str, ...]:
-        if not shares_files():
+        if get_reader(imported.source).merges_exports or not shares_files():
             return ()
         try:
             edit = write_changes(files, values)
@@ -39,4 +36,4 @@ def open_edit_inspector(files: ClusterFiles) -> EditInspector | None:
         others = verify_shared_edits(files, edit.texts)
         return tuple(other.name for other in others if other.changes or renames)
 
-    return EditInspector(inspect, find_other_clusters)
+    return EditInspector(files.inspect_edit, find_other_clusters)

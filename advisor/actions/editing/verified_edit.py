@@ -73,10 +73,14 @@ class VerifiedEdit:
         fired = self.before.evaluation.findings.fired
         return tuple(finding for finding in fired if not self.find_remaining(finding.rule))
 
-    @property
+    @cached_property
     def facts(self) -> EditFacts:
         """What the format knows about applying the edit."""
-        own = (place.facts for place in self.field_edits if place.made)
+        own = [place.facts for place in self.field_edits if place.made]
+        imported = self.before.imported
+        if imported and get_reader(imported.source).merges_exports and self.texts:
+            changes = paths.list_changed_fields(self.before.design, self.after.design)
+            own.append(self.before.inspect_edit({path: new for path, _, new in changes}))
         return merge_edit_facts((self.before.facts, *own))
 
     @cached_property

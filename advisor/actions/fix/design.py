@@ -80,7 +80,8 @@ def fix_design(
     proposed = apply_automatic_fixes(
         session, rules, {rules.rule(rule_id).id for rule_id in rule_ids}, warnings=warnings
     )
-    edit, repairs, _ = write_fixes(replace(files, evaluator=session.evaluate), proposed)
+    files = replace(files, evaluator=session.evaluate)
+    edit, repairs, _ = write_fixes(files, proposed, named=bool(rule_ids))
     return FixResult(cluster, repairs, edit.after.evaluation, edit.after.input.files[0].text)
 
 

@@ -6,19 +6,22 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from advisor.actions.check.cluster import CheckResult, check
+from advisor.actions.editing.fact_lookup import open_cluster_facts
 from advisor.actions.finding_fix import find_fix, select_rollout_losses
 from advisor.actions.loading.load import Cluster
 from advisor.actions.partial_fixes import (
-    find_groups_that_need_consent,
     get_node_group,
     resolves_other_groups,
     select_other_groups,
 )
-from advisor.changes import EditFacts, list_losses
+from advisor.changes import EditFacts, assess, merge_edit_facts
+from advisor.changes.edit_facts import InspectEdit
+from advisor.changes.guards import build_transition, run_guards
+from advisor.changes.transition import Transition
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.changes import apply_changes
-from advisor.model.design import is_imported
+from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
 from advisor.rules import Finding, Severity
 
@@ -26,7 +29,8 @@ from advisor.rules import Finding, Severity
 def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
     """Return the findings for which ``fix`` or ``advise`` can make the change itself.
 
-    A fix that loses data is not among them, because it is made only when its rule is named.
+    A fix that loses data or worsens a scenario is not among them, if it is made only when its rule
+    is named. Neither is one that never reaches the running cluster.
     These commands can still decline a fix, for example one that would cause another error.
     """
     cluster = result.cluster
@@ -45,12 +49,13 @@ def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
         with_fix -= {finding.rule for finding in fired if finding.severity is Severity.ADVICE}
     # A finding about the file stands in for those of the rules that report the same fault.
     stands_for = {check.finding.rule: check.rules for check in checks}
+    inspect = open_cluster_facts(cluster)
     return tuple(
         finding
         for finding in result.findings
         if finding in misspelled
         or any(
-            rule in with_fix and _is_fixed_unasked(cluster, rule)
+            rule in with_fix and _is_fixed_unasked(cluster, rule, finding.severity, inspect)
             for rule in (finding.rule, *stands_for.get(finding.rule, ()))
         )
     )
@@ -82,7 +87,9 @@ def _is_editable(cluster: Cluster) -> bool:
     return any(file.editable for file in cluster.input.files)
 
 
-def _is_fixed_unasked(cluster: Cluster, rule_id: str) -> bool:
+def _is_fixed_unasked(
+    cluster: Cluster, rule_id: str, severity: Severity, inspect: InspectEdit
+) -> bool:
     context, design = cluster.context, cluster.design
     running = cluster.imported is not None or is_imported(design)
     fix = find_fix(cluster.design_evaluation, context.rules, rule_id, running=running)
@@ -96,22 +103,38 @@ def _is_fixed_unasked(cluster: Cluster, rule_id: str) -> bool:
         after = apply_changes(design, writable)
     except AdvisorError:  # a custom rule's fix can be invalid
         return False
-    facts = _read_edit_facts(cluster, writable)
-    losses = list_losses(design, after, context.catalog, facts, running=True)
-    losses = select_rollout_losses(losses, design, after)
-    skipped = fix.skipped_groups | find_groups_that_need_consent(losses)
-    if any(loss.needs_consent for loss in losses):
-        others = select_other_groups(writable, find_groups_that_need_consent(losses))
+    facts = merge_edit_facts((_read_edit_facts(cluster, writable), inspect(writable)))
+    blocked = _find_blocked_groups(
+        build_transition(design, after, context.catalog, facts, running=True)
+    )
+    skipped = fix.skipped_groups | blocked
+    if blocked:
+        others = [] if "" in blocked else select_other_groups(writable, blocked)
         if not others:
             return False
         after = apply_changes(design, {path: writable[path] for path in others})
-    elif writable == values and (fix.is_first_step or not fix.reason):
+    if severity is Severity.WARNING and _worsens_scenario(cluster, after):
+        return False
+    if not blocked and writable == values and (fix.is_first_step or not fix.reason):
         return True
     # Only an evaluation shows whether a part of the fix is enough.
     skipped |= set(map(get_node_group, values)) - set(map(get_node_group, writable)) - {""}
     if skipped and resolves_other_groups(rule_id, (design, after), skipped, context.evaluate):
         return True
     return all(finding.rule != rule_id for finding in context.evaluate(after).findings.fired)
+
+
+def _find_blocked_groups(transition: Transition) -> set[str]:
+    """Return the node groups for which the fix is not offered; "" stands for the cluster."""
+    losses = select_rollout_losses(run_guards(transition), transition.before, transition.after)
+    groups = {name for loss in losses if loss.needs_consent for name in loss.node_groups or ("",)}
+    return groups | {get_node_group(update.path) for update in transition.unapplied}
+
+
+def _worsens_scenario(cluster: Cluster, after: Design) -> bool:
+    context = cluster.context
+    assessment = assess(cluster.design_evaluation, context.evaluate(after), context.catalog)
+    return bool(assessment.worse_scenarios)
 
 
 def _read_edit_facts(cluster: Cluster, values: Mapping[str, Any]) -> EditFacts | None:

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes
-from advisor.actions.finding_fix import explain_missing_consent
+from advisor.actions.finding_fix import explain_missing_consent, explain_unapplied_fix
 from advisor.actions.partial_fixes import (
     find_groups_that_need_consent,
     get_node_group,
@@ -29,7 +29,7 @@ from advisor.formats.reader_context import slugify_name
 from advisor.formats.writing import coverage_of
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.changes import apply_changes
-from advisor.rules import Finding, RuleBook
+from advisor.rules import Finding, RuleBook, Severity
 
 _STILL_THERE: Final = "the edited file would still have this finding"
 
@@ -121,7 +121,7 @@ def write_fixes(
     edit, kept, rejected = _select_working_fixes(files, repairs.applied, named=named)
     withdrawn = (*withdrawn, *rejected)
     written = [_keep_written_changes(fix, edit) for fix in kept]
-    if written != list(repairs.applied):
+    if [fix.edits for fix in written] != [fix.edits for fix in repairs.applied]:
         written = list(reapply_fixes(files.design, written, files.evaluator))
     left = (*repairs.left, *(UnfixedFinding(w.fix.finding, w.reason, w.fix) for w in withdrawn))
     left = _join_reasons(left, {fix.finding.rule for fix in written if fix.skipped_groups})
@@ -162,14 +162,17 @@ def _select_working_fixes(
         if isinstance(edit, AdvisorError) or edit.added_errors or _lacks_consent(edit, named):
             edit, kept, rejected = _select_one_by_one(files, kept, named=named)
             return edit, kept, withdrawn + rejected
-        failed = [fix for fix in kept if not _is_confirmed(fix, edit)]
-        if not failed:
+        failed = [
+            _split_fix(_withdraw(fix, edit), _find_unwritten_groups(fix, edit))
+            if not _is_confirmed(fix, edit)
+            else _split_unapplied_fix(fix, edit, named=named)
+            for fix in kept
+        ]
+        if not any(failed):
             return edit, kept, withdrawn
-        for fix in failed:
-            part, rest = _split_fix(_withdraw(fix, edit), _find_unwritten_groups(fix, edit))
-            withdrawn.append(rest)
-            at = kept.index(fix)
-            kept[at : at + 1] = [part] if part else []
+        withdrawn += (split[1] for split in failed if split)
+        parts = (split[0] if split else fix for fix, split in zip(kept, failed, strict=True))
+        kept = [part for part in parts if part]
 
 
 def _select_one_by_one(
@@ -186,6 +189,8 @@ def _select_one_by_one(
             continue
         if explain_unconfirmed_fix(fix, trial):
             part, rest = _split_fix(_withdraw(fix, trial), _find_unwritten_groups(fix, trial))
+        elif split := _split_unapplied_fix(fix, trial, named=named):
+            part, rest = split
         elif _lacks_consent(trial, named):
             losses = trial.rollout_losses
             refused = WithdrawnFix(fix, explain_missing_consent(losses, fix.finding.rule))
@@ -208,6 +213,22 @@ def _split_fix(failed: WithdrawnFix, groups: Collection[str]) -> tuple[Repair | 
     changes = tuple(change for change in failed.fix.changes if change not in part.changes)
     manual = tuple(place for place in failed.manual_edits if place.path not in part.edits)
     return part, failed._replace(fix=replace(failed.fix, changes=changes), manual_edits=manual)
+
+
+def _split_unapplied_fix(
+    fix: Repair, edit: VerifiedEdit, *, named: bool
+) -> tuple[Repair | None, WithdrawnFix] | None:
+    """Withdraw the fix of a warning from where the tool never applies it; None if it all stays.
+
+    The fix of an error stays, because a cluster with an error may never have been created.
+    """
+    if named or fix.finding.severity is Severity.ERROR:
+        return None
+    fix = _keep_written_changes(fix, edit)
+    if not fix.unapplied:
+        return None
+    withdrawn = WithdrawnFix(fix, explain_unapplied_fix(fix.unapplied, fix.finding.rule))
+    return _split_fix(withdrawn, {get_node_group(update.path) for update in fix.unapplied})
 
 
 def _find_unwritten_groups(fix: Repair, edit: VerifiedEdit) -> set[str]:
@@ -280,11 +301,11 @@ def _explain_missing_setting(fix: Repair, files: ClusterFiles, unwritten: Sequen
 
 
 def _keep_written_changes(fix: Repair, edit: VerifiedEdit) -> Repair:
-    """Drop the changes that the fix has worked without, and use the format's update behavior."""
+    """Drop the changes that the fix has worked without, and say how the edit is applied."""
     places = {place.path: place for place in edit.field_edits}
     assumed = edit.before.imported.design.origin.assumed if edit.before.imported else {}
     changes = tuple(
-        change._replace(how=places[change.path].behavior) if change.path in places else change
+        change
         for change in fix.changes
         if (
             places[change.path].made
@@ -293,7 +314,7 @@ def _keep_written_changes(fix: Repair, edit: VerifiedEdit) -> Repair:
             else edit.changes_field(change.path) or is_assumed(assumed, change.path)
         )
     )
-    return replace(fix, changes=changes or fix.changes)
+    return replace(fix, changes=changes or fix.changes).classify(edit.transition)
 
 
 def keep_confirmed_effects(fix: Repair, edit: VerifiedEdit) -> Repair:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Any
 
 from advisor.formats.base import (
     ExportChange,
@@ -14,10 +15,12 @@ from advisor.formats.base import (
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
+    from advisor.changes import EditFacts
     from advisor.formats.coverage import Coverage
     from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
-    from advisor.formats.import_result import Diagnostic
+    from advisor.formats.import_result import Diagnostic, ImportResult
+    from advisor.formats.input_files import InputFile
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
     from advisor.formats.yaml.merge import DocumentEdit
     from advisor.model.design import Design
@@ -86,6 +89,14 @@ class CloudFormationFormat(ManifestFormat):
             (change.before, change.after),
             catalog,
         )
+
+    def inspect_patches(
+        self, files: Sequence[InputFile], imported: ImportResult, catalog: Catalog
+    ) -> Callable[[Mapping[str, Any]], EditFacts] | None:
+        from advisor.formats.cloudformation.node_group_updates import inspect_node_group_updates
+
+        templates = self.parse(files, files[0].name, "").documents
+        return partial(inspect_node_group_updates, templates, imported)
 
     def describe_edit_risks(
         self, before: Sequence[Tree], after: Sequence[Tree], *, overrides_parameters: bool

@@ -441,11 +441,27 @@ def _edit_list_with_functions(theirs: Tree, place: Place, now: Any, new: Any) ->
         return {}
     items = {source.value: item for source, item in zip(sources, now, strict=True)}
     added = [value for value in new if value not in items]
-    freed = [s for s in sources if s.value not in new and s.literal and s.place[1] != "Resources"]
+    freed = [
+        s
+        for s in sources
+        if s.value not in new and s.literal and _is_own_input(theirs, s.place, place)
+    ]
     edits: dict[Place, Any] = {}
     for source, value in zip(freed, added, strict=False):
         edits[source.place], items[value] = value, items[source.value]
     return edits | {place: [items.get(value, value) for value in new]}
+
+
+def _is_own_input(theirs: Tree, source: Place, reader: Place) -> bool:
+    """Whether only resources like ``reader`` use the parameter or mapping at ``source``.
+
+    The verifier notices if another node group changes too, but not a bastion host.
+    """
+    if source[1] == "Resources" or reader[1] != "Resources":
+        return False
+    kind = theirs["Resources"][reader[2]].get("Type")
+    others = {n: r for n, r in theirs["Resources"].items() if get_nested(r, "Type") != kind}
+    return all(usage.name != source[2] for usage in find_name_usages({"Resources": others}))
 
 
 def _allow_new_defaults(theirs: Tree, edited: Tree) -> Tree:

@@ -30,7 +30,7 @@ from advisor.report.wording.losses import loss_data
 from advisor.report.wording.repairs import (
     RepairView,
     added_findings_data,
-    describe_loss,
+    describe_other_losses,
     describe_rollout,
     difference_lines,
     differences_data,
@@ -41,6 +41,7 @@ from advisor.report.wording.repairs import (
     migration_lines,
     repairs_data,
     summarize_fix_counts,
+    unapplied_data,
 )
 from advisor.rules import Severity
 from advisor.rules.architecture import ENVIRONMENT_PATH
@@ -82,6 +83,9 @@ def advice_data(advice: AdviceResult) -> dict[str, Any]:
         "losses": [loss_data(loss) for loss in advice.losses],
         "upgrade_commands": [c.line for c in advice.upgrade.commands(0)] if advice.upgrade else [],
         "commands": list(advice.rollout.commands),
+        "rollout_notes": list(advice.rollout.notes),
+        "pauses": [{"after_commands": n, "text": text} for n, text in advice.rollout.pauses],
+        "not_applied": unapplied_data(advice.transition.unapplied if advice.transition else ()),
         "added_findings": added_findings_data(advice.added_findings),
         "shared_edits": [_shared_edit_data(shared) for shared in advice.shared_edits],
         "live_cluster": [
@@ -123,7 +127,9 @@ def format_edit_reasons(
 
     ``rule_ids`` are the rules that the user asked to fix.
     """
-    yield screen.format_notes(Cell(describe_loss(loss), Style.BAD) for loss in advice.losses)
+    yield screen.format_notes(
+        Cell(text, Style.BAD) for text in describe_other_losses(advice.losses)
+    )
     verdict, *details = _describe_result(advice, rule_ids)
     yield screen.wrap(verdict, Style.BOLD) + screen.wrap_each(details)
     yield screen.wrap_each(

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from advisor.actions.editing.write_back import UnwrittenChange, WriteBack
 from advisor.model.text import printable
 from advisor.report.changes.edit_effects import describe_cluster_effects, describe_edit_effects
-from advisor.report.wording.repairs import describe_loss, value_text
+from advisor.report.wording.repairs import describe_other_losses, value_text
 
 
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
     """Yield all warnings, and then the commands, as prose and ``Command`` for ``format_steps``."""
-    yield from map(describe_loss, write_back.edit.rollout_losses)
+    yield from describe_other_losses(write_back.edit.rollout_losses)
     yield from map(describe_unwritten_change, write_back.unwritten)
     for shared in write_back.shared_edits:
         name = printable(shared.name, 300)
@@ -26,7 +26,7 @@ def describe_write_back(write_back: WriteBack) -> Iterator[str]:
 
 def describe_rollout_effects(write_back: WriteBack) -> Iterator[str]:
     """Yield what applying the edited files does to the running cluster."""
-    yield from map(describe_loss, write_back.edit.rollout_losses)
+    yield from describe_other_losses(write_back.edit.rollout_losses)
     yield from describe_cluster_effects(write_back.effects)
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor.actions.problem_order import RankedProblem
-from advisor.actions.repair import Repair, propose_fix
+from advisor.actions.repair import Repair, UnfixedFinding, offer_fix
 from advisor.evaluate import Evaluation
 from advisor.report.document import (
     Block,
@@ -73,8 +73,10 @@ def build_findings(
 
 def _build_finding_row(finding: Finding, session: Session, rules: RuleBook) -> tuple[str, str, str]:
     # A finding with a position is in a manifest, which no command edits.
-    fix = None if finding.position else propose_fix(session, rules, finding)
+    fix = None if finding.position else offer_fix(session, rules, finding)
     effect = f" Automatic fix: {describe_effect(fix.effect)}." if isinstance(fix, Repair) else ""
+    if isinstance(fix, UnfixedFinding) and fix.manual_fix:
+        effect = f" {capitalize_first(fix.reason)}."
     return _label_finding(finding), finding.message, f"{finding.remedy}{effect}"
 
 

@@ -256,7 +256,7 @@ def explore_result_data(
         },
         "behind_the_front_usd": str(largest),
         "savings": [serialize_row(row) for row in ranked.rows if row.is_safe],
-        "conditional_savings": [serialize_row(row) for row in ranked.rows if not row.is_safe],
+        "conditional_savings": [serialize_row(row) for row in ranked.listed if not row.is_safe],
         "safe_total": total and serialize_row(total) | {"includes": list(ranked.combined_ids)},
         "fronts": found,
         "search_space": describe_search_space(fronts),

@@ -46,6 +46,12 @@ def describe_loss(loss: Loss) -> str:
     return printable(f"{heading}: {loss.message}.{confirm}", 1_000)
 
 
+def describe_other_losses(losses: Iterable[Loss]) -> Iterator[str]:
+    """Describe ``losses``, apart from those that would repeat ``describe_unapplied``."""
+    repeated = (LossKind.NEW_CLUSTER, LossKind.NO_EFFECT)
+    return (describe_loss(loss) for loss in losses if loss.kind not in repeated)
+
+
 def describe_unapplied(updates: Iterable[FieldUpdate]) -> Iterator[str]:
     """Name the changes that the tool never makes to a running cluster, and what they take."""
     settings: dict[tuple[UpdateBehavior, str], dict[str, None]] = {}
@@ -78,15 +84,22 @@ class RepairView(NamedTuple):
 def format_repairs(repairs: RepairOutcome, view: RepairView) -> Iterator[list[str]]:
     """Yield a block of the fixes with their effects, and one of the unfixed findings."""
     screen, fixed = view.screen, []
-    for fix in repairs.made:
+    made, first_steps, unapplied = _separate_unapplied(repairs)
+    for fix in made:
         fixed += _format_entry(fix.finding, fix.finding.title, _describe_repair(fix, view), screen)
-    for step in repairs.first_steps:
+    for step in first_steps:
         title = (
             f"{'Partly fixed' if step.skipped_groups else 'First step for'}: {step.finding.title}"
         )
         fixed += _format_entry(step.finding, title, _describe_repair(step, view), screen)
     if fixed:
         yield screen.wrap("Fixes", Style.BOLD) + fixed
+    if unapplied:
+        lines = screen.wrap("Edited, but not fixed on a running cluster", Style.BOLD)
+        for fix in unapplied:
+            facts = _describe_unapplied_fix(fix, view)
+            lines += _format_entry(fix.finding, fix.finding.title, facts, screen)
+        yield lines
     if repairs.left:
         lines = screen.wrap("Findings to fix manually", Style.BOLD)
         for left in repairs.left:
@@ -104,6 +117,23 @@ def format_changed_settings(repairs: RepairOutcome, screen: Screen) -> list[str]
     return lines
 
 
+def _separate_unapplied(repairs: RepairOutcome) -> tuple[list[Repair], list[Repair], list[Repair]]:
+    """Return the fixes and the first steps that reach the cluster, and the edits that do not."""
+    return (
+        [fix for fix in repairs.made if not fix.unapplied],
+        [step for step in repairs.first_steps if not step.unapplied],
+        [fix for fix in repairs.applied if fix.unapplied],
+    )
+
+
+def _describe_unapplied_fix(fix: Repair, view: RepairView) -> Iterator[str]:
+    if view.verbose or not view.has_diff:
+        yield from map(view.describe_change, fix.changes)
+    if not view.has_diff:  # a diff is followed by the effects of the whole edit
+        yield from describe_unapplied(fix.unapplied)
+    yield from describe_other_losses(fix.losses if view.with_losses else ())
+
+
 def _describe_unfixed(left: UnfixedFinding, view: RepairView) -> Iterator[str]:
     if left.finding.about_file:  # its title does not name the setting
         yield left.finding.message
@@ -117,11 +147,14 @@ def _describe_unfixed(left: UnfixedFinding, view: RepairView) -> Iterator[str]:
 def summarize_fix_counts(repairs: RepairOutcome) -> str:
     """Count the results: ``3 fixes`` or ``1 fix; 2 findings not fixed``."""
     left = f"; {format_count(len(repairs.left), 'finding')} not fixed" if repairs.left else ""
-    partial = sum(bool(step.skipped_groups) for step in repairs.first_steps)
+    made, first_steps, unapplied = _separate_unapplied(repairs)
+    partial = sum(bool(step.skipped_groups) for step in first_steps)
     steps = f"; {format_count(partial, 'partial fix', 'partial fixes')}" if partial else ""
-    if migrations := len(repairs.first_steps) - partial:
+    if migrations := len(first_steps) - partial:
         steps += f"; {format_count(migrations, 'first step')}"
-    return f"{format_count(len(repairs.made), 'fix', 'fixes')}{steps}{left}"
+    if unapplied:
+        steps += f"; {format_count(len(unapplied), 'edit')} that a running cluster does not get"
+    return f"{format_count(len(made), 'fix', 'fixes')}{steps}{left}"
 
 
 def repairs_data(repairs: RepairOutcome, reference: str) -> dict[str, Any]:
@@ -144,6 +177,14 @@ def added_findings_data(findings: Sequence[Finding]) -> list[dict[str, str]]:
     return [
         {"rule": finding.rule, "severity": finding.severity.value, "message": finding.message}
         for finding in findings
+    ]
+
+
+def unapplied_data(updates: Iterable[FieldUpdate]) -> list[dict[str, str]]:
+    """Return the changes that never reach a running cluster, for JSON."""
+    return [
+        {"path": update.path, "how": update.behavior.value, "instruction": update.instruction}
+        for update in updates
     ]
 
 
@@ -211,6 +252,7 @@ def _repair_data(made: Repair) -> dict[str, Any]:
         "appears": list(effect.appears),
         "losses": [loss_data(loss) for loss in made.losses],
         "skipped_node_groups": sorted(made.skipped_groups),
+        "not_applied": unapplied_data(made.unapplied),
     }
 
 

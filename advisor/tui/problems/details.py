@@ -112,6 +112,9 @@ def _iter_field_changes(fix: ProblemFix) -> Iterator[Content]:
 
 
 def _iter_instructions(problem: Problem) -> Iterator[Content]:
+    if problem.manual_fix:
+        yield from _iter_manual_fix(problem, problem.manual_fix)
+        return
     for outage in problem.outages[:1]:
         if outage.mitigation:
             yield Content(f"{capitalize_first(printable(outage.mitigation.title, 500))}.")
@@ -122,13 +125,18 @@ def _iter_instructions(problem: Problem) -> Iterator[Content]:
         yield Content.styled(f"No automatic fix: {problem.no_fix_reason}.", MUTED)
 
 
+def _iter_manual_fix(problem: Problem, fix: ProblemFix) -> Iterator[Content]:
+    yield Content("\n").join(_iter_field_changes(fix))
+    yield Content.styled(f"{capitalize_first(problem.no_fix_reason)}.", WARNING)
+
+
 def render_background(row: ProblemRow) -> Content:
     """Render everything about a row, for the help dialog."""
     problem = row.problem
     if problem is None:
         return _join_paragraphs([render_summary(row), render_change(row)])
     paragraphs = [render_summary(row), *(render_losses(problem.fix) if problem.fix else ())]
-    paragraphs.append(render_change(row) if problem.fix else Content())
+    paragraphs.append(render_change(row) if problem.fix or problem.manual_fix else Content())
     for outage in problem.outages:
         if result := outage.failure.scenario:
             scenario = result.scenario

@@ -123,7 +123,7 @@ def _build_row(problem: Problem, design: Design) -> ProblemRow:
 def _find_deciding_field(problem: Problem, design: Design) -> str:
     """Return the first field of the fix or of the findings that has a question, or ""."""
     paths = [
-        *(problem.fix.values if problem.fix else ()),
+        *(fix.values if (fix := problem.fix or problem.manual_fix) else ()),
         *(find_finding_field(f, design) for f in problem.findings if not f.about_file),
     ]
     return next((path for path in paths if path and locate_question(path, design, None)), "")

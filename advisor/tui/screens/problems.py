@@ -133,7 +133,10 @@ class ProblemsView(Vertical):
             return search.find(report_progress=_stop_if_cancelled)
 
         def search() -> Iterator[tuple[Evaluation, Sequence[Problem]]]:
-            lists = iter_problem_lists(session, evaluation.findings, opening.offer, find_savings)
+            inspect = own_files.inspect_edit if own_files else None
+            lists = iter_problem_lists(
+                session, evaluation.findings, opening.offer, find_savings, inspect
+            )
             return ((evaluation, problems) for problems in lists)
 
         return search

@@ -4,6 +4,8 @@ import json
 
 import yaml
 
+from advisor.actions.savings import list_savings
+
 
 def eksctl(*groups, version="1.36", **sections):
     config = {
@@ -143,3 +145,9 @@ def kops():
             {"apiVersion": "kops.k8s.io/v1alpha2", "kind": kind, "metadata": metadata, "spec": spec}
         ]
     )
+
+
+def select_rows_without_trade_off(cluster):
+    """Return the selector of the safe savings, and those that only replace nodes."""
+    rows = list_savings(cluster).ranked.rows
+    return ",".join(row.id for row in rows if not row.assessment.has_drawbacks)

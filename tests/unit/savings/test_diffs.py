@@ -12,7 +12,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.writing import export
 from advisor.rules import Severity
 from tests.corpus import cases
-from tests.unit.savings.clusters import PRODUCTION, PRODUCTION_PODS
+from tests.unit.savings.clusters import PRODUCTION, PRODUCTION_PODS, select_rows_without_trade_off
 
 _MANIFESTS = sorted((Path(cases.__file__).parent / "manifests").glob("*.yaml"))
 _TARGETS = ("kops", "eksctl", "cloudformation", "capa", "terraform")
@@ -55,10 +55,11 @@ def check_diff(cluster, selector, reload):
 
 
 @pytest.mark.slow
-def test_the_safe_rows_together_save_the_stated_total(open_cluster):
+def test_several_rows_together_save_the_stated_total(open_cluster):
     cluster = open_cluster(PRODUCTION.replace("1.32", "1.34"), PRODUCTION_PODS)
     path = Path(cluster.reference)
-    total = check_diff(cluster, "safe", lambda: open_cluster(path.read_text(), PRODUCTION_PODS))
+    selector = select_rows_without_trade_off(cluster)
+    total = check_diff(cluster, selector, lambda: open_cluster(path.read_text(), PRODUCTION_PODS))
     assert {path.rpartition(".")[2] for path in total.candidate.values} == {"instance_types"}
 
 

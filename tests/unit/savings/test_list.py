@@ -13,6 +13,7 @@ from advisor.errors import AdvisorError
 from advisor.explore import list_variable_settings
 from advisor.model.changes import apply_changes
 from advisor.savings import build_saving, list_candidates
+from advisor.savings.saving import Risk
 from tests.unit.savings.clusters import (
     PRODUCTION,
     PRODUCTION_PODS,
@@ -56,9 +57,9 @@ def test_each_node_group_of_a_production_cluster_gets_its_savings(open_cluster):
     assert {name: amounts.get(name) for name in expected} == expected
     assert list(amounts.values()) == sorted(amounts.values(), reverse=True)
     assert not {"spot:data", "right-size:data"} & amounts.keys(), "a StatefulSet runs there"
-    safe = [row for row in ranked.rows if row.is_safe]
-    assert {row.candidate.kind for row in safe} == {"instance-type"}
-    assert ranked.safe_total.monthly_usd == sum(row.monthly_usd for row in safe)
+    first = [row for row in ranked.rows if row.risk is Risk.ROLLOUT]
+    assert {row.candidate.kind for row in first} == {"instance-type"}
+    assert ranked.safe_total is None
     rows = {row.id: row for row in ranked.rows}
     assert rows["right-size:ci"].cautions == (
         "ci has 32 vCPUs and 64 GiB instead of 64 and 128, and has nodes in only 2 of 3 AZs",
@@ -68,7 +69,7 @@ def test_each_node_group_of_a_production_cluster_gets_its_savings(open_cluster):
     )
     assert rows["instance-type:web"].replaces_nodes
     assert not rows["right-size:web"].replaces_nodes
-    assert [ranked.get_number(row) for row in safe] == list(range(1, len(safe) + 1))
+    assert [ranked.get_number(row) for row in first] == list(range(1, len(first) + 1))
 
 
 @pytest.mark.slow
@@ -161,7 +162,7 @@ def test_rows_name_erased_disks_and_the_last_on_demand_node(open_cluster):
     rows = {row.id: row for row in rank(open_cluster(text)).rows}
     for name in ("graviton:scratch", "volume-type:scratch"):
         assert "erases 1,875 GB" in rows[name].cautions[0]
-        assert not rows[name].is_safe
+        assert rows[name].risk is Risk.TRADE_OFF
     assert "last On-Demand node" in rows["spot:web"].cautions[0]
 
 
@@ -208,7 +209,7 @@ def test_less_assumed_usage_is_no_saving(open_cluster, context):
     (logs,) = (each for each in list_candidates(now, bundled()) if each.id == "logs")
     saving = build_saving(Assessor(now, bundled(), context.evaluate), logs)
     assert saving.monthly_usd > Decimal(100)
-    assert not saving.is_safe
+    assert saving.risk is Risk.TRADE_OFF
 
 
 def test_a_group_that_pods_select_by_name_is_not_renamed(open_cluster):
@@ -230,7 +231,7 @@ def test_small_groups_share_a_row_and_can_still_be_chosen_alone(open_cluster, mo
     monkeypatch.setattr("advisor.savings.ranking._MAX_ROWS_PER_KIND", 2)
     cluster = open_cluster(eksctl(*(group(f"g{n}", "m5.xlarge", 6 - n) for n in range(4))))
     ranked = rank(cluster, free=["machines"], hold=["all"])
-    assert ranked.combined_ids == ("instance-type:g1+2", "instance-type:g0")
+    assert [row.id for row in ranked.listed[:2]] == ["instance-type:g1+2", "instance-type:g0"]
     diff = advise_savings(cluster, ["instance-type:g3"]).advice.diff
     assert diff.count("m6a.xlarge") == 1
 
@@ -357,7 +358,7 @@ def test_measured_control_plane_logs_get_a_row_that_keeps_the_audit_trail(open_c
     assert assumed is None
     assert saving.candidate.values == {"control_plane.logs": ["api", "audit", "authenticator"]}
     assert 30 <= saving.monthly_usd < 35, "60 GB at $0.50, and their storage"
-    assert (saving.is_safe, saving.assessment.added_findings) == (False, ())
+    assert (saving.risk, saving.assessment.added_findings) == (Risk.TRADE_OFF, ())
 
 
 @pytest.mark.slow
@@ -383,9 +384,10 @@ def test_a_database_group_without_its_pods_is_not_taken_for_empty(open_cluster):
 
 
 @pytest.mark.slow
-def test_a_large_gp2_volume_keeps_its_throughput_and_is_safe(open_cluster):
+def test_a_large_gp2_volume_keeps_its_throughput(open_cluster):
     cluster = open_cluster(eksctl(group("web", "m6a.large", 3, volumeType="gp2", volumeSize=500)))
-    result = advise_savings(cluster, ["safe"])
+    result = advise_savings(cluster, ["volume-type:web"])
+    assert result.total.risk is Risk.ROLLOUT
     assert "volumeThroughput: 250" in result.advice.diff
     assert result.monthly_usd == 3 * (500 * Decimal("0.02") - 125 * Decimal("0.04"))
 
