@@ -69,31 +69,56 @@ class ScreenshotSpec:
     theme: str = DARK.name
 
 
-_EKSCTL_CONFIG = """\
-apiVersion: eksctl.io/v1alpha5
-kind: ClusterConfig
-metadata:
-  name: orders
-  region: eu-west-1
-  version: "1.35"
-availabilityZones: [eu-west-1a, eu-west-1b, eu-west-1c]
-vpc:
-  nat:
-    gateway: Single
-managedNodeGroups:
-  - name: api
-    instanceType: m5.2xlarge
-    privateNetworking: true
-    minSize: 3
-    desiredCapacity: 6
-    maxSize: 9
-    volumeType: gp2
+# Terraform applies the first fix to a running cluster. eksctl never changes its NAT gateways.
+_TERRAFORM = """\
+provider "aws" {
+  region = "eu-west-1"
+}
+
+module "vpc" {
+  source  = "terraform-aws-modules/vpc/aws"
+  version = "~> 6.0"
+
+  cidr               = "10.0.0.0/16"
+  azs                = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
+  private_subnets    = ["10.0.32.0/19", "10.0.64.0/19", "10.0.96.0/19"]
+  public_subnets     = ["10.0.0.0/24", "10.0.1.0/24", "10.0.2.0/24"]
+  public_subnet_tags = { "kubernetes.io/role/elb" = "1" }
+
+  # Egress
+  enable_nat_gateway     = true
+  single_nat_gateway     = true
+  one_nat_gateway_per_az = false
+}
+
+resource "aws_eks_cluster" "main" {
+  name     = "orders"
+  version  = "1.35"
+  role_arn = "arn:aws:iam::111122223333:role/cluster"
+  vpc_config {
+    subnet_ids = module.vpc.private_subnets
+  }
+}
+
+resource "aws_eks_node_group" "api" {
+  cluster_name    = aws_eks_cluster.main.name
+  node_group_name = "api"
+  node_role_arn   = "arn:aws:iam::111122223333:role/node"
+  subnet_ids      = module.vpc.private_subnets
+  ami_type        = "AL2023_x86_64_STANDARD"
+  instance_types  = ["m5.2xlarge"]
+  scaling_config {
+    min_size     = 3
+    desired_size = 6
+    max_size     = 9
+  }
+}
 """
 
 
 SCREENSHOTS = {
     "wizard": ScreenshotSpec("ha-kops", "control-plane-count", ("up",)),
-    "problems": ScreenshotSpec("cluster.yaml", keys=("p",), size=(120, 40), text=_EKSCTL_CONFIG),
+    "problems": ScreenshotSpec("main.tf", keys=("p",), size=(120, 40), text=_TERRAFORM),
     "new-design": ScreenshotSpec(
         None, keys=("enter", "enter", *"60", "enter", *"1500"), size=(120, 40)
     ),

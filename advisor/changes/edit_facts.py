@@ -55,6 +55,11 @@ class EditInspector(NamedTuple):
     """Slow, because it reads each deployment that shares a file before and after the edit."""
 
 
+def record_ignored_field(path: str, instruction: str) -> EditFacts:
+    """Return the facts of a change that the tool ignores or fails on."""
+    return EditFacts(ignored_fields=(path,), instructions=((path, instruction),))
+
+
 def merge_edit_facts(parts: Iterable[EditFacts | None]) -> EditFacts:
     """Return the facts of several edits that are made together."""
     columns: Iterable[tuple[tuple[Any, ...], ...]] = zip(*filter(None, parts), strict=True)

@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Any, Final
 
 from advisor.changes import EditFacts
+from advisor.changes.edit_facts import record_ignored_field
 from advisor.formats.import_result import ImportResult, ValueOrigin
 from advisor.formats.terraform.editing.arguments import (
     AUTO_SCALING_GROUP,
@@ -56,6 +57,7 @@ _DESIRED_SIZES: Final = ("desired_size", "desired_capacity")
 _LOG_RETENTION_DAYS: Final = 30
 """As in the fix of OBS-005."""
 _NEW_LOG_GROUP: Final = "If logging was enabled before, import the existing log group first"
+_IGNORED: Final = "The argument is in ignore_changes. Change it with the AWS CLI or console."
 _AUTH_MODE_NOTES: Final = {
     "API_AND_CONFIG_MAP": "It cannot be undone",
     "API": "It cannot be undone, and roles that only aws-auth lists lose their access",
@@ -124,7 +126,7 @@ class ChangePlanner:
         if facts.effect in (Effect.REPLACES_CLUSTER, Effect.REPLACES_NETWORK):
             raise NotEditableError("an edit would destroy the cluster")
         if self._is_ignored(setting, call):
-            planned.effect, planned.facts = Effect.IGNORED, EditFacts(ignored_fields=(path,))
+            planned.effect, planned.facts = Effect.IGNORED, record_ignored_field(path, _IGNORED)
         planned.note = self._describe_caveat(path, setting, call)
         if str(setting.value).startswith("AL2023_"):
             self._require_provider(_AL2023_PROVIDER)

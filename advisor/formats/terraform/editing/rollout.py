@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.changes import EditFacts, Timeout
+from advisor.changes.edit_facts import record_ignored_field
 from advisor.changes.rollout_time import estimate_rollout_minutes
 from advisor.formats.aws.default_ami import describe_os_change, is_default_ami_unknown
 from advisor.formats.terraform.editing import node_group_updates as updates
@@ -82,7 +83,7 @@ class RolloutPlanner:
         if is_first and not is_named:
             return
         if is_first:  # EKS rejects the second group of that name, and the old one stays
-            change.note, change.facts = _NAME_TAKEN, EditFacts(ignored_fields=(path,))
+            change.note, change.facts = _NAME_TAKEN, record_ignored_field(path, f"{_NAME_TAKEN}.")
         else:
             change.note = _DELETED_FIRST + " and a new name" * is_named
             change.facts = EditFacts(deleted_first=(pool.name,))
@@ -113,7 +114,10 @@ class RolloutPlanner:
         configuration = self._configuration
         template = change.setting if change.effect is Effect.LAUNCH_TEMPLATE else None
         if template and not updates.follows_template(configuration, address, template.address):
-            change.note, change.facts = _PINNED_TEMPLATE, EditFacts(ignored_fields=(path,))
+            change.note, change.facts = (
+                _PINNED_TEMPLATE,
+                record_ignored_field(path, f"{_PINNED_TEMPLATE}."),
+            )
             return
         minutes = estimate_rollout_minutes(pool, self._catalog)
         limit = updates.read_update_timeout(configuration, address)
