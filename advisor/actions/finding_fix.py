@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 from advisor.actions.partial_fixes import get_node_group
 from advisor.changes import Loss, LossKind, describe_losses
 from advisor.changes.guards.network import list_disabled_vpc_dns
+from advisor.changes.transition import Transition
 from advisor.errors import NotFoundError
 from advisor.evaluate import Evaluation, compute_fix_changes
 from advisor.model.design import Design, is_imported
@@ -19,6 +20,7 @@ from advisor.rules import BROKEN_RULE, RuleBook
 from advisor.scenarios import ScenarioChange
 from advisor.update_behavior import (
     AUTH_MODE_MIGRATION_REASON,
+    IRREVERSIBLE_FIELDS,
     FieldUpdate,
     UpdateBehavior,
     restrict_changes_for_running_cluster,
@@ -107,6 +109,16 @@ def select_rollout_losses(
         if loss.kind not in _LOSSES_THAT_A_DIFF_SHOWS
         and not (is_patch and loss.kind is LossKind.VERSION)
     )
+
+
+def select_losses_of_error_fix(losses: Iterable[Loss], transition: Transition) -> list[Loss]:
+    """Return the ``losses`` that can keep even the fix of an error from being made.
+
+    A cluster with an error may never have been created. So a setting that applies only at creation
+    is still corrected, unless it is one of the irreversible decisions.
+    """
+    is_decision = any(path in IRREVERSIBLE_FIELDS for path in transition.irreversible_fields)
+    return [loss for loss in losses if is_decision or loss.kind is not LossKind.NEW_CLUSTER]
 
 
 def explain_missing_consent(losses: Iterable[Loss], rule_id: str) -> str:

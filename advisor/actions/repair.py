@@ -13,6 +13,7 @@ from advisor.actions.finding_fix import (
     explain_unapplied_fix,
     explain_worse_scenarios,
     find_fix,
+    select_losses_of_error_fix,
     select_rollout_losses,
 )
 from advisor.actions.partial_fixes import (
@@ -90,10 +91,17 @@ class Repair:
         """Return the fix with the way in which ``transition``, which includes it, applies it."""
         if not transition.is_running:
             return self
-        changes = tuple(c._replace(how=transition.find_behavior(c.path)) for c in self.changes)
-        updates = (update for path in self.edits for update in transition.select_updates(path))
-        unapplied = dict.fromkeys(u for u in updates if u.behavior.is_never_applied)
-        return replace(self, changes=changes, unapplied=tuple(unapplied))
+        updates = [_classify_change(change, transition) for change in self.changes]
+        changes = (c._replace(how=u.behavior) for c, u in zip(self.changes, updates, strict=True))
+        unapplied = (update for update in updates if update.behavior.is_never_applied)
+        return replace(self, changes=tuple(changes), unapplied=tuple(unapplied))
+
+
+def _classify_change(change: FixFieldChange, transition: Transition) -> FieldUpdate:
+    """A rule's fix can also set fields that have its value already, or that deploy nothing."""
+    is_unchanged = change.old == change.new and transition.is_known(change.path)
+    update = None if is_unchanged else transition.classify(change.path)
+    return update or FieldUpdate(change.path, UpdateBehavior.IN_PLACE)
 
 
 class UnfixedFinding(NamedTuple):
@@ -252,10 +260,12 @@ def _explain_needed_name(
         return (
             f"the fix cannot be undone on a running cluster ({named}); apply it with --rule {rule}"
         )
+    if not running or attempt.finding.severity is Severity.ERROR:
+        return explain_missing_consent(
+            select_losses_of_error_fix(attempt.losses, assessment.transition), rule
+        )
     if reason := explain_missing_consent(attempt.losses, rule):
         return reason
-    if not running or attempt.finding.severity is Severity.ERROR:
-        return ""
     return explain_worse_scenarios(assessment.worse_scenarios, rule)
 
 

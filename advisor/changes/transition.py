@@ -98,7 +98,8 @@ class Transition:
         if path in self.edit.unwritten_fields:
             return None
         if path in self.edit.ignored_fields:
-            return FieldUpdate(path, UpdateBehavior.MANUAL, _IGNORED_EDIT)
+            instruction = dict(self.edit.instructions).get(path, _IGNORED_EDIT)
+            return FieldUpdate(path, UpdateBehavior.MANUAL, instruction)
         return classify_field(self.before, self.after, path)
 
     @property

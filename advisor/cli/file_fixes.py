@@ -140,6 +140,8 @@ def _print_edits(
     from advisor.report.changes.advice import advice_data, format_manual_steps
     from advisor.report.layout.screen import join_blocks
 
+    if options.output is not None:
+        result = result.plan_for_copy(options.output)
     if options.output_format == "json":
         write_json(advice_data(result) | more_data | input_data(result.cluster))
         reasons = ()

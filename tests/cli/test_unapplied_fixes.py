@@ -157,3 +157,14 @@ def test_a_write_back_shows_its_commands_and_the_warnings_that_it_adds(run):
     said = run("export", "eksctl", "saved", "-o", "cluster.yaml", *AT).err
     assert "The edit adds CP-040 (warning)" in said
     assert "--public-access-cidrs" in said
+
+
+def test_the_commands_for_a_copy_read_that_copy(run):
+    result = fix(run, write(PUBLIC_NODES), "--rule", "SEC-004", "-o", "fixed.yaml", *PRODUCTION)
+    assert "fixed.yaml" in str(result["commands"])
+    assert "cluster.yaml" not in str(result["commands"])
+
+
+def test_manual_steps_that_replace_nodes_name_the_lost_disks(run):
+    result = fix(run, write(STACK.replace("m6i.", "m6id.")), "--saving", "graviton:web")
+    assert {"data", "no-effect"} <= {loss["kind"] for loss in result["losses"]}

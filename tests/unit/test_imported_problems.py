@@ -76,15 +76,17 @@ def test_a_risk_in_production_shares_the_row_of_its_outage(load):
         if any(finding.assumes_production for finding in problem.findings)
     )
     assert problem.id == "outage:zone"
-    assert problem.fix.values == {"network.nat.mode": "per-zone"}
-    assert "AZ down: down -> depends on spare capacity" in describe_effect(problem.fix.effect)
+    assert problem.manual_fix.values == {"network.nat.mode": "per-zone"}
+    assert "AZ down: down -> depends on spare capacity" in describe_effect(
+        problem.manual_fix.effect
+    )
 
 
 @pytest.mark.slow
 def test_a_risk_in_production_without_a_mitigation_has_its_fix(load, monkeypatch):
     monkeypatch.setattr("advisor.actions.outages.find_outages", lambda _: ())
     problem = next(p for p in list_problems(load(SINGLE_NAT)) if p.id == "outage:zone")
-    assert problem.fix.values == {"network.nat.mode": "per-zone"}
+    assert problem.manual_fix.values == {"network.nat.mode": "per-zone"}
 
 
 @pytest.mark.slow(except_first=True)

@@ -33,6 +33,8 @@ def find_edit_effects(edit: VerifiedEdit, file: str = "") -> EditEffects:
     risks: tuple[str, ...] = ()
     if get_reader(imported.source).merges_exports:
         risks = list_edit_risks(imported.source, edit.before.text, edit.after.text)
-    return EditEffects(
-        edit.transition, edit.replaced_groups, risks, edit.added_findings, plan_rollout(edit, file)
-    )
+    transition = edit.transition
+    # Commands would do nothing, fail or delete the cluster.
+    is_for_new_cluster = 0 < len(transition.irreversible_fields) == len(transition.updates)
+    rollout = Rollout() if is_for_new_cluster else plan_rollout(edit, file)
+    return EditEffects(transition, edit.replaced_groups, risks, edit.added_findings, rollout)

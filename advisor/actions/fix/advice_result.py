@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from advisor.actions.editing.edit_effects import find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits
 from advisor.actions.editing.shared_edits import SharedEdit
+from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.actions.loading.load import Cluster
 from advisor.actions.repair import (
     RepairOutcome,
@@ -68,8 +70,18 @@ class AdviceResult:
     """The findings that ``check`` reports after the edits."""
     rollout: Rollout = field(default_factory=Rollout)
     """The commands that apply the edits."""
-    transition: Transition | None = field(default=None, repr=False)
-    """How each edited field reaches a running cluster."""
+    _edit: VerifiedEdit | None = field(default=None, repr=False, compare=False)
+
+    @property
+    def transition(self) -> Transition | None:
+        """How each edited field reaches a running cluster; None for an upgrade or no edit."""
+        return self._edit.transition if self._edit else None
+
+    def plan_for_copy(self, path: str) -> AdviceResult:
+        """Return the advice with commands that read the edited file from ``path``."""
+        if self._edit is None:
+            return self
+        return replace(self, rollout=find_edit_effects(self._edit, path).rollout)
 
     @property
     def gaps(self) -> tuple[Gap, ...]:

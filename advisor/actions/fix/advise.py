@@ -326,9 +326,7 @@ def _add_effects(result: AdviceResult, edit: VerifiedEdit) -> AdviceResult:
     if not result.edits:
         return result
     effects = find_edit_effects(edit, result.edits[0].file.name)
-    return replace(
-        result, transition=effects.transition, risks=effects.risks, rollout=effects.rollout
-    )
+    return replace(result, _edit=edit, risks=effects.risks, rollout=effects.rollout)
 
 
 def _add_rollout_notes(result: AdviceResult, fixes: VerifiedFixes) -> AdviceResult:

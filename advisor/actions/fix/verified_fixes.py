@@ -8,7 +8,11 @@ from typing import Final, NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes
-from advisor.actions.finding_fix import explain_missing_consent, explain_unapplied_fix
+from advisor.actions.finding_fix import (
+    explain_missing_consent,
+    explain_unapplied_fix,
+    select_losses_of_error_fix,
+)
 from advisor.actions.partial_fixes import (
     find_groups_that_need_consent,
     get_node_group,
@@ -239,7 +243,10 @@ def _find_unwritten_groups(fix: Repair, edit: VerifiedEdit) -> set[str]:
 
 def _lacks_consent(edit: VerifiedEdit, named: bool) -> bool:
     """Only the edit shows some losses, such as a node group that its tool deletes first."""
-    return not named and any(loss.needs_consent for loss in edit.rollout_losses)
+    if named:
+        return False
+    losses = select_losses_of_error_fix(edit.rollout_losses, edit.transition)
+    return any(loss.needs_consent for loss in losses)
 
 
 def _try_fixes(files: ClusterFiles, fixes: Iterable[Repair]) -> VerifiedEdit | AdvisorError:

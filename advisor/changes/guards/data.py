@@ -8,6 +8,7 @@ from typing import Final
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
 from advisor.model.vocabulary import NODE_POOL_KINDS, Logging
+from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 _NO_AUDIT: Final = "No audit or compliance rule needs older logs."
 
@@ -20,7 +21,7 @@ def find_erased_disks(transition: Transition) -> Iterator[Loss]:
         # Pods cannot rely on local disks that only some instance types of their group have.
         instances = filter(None, map(transition.catalog.instance_type, group.old.instance_types))
         size_gb = min(instance.instance_store_gb for instance in instances)
-        if size_gb and (action := _describe_termination(group)):
+        if size_gb and (action := _describe_termination(group, transition)):
             yield Loss(
                 LossKind.DATA,
                 "erases local disks",
@@ -30,14 +31,24 @@ def find_erased_disks(transition: Transition) -> Iterator[Loss]:
             )
 
 
-def _describe_termination(group: GroupChange) -> str:
+def _describe_termination(group: GroupChange, transition: Transition) -> str:
     if group.new is None:
         return "removing the nodes"
-    if group.replaces_nodes:
+    if group.replaces_nodes or _is_replaced_manually(group, transition):
         return "replacing the nodes"
     # The count of a NodePool is derived from its pods, and is no setting.
     is_smaller = group.new.desired < group.old.desired and group.old.kind not in NODE_POOL_KINDS
     return "removing nodes" if is_smaller else ""
+
+
+def _is_replaced_manually(group: GroupChange, transition: Transition) -> bool:
+    """The manual steps of a change erase the disks just as the tool would."""
+    return any(
+        get_update_behavior(transition.before, transition.after, update.path)
+        is not UpdateBehavior.IN_PLACE
+        for update in transition.unapplied
+        if update.path.startswith(f"nodes.pools[{group.name}].")
+    )
 
 
 def find_deleted_history(transition: Transition) -> Iterator[Loss]:

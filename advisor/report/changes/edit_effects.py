@@ -9,10 +9,9 @@ from advisor.actions.partial_fixes import get_node_group
 from advisor.changes.transition import Transition
 from advisor.formats.reader_context import slugify_name
 from advisor.model.text import printable
+from advisor.model.vocabulary import EtcdTopology
 from advisor.report.layout.text import join_words
-from advisor.report.wording.fields import name_setting
 from advisor.report.wording.repairs import describe_unapplied, format_added_finding
-from advisor.update_behavior import UpdateBehavior
 
 
 def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
@@ -25,9 +24,16 @@ def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
     if rollout.obstacle:
         yield f"No commands are listed, because {rollout.obstacle}."
     elif rollout.commands:
-        is_partial = effects.transition is not None and bool(effects.transition.unapplied)
-        yield f"After the edit, apply {'the rest' if is_partial else 'it'} to the cluster:"
+        yield _introduce_commands(effects.transition)
         yield from rollout.steps
+
+
+def _introduce_commands(transition: Transition | None) -> str:
+    if transition is None or not transition.unapplied:
+        return "After the edit, apply it to the cluster:"
+    if transition.irreversible_fields:
+        return "Undo what needs a new cluster before you apply the rest to this one:"
+    return "Together with those manual steps, apply the edit to the cluster:"
 
 
 def describe_cluster_effects(effects: EditEffects) -> Iterator[str]:
@@ -50,18 +56,16 @@ def describe_cluster_effects(effects: EditEffects) -> Iterator[str]:
 
 
 def _describe_replaced_nodes(transition: Transition, renamed: set[str]) -> Iterator[str]:
-    replacing = [
-        update.path
-        for update in transition.updates
-        if update.behavior in (UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP)
-    ]
     groups = [g for g in transition.groups if g.replaces_nodes and g.name not in renamed]
-    if transition.behavior is UpdateBehavior.NEW_CLUSTER:  # which has new nodes in every group
-        groups = [group for group in groups if group.name in map(get_node_group, replacing)]
+    applied = [update for update in transition.updates if not update.behavior.is_never_applied]
+    if transition.irreversible_fields and not any(update.replaces_workers for update in applied):
+        # The nodes of a new cluster are all new, but applying the edit does not create one.
+        own = {get_node_group(update.path) for update in applied if update.behavior.replaces_nodes}
+        groups = [group for group in groups if group.name in own]
+    if transition.replaces_control_plane:
+        is_stacked = transition.before.etcd.topology == EtcdTopology.STACKED
+        yield f"Applying the edit replaces the control plane{'' if is_stacked else ' or etcd'} nodes."
     for verb, is_removed in (("replaces", False), ("removes", True)):
         if names := [f'"{printable(g.name)}"' for g in groups if (g.new is None) == is_removed]:
             subject = f"node group{'s' * (len(names) > 1)} {join_words(names)}"
             yield f"Applying the edit {verb} every node of {subject}."
-    settings = [f'"{name_setting(path)}"' for path in replacing if not get_node_group(path)]
-    if settings and not (transition.before.control_plane.managed and (groups or renamed)):
-        yield f"Applying the change of {join_words(list(dict.fromkeys(settings)))} replaces nodes."
