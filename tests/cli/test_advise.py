@@ -49,7 +49,7 @@ def test_a_diff_of_the_own_file(run: Run, weave: Path) -> None:
     assert (
         "CNI plugin: weave -> cilium" in run("advise", "weave.yaml", "--rule", "NET-016", "-v").err
     )
-    assert "1 fix." in done.err
+    assert "No fixes; 1 edit that a running cluster does not get." in done.err
     assert weave.read_text() == before
 
 

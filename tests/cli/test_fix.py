@@ -196,4 +196,4 @@ def test_a_rule_that_needs_the_environment_names_the_option(run: Run, command: s
     assert "Cannot evaluate NET-021, because" in message
     assert "Add --environment production." in message
     assert "needs no automatic changes" not in message
-    assert "1 fix." in run(*arguments, "--environment", "production").err
+    assert "1 edit that" in run(*arguments, "--environment", "production").err

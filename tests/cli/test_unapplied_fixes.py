@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from advisor import api
+from advisor.actions.compare.revision_diff import ClusterChange
 from advisor.mcp.tools import AdvisorTools
 from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
@@ -22,6 +23,7 @@ IGNORED_LOGS = TERRAFORM.replace(
 )
 STACK = """\
 Parameters:
+  Name: {Type: String, Default: web}
   NodeType: {Type: String, Default: m6i.xlarge, AllowedValues: [m6i.xlarge]}
 Resources:
   Cluster:
@@ -35,7 +37,7 @@ Resources:
     Type: AWS::EKS::Nodegroup
     Properties:
       ClusterName: !Ref Cluster
-      NodegroupName: web
+      NodegroupName: !Ref Name
       NodeRole: arn:aws:iam::111122223333:role/node
       Subnets: [subnet-0123456789abcdef0, subnet-0123456789abcdef1]
       AmiType: AL2023_x86_64_STANDARD
@@ -102,7 +104,7 @@ def test_an_edit_that_is_never_applied_is_made_by_name_and_says_so(run):
     done = run("fix", write(SINGLE_NAT), *PRODUCTION, "--rule", "NET-021", *AT)
     said = " ".join(done.err.split())
     assert (done.code, "HighlyAvailable" in done.out) == (0, True)
-    assert "0 fixes; 1 edit that a running cluster does not get" in said
+    assert "No fixes; 1 edit that a running cluster does not get" in said
     assert "only when it creates the cluster" in said
     assert "Effect:" not in said
     assert "every node" not in said
@@ -121,7 +123,10 @@ def test_a_named_node_group_saves_nothing_until_it_is_renamed(run):
     assert (update["how"], named["monthly_saving_usd"]) == ("manual", "0")
     assert "NodegroupName" in update["instruction"]
     unnamed = fix(
-        run, write(STACK.replace("      NodegroupName: web\n", "")), "--saving", "instance-type:web"
+        run,
+        write(STACK.replace("      NodegroupName: !Ref Name\n", "")),
+        "--saving",
+        "instance-type:web",
     )
     assert (unnamed["not_applied"], unnamed["savings"][0]["safe"]) == ([], False)
 
@@ -168,3 +173,16 @@ def test_the_commands_for_a_copy_read_that_copy(run):
 def test_manual_steps_that_replace_nodes_name_the_lost_disks(run):
     result = fix(run, write(STACK.replace("m6i.", "m6id.")), "--saving", "graviton:web")
     assert {"data", "no-effect"} <= {loss["kind"] for loss in result["losses"]}
+
+
+def test_a_literal_name_is_changed_together_with_the_parameter(run):
+    result = fix(run, write(STACK.replace("!Ref Name", "web")), "--saving", "instance-type:web")
+    assert "+      NodegroupName: web-2" in result["diff"]
+    assert result["not_applied"] == []
+
+
+def test_a_comparison_does_not_call_an_ignored_edit_resolved(run):
+    before = api.check(api.load(write(IGNORED_LOGS)))
+    fix(run, "main.tf", "--rule", "OBS-001", "--in-place")
+    change = ClusterChange("shop", "shop", "main", "", before, api.check(api.load("main.tf")))
+    assert "OBS-001" in {finding.rule for finding in change.unapplied_findings}

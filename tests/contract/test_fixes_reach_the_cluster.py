@@ -36,7 +36,7 @@ from tests.corpus.cases import TARGETS
 from tests.corpus.program import DAY
 from tests.support.fixable_inputs import list_exported_examples
 
-SAMPLE = ("NET-021", "NODE-013", "OBS-001")
+SAMPLE = ("NET-021", "NODE-013", "SEC-006")
 REPLACEMENT = re.compile(r"Applying the edit (replaces|removes)|is replaced by")
 
 
@@ -59,8 +59,8 @@ def find_problem(cluster, finding):
     session = Session(cluster.design, cluster.context.evaluate)
     findings = replace(cluster.evaluation.findings, fired=(finding,))
     inspect = ClusterFiles.from_cluster(cluster).inspect_edit
-    *_, (problem,) = iter_problem_lists(session, findings, propose, SavingsList, inspect)
-    return problem
+    *_, problems = iter_problem_lists(session, findings, propose, SavingsList, inspect)
+    return next(problem for problem in problems if finding in problem.findings)
 
 
 def classify_as_revision(checked, advice, store):

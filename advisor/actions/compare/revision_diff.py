@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 from advisor import decisions
 from advisor.actions.check.cluster import CheckResult, meets_fail_threshold
 from advisor.actions.compare.pinned_settings import list_pinned_settings
+from advisor.actions.editing.fact_lookup import open_cluster_facts
 from advisor.actions.loading.load import Cluster
 from advisor.evaluate import Evaluation, check_design_transition
 from advisor.formats.network_resources import list_network_resources
@@ -170,7 +171,7 @@ class ClusterChange:
             return ()
         old, new = self.before.cluster, self.after.cluster
         return (
-            *iter_field_changes(old.design, new.design),
+            *_mark_ignored_fields(list(iter_field_changes(old.design, new.design)), old, new),
             *_iter_node_version_changes(old.design, new.design),
             *_iter_setting_changes(old, new),
         )
@@ -253,6 +254,22 @@ def iter_field_changes(old: Design, new: Design) -> Iterator[FieldChange]:
         if not all(unknown):
             values = ("unknown" if unknown[0] else before, "unknown" if unknown[1] else after)
             yield _build_field_change((old, new), path, group, *values)
+
+
+def _mark_ignored_fields(
+    fields: Sequence[FieldChange], old: Cluster, new: Cluster
+) -> Iterator[FieldChange]:
+    """Mark what the tool ignores in both versions. The change may itself remove the obstacle."""
+    values = {f.path: f.new for f in fields if f.new != "unknown" and not f.path.endswith("]")}
+    instructions: dict[str, str] = {}
+    for cluster in (old, new):
+        instructions = dict(open_cluster_facts(cluster)(values).instructions) if values else {}
+        values = {path: values[path] for path in instructions}
+    for field in fields:
+        if instruction := instructions.get(field.path):
+            yield field._replace(behavior=UpdateBehavior.MANUAL, instruction=instruction)
+        else:
+            yield field
 
 
 def _iter_node_version_changes(old: Design, new: Design) -> Iterator[FieldChange]:

@@ -74,7 +74,8 @@ def _find_blocked_fields(properties: Tree, fields: Sequence[str]) -> tuple[list[
         fixed.add("instance_types")
     replacing = [field for field in fields if field in fixed]
     in_template = [f for f in fields if f not in fixed and f.partition(".")[0] in _TEMPLATE_FIELDS]
-    if replacing and get_nested(properties, "NodegroupName"):
+    # An edit gives the group a new name itself, unless a function computes the name.
+    if replacing and isinstance(get_nested(properties, "NodegroupName"), dict):
         return [*replacing, *in_template], _NAME_TAKEN
     if not template:
         return [] if replacing else in_template, _NO_TEMPLATE

@@ -33,7 +33,7 @@ class StackUpdate:
     def list_cluster_replacement_causes(self) -> list[str]:
         """Return the changed properties for which CloudFormation replaces the EKS cluster."""
         clusters = (name for name, each in self._old.items() if each.get("Type") == EKS_CLUSTER)
-        return [each for name in clusters for each in self._list_replacement_causes(name)]
+        return [each for name in clusters for each in self.list_replacement_causes(name)]
 
     def describe_risks(self) -> Iterator[str]:
         """Yield one message for each effect that the diff does not show."""
@@ -59,7 +59,8 @@ class StackUpdate:
                     "Pass the new default with --parameter-overrides."
                 )
 
-    def _list_replacement_causes(self, name: str) -> list[str]:
+    def list_replacement_causes(self, name: str) -> list[str]:
+        """Return the changed properties for which CloudFormation replaces a resource."""
         keys = list_replacement_properties(str(self._old[name].get("Type")))
         return [each for each in keys if name in self._new and self._is_changed(name, each)]
 
@@ -75,7 +76,7 @@ class StackUpdate:
     def _describe_changed_resource(self, name: str) -> Iterator[str]:
         old, new = self._old[name], self._new[name]
         kind, label = str(old.get("Type")), _format_resource(name, old)
-        if causes := self._list_replacement_causes(name):
+        if causes := self.list_replacement_causes(name):
             message = f"CloudFormation replaces {label} to change {', '.join(causes)}."
             key = _NAME_PROPERTIES.get(kind)
             if key and key not in causes and _get_property(new, key) is not None:

@@ -64,7 +64,8 @@ def _describe_replaced_nodes(transition: Transition, renamed: set[str]) -> Itera
         groups = [group for group in groups if group.name in own]
     if transition.replaces_control_plane:
         is_stacked = transition.before.etcd.topology == EtcdTopology.STACKED
-        yield f"Applying the edit replaces the control plane{'' if is_stacked else ' or etcd'} nodes."
+        nodes = "the control plane nodes" if is_stacked else "control plane or etcd nodes"
+        yield f"Applying the edit replaces {nodes}."
     for verb, is_removed in (("replaces", False), ("removes", True)):
         if names := [f'"{printable(g.name)}"' for g in groups if (g.new is None) == is_removed]:
             subject = f"node group{'s' * (len(names) > 1)} {join_words(names)}"

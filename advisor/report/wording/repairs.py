@@ -127,9 +127,8 @@ def _separate_unapplied(repairs: RepairOutcome) -> tuple[list[Repair], list[Repa
 
 
 def _describe_unapplied_fix(fix: Repair, view: RepairView) -> Iterator[str]:
-    if view.verbose or not view.has_diff:
-        yield from map(view.describe_change, fix.changes)
     if not view.has_diff:  # a diff is followed by the effects of the whole edit
+        yield from map(view.describe_change, fix.changes)
         yield from describe_unapplied(fix.unapplied)
     yield from describe_other_losses(fix.losses if view.with_losses else ())
 
