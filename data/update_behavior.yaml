@@ -20,6 +20,7 @@ sources:
   auto-scaling: Amazon EC2 Auto Scaling API Reference, UpdateAutoScalingGroup
   eksctl-stack: eksctl 0.230, AppendNewClusterStackResource in pkg/cfn/manager/cluster.go, and UseFromClusterStack in pkg/vpc/vpc.go
   eksctl-commands: eksctl 0.230, pkg/ctl, and "Nodegroup immutability" in userdocs/src/usage/nodegroups.md
+  eksctl-user-data: eksctl 0.215, pkg/nodebootstrap/al2023.go and userdata.go
   kops-nodeup: kops 1.37, NewConfig in pkg/apis/nodeup/config.go, whose hash is in each launch template
   kops-addons: kops 1.37, NeedsRollingUpdate in upup/pkg/fi/cloudup/bootstrapchannelbuilder
   kops-validation: kops 1.37, pkg/apis/kops/validation/cluster.go and upup/pkg/fi/cloudup/awstasks/ebsvolume.go
@@ -403,6 +404,11 @@ rows:
     when: [managed-group, not imported]
     how: rolls
     source: capa
+  - group_fields: [labels, taints]
+    tools: [eksctl]
+    when: [ubuntu-or-custom-ami]
+    how: new group
+    source: eksctl-user-data
   - group_fields: [labels, taints]
     when: [managed-group]
     how: in place

@@ -13,7 +13,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.declarations import DeclaredNodeGroup
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import Cni, EksAuthMode, EtcdTopology, PoolKind, Tool
+from advisor.model.vocabulary import Cni, EksAuthMode, EtcdTopology, ImageFamily, PoolKind, Tool
 from advisor.plan.eksctl_network import (
     OPTIONAL_ENDPOINTS,
     has_vpc_in_network_stack,
@@ -173,6 +173,13 @@ def _is_managed_group(change: ChangedField) -> bool:
     return change.before.control_plane.managed and not is_other
 
 
+def _has_ubuntu_or_custom_ami(change: ChangedField) -> bool:
+    group = change.group
+    return group is not None and (
+        group.image_family == ImageFamily.UBUNTU or bool(group.custom_image)
+    )
+
+
 def _find_declared_group(change: ChangedField) -> DeclaredNodeGroup | None:
     """The groups of several AZs are read as one, under the start that their names share."""
     name = change.group.name if change.group else ""
@@ -210,6 +217,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "fargate": lambda change: _has_kind(change, PoolKind.FARGATE),
     "node-pool": _is_node_pool,
     "managed-group": _is_managed_group,
+    "ubuntu-or-custom-ami": _has_ubuntu_or_custom_ami,
     "launch-template": _has_launch_template,
     "type-in-launch-template": _has_type_in_launch_template,
     # The field's values

@@ -9,7 +9,11 @@ from advisor import api
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts
+from advisor.actions.export.folder import update_export_directory
+from advisor.catalog import bundled
+from advisor.formats import writing
 from tests.support.existing_clusters import EKSCTL
+from tests.support.exported_folders import answer_preset
 
 pytestmark = pytest.mark.slow
 
@@ -93,3 +97,22 @@ def test_a_file_that_eksctl_cannot_read_gets_no_commands(run, text, obstacle):
     assert not result["commands"]
     assert obstacle in said
     assert "eksctl delete" not in said
+
+
+def test_a_group_that_was_not_renamed_gets_its_commands_and_a_note():
+    context = api.Context.create(at=AT[1])
+    files = ClusterFiles.from_text("shop.yaml", CONFIG, None, context.catalog, context.evaluate)
+    rollout = plan_rollout(verify_texts(files, {"shop.yaml": CONFIG + "    maxPodsPerNode: 20\n"}))
+    assert rollout.notes == ('First rename node group "web" to "web-2" in the file.',)
+    assert "eksctl create nodegroup -f shop.yaml --include web-2" in rollout.commands
+
+
+def test_a_config_with_a_network_stack_is_rendered(run):
+    changes = {"network.subnet_layout": "compact", "nodes.pools[workers].imds.tokens": "optional"}
+    changes |= {"nodes.pools[workers].imds.hops": 2, "network.nat.mode": "single"}
+    export = writing.export("eksctl", answer_preset("eks-standard", changes), bundled())
+    update_export_directory(export, Path("out"), bundled())
+    done = run("fix", "out/eks-standard.yaml", "--rule", "SEC-004", "--format", "json", *AT)
+    commands = [each for each in json.loads(done.out)["commands"] if "create nodegroup" in each]
+    assert len(commands) == 3
+    assert all("$(out/render-config.sh out/eks-standard.yaml)" in each for each in commands)

@@ -198,6 +198,7 @@ def _add_resource_type(resource_type: str, create, delete=None) -> type:
     """moto finds the types among the direct subclasses of its model."""
 
     class Resource(CloudFormationModel):
+        __module__ = "moto.eks.models"  # moto takes the service from this
         cloudformation_type = staticmethod(lambda: resource_type)
         cloudformation_name_type = staticmethod(str)
         has_cfn_attr = staticmethod(bool)
