@@ -107,9 +107,9 @@ def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_
 
 def test_an_upgrade_warns_before_it_resets_self_managed_addons(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(CONFIG)
-    lines = run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk", *AT).out.splitlines()
-    assert any("update-coredns" in each and "Corefile" in each for each in lines)
-    assert any("update-aws-node" in each and "env variables" in each for each in lines)
+    said = unwrap(run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk", *AT).out)
+    assert "update-coredns`: resets a self-managed CoreDNS; save its Corefile" in said
+    assert "update-aws-node`: resets a self-managed aws-node; save its env variables" in said
 
 
 @pytest.mark.parametrize(

@@ -108,11 +108,19 @@ def test_a_group_that_was_not_renamed_gets_its_commands_and_a_note():
 
 
 def test_a_config_with_a_network_stack_is_rendered(run):
-    changes = {"network.subnet_layout": "compact", "nodes.pools[workers].imds.tokens": "optional"}
-    changes |= {"nodes.pools[workers].imds.hops": 2, "network.nat.mode": "single"}
+    changes = {
+        "network.subnet_layout": "compact",
+        "nodes.pools[workers].imds.tokens": "optional",
+        "nodes.pools[workers].imds.hops": 2,
+    }
     export = writing.export("eksctl", answer_preset("eks-standard", changes), bundled())
     update_export_directory(export, Path("out"), bundled())
-    done = run("fix", "out/eks-standard.yaml", "--rule", "SEC-004", "--format", "json", *AT)
+    done = run("fix", "out/eks-standard.yaml", "--rule", "NODE-013", "--format", "json", *AT)
     commands = [each for each in json.loads(done.out)["commands"] if "create nodegroup" in each]
     assert len(commands) == 3
     assert all("$(out/render-config.sh out/eks-standard.yaml)" in each for each in commands)
+    files, stack = ClusterFiles.from_cluster(api.load("out")), "out/aws/network.yaml"
+    edit = verify_texts(files, {stack: files.texts[stack].replace("VPC of the", "Network of the")})
+    steps = "\n".join(plan_rollout(edit).steps)
+    assert f"--template-file {stack} --stack-name eks-standard-network" in steps
+    assert steps.index("Review the change set") < steps.index("cloudformation execute-change-set")

@@ -93,7 +93,7 @@ def test_removed_cidr_leaves_the_stack_parameter(tmp_path):
 @pytest.mark.parametrize(
     ("target", "update", "guard"),
     [
-        ("eksctl", "update-cluster-vpc-config", "eksctl create cluster"),
+        ("eksctl", "## Change the cluster", "eksctl create cluster"),
         ("kops", "kops replace", "kops create -f"),
         ("cloudformation", "--no-fail-on-empty-changeset", "= 0 ] &&\naws cloudformation deploy"),
         ("terraform", "Review what the plan replaces", "fi &&\ntofu apply"),

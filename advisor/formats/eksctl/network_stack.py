@@ -35,6 +35,9 @@ from advisor.model.vocabulary import NatMode, Tool
 from advisor.plan.eksctl_network import needs_network_stack
 from advisor.plan.provisioning import get_effective_nat_mode, list_vpc_endpoints, with_provisioner
 
+OUTPUT_PATTERN: Final = "[$][{](Vpc|[A-Z][a-z]+Subnet)[A-Za-z0-9]+[}]"
+"""Matches the placeholders that the script fills in."""
+
 _RENDER_COMMANDS: Final = r"""
 config=$(cat "${1:?Name the eksctl config.}")
 outputs=$(aws cloudformation describe-stacks --region "$REGION" --stack-name "$STACK" \
@@ -42,13 +45,13 @@ outputs=$(aws cloudformation describe-stacks --region "$REGION" --stack-name "$S
 while read -r name value; do
   config=${config//"\${$name}"/$value}
 done <<<"$outputs"
-placeholder='[$][{](Vpc|[A-Z][a-z]+Subnet)[A-Za-z0-9]+[}]'
+placeholder='OUTPUT_PATTERN'
 if [[ $config =~ $placeholder ]]; then
   echo "Stack $STACK has no output for ${BASH_REMATCH[0]}. Deploy it as in README.md." >&2
   exit 1
 fi
 printf '%s\n' "$config"
-"""
+""".replace("OUTPUT_PATTERN", OUTPUT_PATTERN)
 
 
 def format_output_placeholder(name: str) -> str:

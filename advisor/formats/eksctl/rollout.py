@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from advisor.catalog import Catalog
@@ -22,13 +23,14 @@ from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.eksctl import WRITTEN_FOR
 from advisor.formats.eksctl.configured_groups import get_family_name
 from advisor.formats.eksctl.draft import EksctlExportContext
-from advisor.formats.eksctl.network_stack_files import fill_in_outputs, is_network_stack
+from advisor.formats.eksctl.network_stack import OUTPUT_PATTERN
+from advisor.formats.eksctl.network_stack_files import is_network_stack
 from advisor.formats.eksctl.planner import ClusterState, plan_steps
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
-from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
+from advisor.formats.importing.placeholders import find_placeholders, iter_scalars, replace_scalars
 from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
 from advisor.formats.yaml.documents import Tree, parse_documents
 from advisor.formats.yaml.merge import apply_edits
@@ -55,7 +57,7 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     steps = [*_deploy_network_stack(edit, new, after), *plan.access, *plan.updates, *plan.removals]
     while steps and not isinstance(steps[-1], Command):
         steps.pop()  # it introduces no command
-    if steps and (obstacle := _find_obstacle(edit, list(new.values()))):
+    if steps and (obstacle := _find_obstacle(edit, after.files)):
         return Rollout(obstacle=obstacle, groups_with_data=kept)
     notes = (
         *(
@@ -100,19 +102,24 @@ def _deploy_network_stack(
             yield stack.execute()
 
 
-def _find_obstacle(edit: EditedFiles, documents: Sequence[Tree]) -> str:
+def _find_obstacle(edit: EditedFiles, files: Sequence[ConfigFile]) -> str:
     """eksctl validates the whole file for every command that reads it."""
     findings = (check.finding for check in edit.imported.findings)
     if rejections := sorted({finding.rule for finding in findings if finding.refused_by}):
         return f"eksctl rejects the file until you fix {', '.join(rejections)}"
-    configs = tuple(each for each in documents if not is_network_stack(each))
-    for stack in filter(is_network_stack, documents):
-        configs = fill_in_outputs(configs, stack)
-    if any(map(find_placeholders, iter_scalars(configs))):
+    if any(map(_has_unfilled_placeholders, files)):
         return "eksctl cannot read the file until its placeholders are filled in"
-    if not all(get_nested(configs[0], "metadata", key) for key in ("name", "region")):
+    if not all(get_nested(files[0].config, "metadata", key) for key in ("name", "region")):
         return "the file does not set the cluster's name and Region"
     return ""
+
+
+def _has_unfilled_placeholders(file: ConfigFile) -> bool:
+    configs: Sequence[Tree] = [dict(file.config)]
+    if file.uses_network_stack:
+        outputs = [each for each in iter_scalars(configs) if "${" in each.text]
+        configs = replace_scalars(configs, outputs, lambda s: re.sub(OUTPUT_PATTERN, "id", s.text))
+    return any(map(find_placeholders, iter_scalars(configs)))
 
 
 def _find_groups_with_data(

@@ -176,7 +176,7 @@ def test_a_running_cluster_can_gain_pod_subnets_but_not_lose_them(target):
 
     change, fixed = plan("existing-vpc", "additions")
     assert (fixed, change.apply[0]) == ([], "Apply step 1b first:")
-    assert "Drain and terminate" in change.clean_up[-1]
+    assert ("delete nodegroup" if target == "eksctl" else "drain") in " ".join(change.clean_up)
     assert "network.pod_vpc_cidr" in plan("additions", "existing-vpc")[1]
 
 
