@@ -15,10 +15,9 @@ from advisor.cost import Category
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation, check_design_transition
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
-from advisor.model.design_gaps import list_input_gaps
-from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS
+from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, qualify_answer
 from advisor.model.vocabulary import PoolKind
 from advisor.model.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
 from advisor.plan.resources import ResourceKind, ResourceRole
@@ -160,7 +159,7 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
     for decision in decisions.registry():
         if decision.step is Step.REVIEW or decision.path == "name" or not decision.compared:
             continue
-        answers = tuple(format_decision_value(decision, design) for design in designs)
+        answers = tuple(_format_value(decision, design, _label_value) for design in designs)
         if len(set(answers)) > 1:
             is_restricted = any(is_irreversible(design, decision.path) for design in designs)
             has_two_answers = len({answer for answer in answers if answer}) > 1
@@ -170,7 +169,7 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
                 first, *others = designs
                 behaviors = (get_update_behavior(first, other, decision.path) for other in others)
                 brought = choose_most_disruptive(*behaviors)
-            shown = tuple(_format_read_value(decision, design) for design in designs)
+            shown = tuple(format_decision_value(decision, design) for design in designs)
             if set(shown) == {_UNKNOWN} and decision.path in WORKLOAD_SIZE_FIELDS:
                 continue
             found.append(
@@ -195,38 +194,35 @@ def find_scenario_differences(
 
 def format_decision_value(decision: Decision, design: Design) -> str:
     """Return a design's value for ``decision`` as display text; empty if it does not apply."""
-    return _format_value(decision, design, unread=())
-
-
-def _format_read_value(decision: Decision, design: Design) -> str:
-    """Return the value as display text, without the placeholders of what could not be read."""
-    assumed = design.origin.assumed
-    lacks_nodes = not design.nodes.pools and is_assumed(assumed, "nodes.pools")
-    if lacks_nodes and (decision.pool or is_assumed(assumed, decision.path)):
+    lacks_nodes = not design.nodes.pools and is_stand_in(design, "nodes.pools")
+    if lacks_nodes and decision.pool:
         return _UNKNOWN
-    unread = [field for gap in list_input_gaps(design) for field in gap.fields]
-    unread += WORKLOAD_SIZE_FIELDS  # an import only guesses them from its nodes
-    return _format_value(decision, design, [path for path in unread if is_assumed(assumed, path)])
+    return _format_value(decision, design, _label_known_value)
 
 
-def _format_value(decision: Decision, design: Design, unread: Sequence[str]) -> str:
-    def label(path: str) -> str:
-        if is_assumed(unread, path):
-            return _UNKNOWN
-        if path == CAPACITY_FIELD:
-            return decisions.label(path, get_zone_loss_capacity(design))
-        return decisions.label(decision.path, paths.get(design, path))
+def _label_value(decision: Decision, design: Design, path: str) -> str:
+    if path == CAPACITY_FIELD:
+        return decisions.label(path, get_zone_loss_capacity(design))
+    return decisions.label(decision.path, paths.get(design, path))
 
+
+def _label_known_value(decision: Decision, design: Design, path: str) -> str:
+    return qualify_answer(design, path, _label_value(decision, design, path))
+
+
+def _format_value(
+    decision: Decision, design: Design, label: Callable[[Decision, Design, str], str]
+) -> str:
     if not decision.applies(design):
         return ""
     if not decision.pool:
-        return label(decision.path)
+        return label(decision, design, decision.path)
     answers = {}
     for pool in design.nodes.pools:
         if not decision.applies_to_pool(pool):
             continue
         path = decision.path.replace("[]", f"[{pool.name}]")
-        answers[pool.name] = label(path)
+        answers[pool.name] = label(decision, design, path)
     if decision.id == "pool-name":
         return ", ".join(answers)
     if len(set(answers.values())) <= 1:

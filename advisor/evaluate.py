@@ -13,7 +13,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.cost import Bill, bill
 from advisor.cost.assumptions import apply_cost_assumptions
 from advisor.cost.omissions import list_omitted_costs
-from advisor.cost.unknown_costs import omit_unknown_costs
+from advisor.cost.unknown_costs import qualify_costs
 from advisor.model.design import Design
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan import Plan
@@ -77,7 +77,7 @@ def evaluate(
     prices = catalog.book(design.placement.region)
     plan = planning.build(design, catalog)
     costs = bill(plan.resources, prices, catalog, today, design.kubernetes.version)
-    costs = omit_unknown_costs(costs, design)._replace(omitted=list_omitted_costs(design))
+    costs = qualify_costs(costs, design)._replace(omitted=list_omitted_costs(design))
     base = parameters or Parameters.bundled()
     availability = assess(
         inputs.build_control_plane_model(design),

@@ -10,7 +10,6 @@ from advisor.catalog import Catalog
 from advisor.cost.charges import Charge
 from advisor.cost.estimate import USAGE_CHARGES, Bill
 from advisor.cost.lines import CENT, Line
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.plan.usage import is_usage_assumed
@@ -49,10 +48,8 @@ class AssumedUsage(NamedTuple):
 
 
 def is_line_assumed(line: Line, design: Design) -> bool:
-    """Return whether a line's quantity is a default: usage, or a load balancer that no file has."""
-    if line.role is ResourceRole.INGRESS and is_assumed(
-        design.origin.assumed, "load_balancing.kind"
-    ):
+    """Return whether a line rests on a default: of its usage, or of a field of an import."""
+    if line.is_assumed:
         return True
     if line.charge not in USAGE_CHARGES or line.role is ResourceRole.ETCD:
         return False

@@ -112,6 +112,9 @@ class Bill(NamedTuple):
     """The monthly savings from a one-year commitment, if the design has no commitment yet."""
     omitted: tuple[Gap, ...] = ()
     """What has a cost but no line, such as an unread module or the nodes of Karpenter."""
+    unseen: tuple[str, ...] = ()
+    """What most clusters pay for, but the input shows no sign of. It may not exist, so the total
+    is no lower bound."""
 
     @property
     def total(self) -> Decimal:

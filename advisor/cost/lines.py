@@ -77,6 +77,8 @@ class Line(NamedTuple):
     """For a line with a commitment, what the same instances cost without it."""
     spot_range: CostRange | None = None
     """For a Spot line, the amount at low and at high Spot prices."""
+    is_assumed: bool = False
+    """Whether the item or its quantity rests on a value that an import assumed."""
 
     @property
     def formula(self) -> str:

@@ -11,7 +11,6 @@ from advisor.model.assumed_fields import Certainty, knowledge
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps, list_recorded_gaps
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.unknown_inputs import list_unknown_fields
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.plan.provisioning import count_imported_nat_gateways, uses_existing_nat_gateway
 from advisor.plan.required_sizes import is_workload_assumed
@@ -109,4 +108,4 @@ def _is_autoscaler_known(design: Design) -> bool:
 
 def _is_unspecified(design: Design, path: str) -> bool:
     """Whether the input is silent about a field. If it could not be read, another gap says so."""
-    return path in design.origin.assumed and path not in list_unknown_fields(design)
+    return knowledge(design, path).certainty is Certainty.ASSUMED

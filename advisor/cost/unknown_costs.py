@@ -1,19 +1,21 @@
-"""Leave costs unpriced if they depend on a value that the input does not determine."""
+"""Mark the costs that rest on an assumed value, and leave those of an unknown one unpriced."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cache, partial
 from typing import Final
 
+from advisor.cost.assumed_usage import is_line_assumed
 from advisor.cost.charges import Category, Charge
 from advisor.cost.estimate import Bill
 from advisor.cost.lines import Line
 from advisor.model.assumed_fields import Certainty, Knowledge, knowledge
 from advisor.model.design import Design
-from advisor.model.unknown_inputs import list_unknown_fields
+from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, list_unknown_fields
+from advisor.model.unseen_resources import list_unseen_resources
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.resources import ResourceKind, ResourceRole
 
@@ -39,6 +41,27 @@ _FIELDS_BY_RESOURCE: Final = {
         "etcd.members", "etcd.volume.size_gib", "etcd.volume.type",
     ),
 }  # fmt: skip
+_BALANCER_FIELDS: Final = ("load_balancing.kind", "load_balancing.count")
+_SHAPING_FIELDS: Final[Mapping[tuple[ResourceRole, ResourceKind], tuple[str, ...]]] = {
+    (ResourceRole.INGRESS, ResourceKind.LOAD_BALANCER): _BALANCER_FIELDS,
+    (ResourceRole.INGRESS, ResourceKind.PUBLIC_IPV4): (
+        "load_balancing.count", "load_balancing.scheme", "placement.zones",
+    ),
+    (ResourceRole.INGRESS, ResourceKind.HOSTED_ZONE): ("load_balancing.dns",),
+    (ResourceRole.API, ResourceKind.LOAD_BALANCER): ("control_plane.api_load_balancer",),
+    (ResourceRole.STORAGE, ResourceKind.VOLUME): ("workload.stateful_gib", "storage.volume_type"),
+    (ResourceRole.STORAGE, ResourceKind.SNAPSHOT): ("workload.stateful_gib", "storage.snapshots"),
+    (ResourceRole.STORAGE, ResourceKind.FILE_SYSTEM): ("storage.efs", "storage.efs_gib"),
+    (ResourceRole.WORKERS, ResourceKind.FARGATE_POD): WORKLOAD_SIZE_FIELDS,
+    (ResourceRole.ETCD, ResourceKind.BUCKET): ("etcd.backup.enabled", "etcd.expected_db_gib"),
+    (ResourceRole.SECURITY, ResourceKind.KMS_KEY): ("security.secrets_encryption",),
+}  # fmt: skip
+_COUNTS: Final = (".desired", ".count", ".members")
+_ITEM_NAMES: Final = {
+    ResourceKind.INSTANCE: "instances (type or purchase option unknown)",
+    ResourceKind.VOLUME: "volumes (type or size unknown)",
+}
+"""What replaces a description that would name a stand-in."""
 _FIELD_NAMES: Final = {
     _VERSION: "the Kubernetes version",
     "control_plane.support_type": "the EKS support type",
@@ -103,21 +126,35 @@ def describe_priced_field(design: Design, path: str) -> str:
     )
 
 
-def omit_unknown_costs(bill: Bill, design: Design) -> Bill:
-    """Return ``bill`` without the amounts that rest on a placeholder, so it is a lower bound."""
-    unknown = list_unknown_fields(design)
-    if not unknown:
+def qualify_costs(bill: Bill, design: Design) -> Bill:
+    """Return ``bill`` with no stand-in as a fact, and with the names of the unseen resources."""
+    if not design.origin.assumed:
         return bill
     get_knowledge = cache(partial(knowledge, design))
-    lines = [_omit_amount(line, get_knowledge) for line in bill.lines]
-    if _VERSION in unknown:
-        lines = [line._replace(description=_drop_version(line.description)) for line in lines]
+    lines = [_qualify_line(line, design, get_knowledge) for line in bill.lines]
+    unknown = list_unknown_fields(design)
     missing = {path: causes for path, causes in unknown.items() if affects_cost(design, path)}
-    return bill._replace(lines=(*lines, *_list_missing_resources(missing)))
+    return bill._replace(
+        lines=(*lines, *_list_missing_resources(missing)), unseen=list_unseen_resources(design)
+    )
 
 
-def _drop_version(description: str) -> str:
-    return description.partition(", Kubernetes ")[0]
+def _qualify_line(line: Line, design: Design, get_knowledge: Callable[[str], Knowledge]) -> Line:
+    if line.kind is ResourceKind.EKS_CLUSTER and get_knowledge(_VERSION).is_stand_in:
+        line = line._replace(description=line.description.partition(", Kubernetes ")[0])
+    deciding = {path: get_knowledge(path) for path in _list_deciding_fields(line)}
+    if unknown := [p for p, known in deciding.items() if known.certainty is Certainty.UNKNOWN]:
+        return _omit_amount(line, unknown, deciding[unknown[0]].causes)
+    fields = (*deciding, *_list_shaping_fields(line))
+    if is_line_assumed(line, design) or any(get_knowledge(path).is_stand_in for path in fields):
+        return line._replace(is_assumed=True)
+    return line
+
+
+def _list_shaping_fields(line: Line) -> tuple[str, ...]:
+    """Return the fields whose stand-ins still give a useful estimate of the line."""
+    fields = _SHAPING_FIELDS.get((line.role, line.kind), ())
+    return (*fields, "observability.logging") if line.resource == "logs-workload" else fields
 
 
 def _list_deciding_fields(line: Line) -> tuple[str, ...]:
@@ -130,12 +167,15 @@ def _list_deciding_fields(line: Line) -> tuple[str, ...]:
     return _FIELDS_BY_CHARGE.get(line.charge, by_resource)
 
 
-def _omit_amount(line: Line, get_knowledge: Callable[[str], Knowledge]) -> Line:
-    fields = map(get_knowledge, _list_deciding_fields(line))
-    causes = next((known.causes for known in fields if known.certainty is Certainty.UNKNOWN), None)
-    if causes is None or line.amount is None:
-        return line
+def _omit_amount(line: Line, unknown: Sequence[str], causes: tuple[str, ...]) -> Line:
+    description = line.description
+    if line.kind in _ITEM_NAMES and not all(path.endswith(_COUNTS) for path in unknown):
+        description = _ITEM_NAMES[line.kind]
     return line._replace(
+        description=description,
+        factors=(),
+        note="",
+        command="",
         unit_price=None,
         amount=None,
         reason=_explain(causes),

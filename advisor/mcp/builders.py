@@ -22,6 +22,7 @@ from advisor.errors import NotFoundError
 from advisor.mcp import responses
 from advisor.model.text import printable
 from advisor.recommend import Advice, OptionRow, choose_design
+from advisor.report.cost.estimate import describe_line
 from advisor.report.failures.availability import get_downtime_estimates
 from advisor.report.failures.rescheduling import rescheduling_data
 from advisor.report.layout.text import capitalize_first, format_count
@@ -97,7 +98,7 @@ def build_cost_response(
         scheduling=_describe_scheduling(loaded),
         lines=[
             responses.CostLine(
-                what=f"{line.resource}: {line.description}",
+                what=f"{line.resource}: {describe_line(line)}",
                 usd=_format_usd(line.amount),
                 formula=line.formula,
                 kind=line.provenance.kind.value if line.provenance else line.reason,

@@ -69,7 +69,7 @@ def is_path_prefix(above: Steps, path: Steps) -> bool:
 
 
 class Certainty(StrEnum):
-    """How far the value of a field can be trusted."""
+    """How far the value of a field can be trusted, from most to least."""
 
     KNOWN = "known"
     """The input or the user sets it, or it is the tool's fixed default."""
@@ -95,6 +95,17 @@ class Knowledge(NamedTuple):
         """Whether the field's value only fills its place, and must not be shown as a fact."""
         return self.certainty in (Certainty.ASSUMED, Certainty.UNKNOWN)
 
+    def qualify(self, text: str, unknown: str = "unknown") -> str:
+        """Return ``text`` as every view shows it: plain, marked, or replaced by ``unknown``."""
+        if self.certainty is Certainty.UNKNOWN:
+            return unknown
+        return mark_assumed(text) if self.is_stand_in else text
+
+
+def mark_assumed(text: str) -> str:
+    """Append ``(assumed)`` to ``text``, within its own parentheses if it ends with some."""
+    return f"{text[:-1]}; assumed)" if text.endswith(")") else f"{text} (assumed)"
+
 
 def knowledge(design: Design, path: str) -> Knowledge:
     """Return what is known of the field at ``path``, from all records of the design's origin."""
@@ -110,6 +121,22 @@ def knowledge(design: Design, path: str) -> Knowledge:
         return Knowledge(Certainty.INFERRED, (inference.evidence,))
     is_nonuniform = find_covering_path(origin.nonuniform, path) is not None
     return Knowledge(Certainty.NONUNIFORM if is_nonuniform else Certainty.KNOWN)
+
+
+def combine_knowledge(design: Design, *paths: str) -> Knowledge:
+    """Return what is known of a value that rests on all ``paths``: as much as of the weakest."""
+    order = list(Certainty)
+    return max(
+        (knowledge(design, path) for path in paths),
+        key=lambda known: order.index(known.certainty),
+        default=Knowledge(Certainty.KNOWN),
+    )
+
+
+def is_stand_in(design: Design, *paths: str) -> bool:
+    """Return ``combine_knowledge(design, *paths).is_stand_in``, without looking for the causes."""
+    assumed = design.origin.assumed
+    return bool(assumed) and any(is_assumed(assumed, path) for path in paths)
 
 
 def is_assumed(assumed: Iterable[str], path: str) -> bool:

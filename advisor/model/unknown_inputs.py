@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from advisor.model.assumed_fields import collect_unknown_fields, is_assumed
+from advisor.model.assumed_fields import collect_unknown_fields, is_assumed, knowledge
 from advisor.model.design import Design
+from advisor.model.unseen_resources import are_workload_logs_unseen, is_load_balancer_unseen
 
 WORKLOAD_SIZE_FIELDS: Final = (
     "workload.pods",
@@ -32,3 +33,17 @@ def is_workload_size_unknown(design: Design) -> bool:
     return any(
         is_assumed(unknown, f"nodes.pools[].{field}") for field in ("desired", "instance_types")
     )
+
+
+def qualify_answer(design: Design, path: str, answer: str) -> str:
+    """Return the answer to a question as it is shown. A stand-in is marked or withheld."""
+    known = knowledge(design, path)
+    if not known.is_stand_in:
+        return answer
+    if path.startswith("goals."):
+        return "not set"
+    is_unseen = (path.startswith("load_balancing.") and is_load_balancer_unseen(design)) or (
+        path == "observability.logging" and are_workload_logs_unseen(design)
+    )
+    # An import only guesses the size of the workload from its nodes.
+    return "unknown" if is_unseen or path in WORKLOAD_SIZE_FIELDS else known.qualify(answer)

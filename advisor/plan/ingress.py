@@ -12,6 +12,7 @@ from advisor.model.ingress_traffic import (
     list_load_balancer_groups,
     list_unserved_classes,
 )
+from advisor.model.unseen_resources import is_load_balancer_unseen
 from advisor.model.vocabulary import LoadBalancerKind, Scheme, ServiceDns, Tls
 from advisor.plan.provisioning import is_isolated_vpc
 from advisor.plan.resources import (
@@ -30,7 +31,7 @@ def plan_ingress_resources(design: Design, catalog: Catalog) -> list[Resource]:
     """Return the load balancers, their public IP addresses and the hosted zone for their names."""
     lb = design.load_balancing
     found: list[Resource] = []
-    if groups := list_load_balancer_groups(design):
+    if not is_load_balancer_unseen(design) and (groups := list_load_balancer_groups(design)):
         # The workload does not divide its traffic, so the first group is charged for all of it.
         usage = estimate_load_balancer_usage(lb.kind, design, catalog, tls=lb.tls == Tls.ACM)
         found += _plan_group(groups[0], design, usage)

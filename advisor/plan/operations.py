@@ -8,6 +8,7 @@ from typing import Final
 from advisor.addons.cluster import get_prometheus_volume_gib
 from advisor.catalog import Catalog
 from advisor.model.design import Design
+from advisor.model.unseen_resources import get_log_destination
 from advisor.model.vocabulary import LoadBalancerKind, Logging, PoolKind, SubnetRole, VolumeType
 from advisor.plan.layout import subnets
 from advisor.plan.provisioning import BastionKind, get_bastion_kind
@@ -98,7 +99,7 @@ def _plan_efs_file_system(design: Design, _: Catalog) -> list[Resource]:
 def _plan_log_groups(design: Design, catalog: Catalog) -> list[Resource]:
     """Return the log groups with their ingested and stored data."""
     found = []
-    if design.observability.logging == Logging.CLOUDWATCH and get_usage(design, "log_gb_month"):
+    if get_log_destination(design) == Logging.CLOUDWATCH and get_usage(design, "log_gb_month"):
         amount = Decimal(get_usage(design, "log_gb_month"))
         found.append(
             _plan_log_group("logs-workload", amount, f"{amount} GB of logs", design, catalog)

@@ -12,6 +12,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
+from advisor.model.unseen_resources import get_log_destination, is_load_balancer_unseen
 from advisor.model.vocabulary import (
     LoadBalancerKind,
     Logging,
@@ -59,7 +60,7 @@ def estimate_nat_gb(design: Design) -> tuple[Decimal, str]:
     parts = [("pod egress", get_usage(design, "outbound_gb_month"))]
     if "s3" not in endpoints:
         parts.append(("image layers from S3", get_usage(design, "image_pull_gb_month")))
-    match design.observability.logging:
+    match get_log_destination(design):
         case Logging.CLOUDWATCH if "logs" not in endpoints:
             parts.append(("logs to CloudWatch", get_usage(design, "log_gb_month")))
         case Logging.VENDOR:
@@ -86,7 +87,7 @@ def nat_usage(design: Design) -> tuple[Usage, ...]:
 def endpoint_usage(service: str, design: Design) -> tuple[Usage, ...]:
     """Return the usage of one interface endpoint. Only log delivery is large enough to count."""
     logs = get_usage(design, "log_gb_month")
-    if service == "logs" and design.observability.logging == Logging.CLOUDWATCH and logs:
+    if service == "logs" and get_log_destination(design) == Logging.CLOUDWATCH and logs:
         return (Usage(Meter.ENDPOINT_GB, Decimal(logs), f"{logs} GB of logs"),)
     return ()
 
@@ -125,7 +126,7 @@ def _estimate_nat_cross_az_traffic(design: Design) -> tuple[Decimal, str]:
 def _estimate_nlb_cross_az_traffic(design: Design) -> tuple[Decimal, str]:
     """Return an NLB's cross-zone traffic. ALBs and CLBs are not charged for it."""
     lb = design.load_balancing
-    if lb.kind != LoadBalancerKind.NLB or not lb.cross_zone:
+    if lb.kind != LoadBalancerKind.NLB or not lb.cross_zone or is_load_balancer_unseen(design):
         return Decimal(0), ""
     total = Decimal(get_usage(design, "ingress_gb_month") + get_usage(design, "egress_gb_month"))
     zones = len(worker_zones(design))
@@ -137,7 +138,8 @@ def _estimate_nlb_cross_az_traffic(design: Design) -> tuple[Decimal, str]:
 def _estimate_node_port_cross_az_traffic(design: Design, catalog: Catalog) -> Amount:
     """Return the cross-AZ traffic of instance targets, which forward to pods in any AZ."""
     lb = design.load_balancing
-    if lb.kind == LoadBalancerKind.NONE or lb.target_type != TargetType.INSTANCE:
+    is_absent = lb.kind == LoadBalancerKind.NONE or is_load_balancer_unseen(design)
+    if is_absent or lb.target_type != TargetType.INSTANCE:
         return Decimal(0), ""
     total = Decimal(get_usage(design, "ingress_gb_month") + get_usage(design, "egress_gb_month"))
     return _estimate_service_routing_cross_az_traffic(
@@ -176,7 +178,7 @@ def _plan_client_egress(design: Design) -> Resource | None:
 def _plan_vendor_log_egress(design: Design) -> Resource | None:
     """Return the internet transfer for logs sent to a vendor, charged in addition to NAT."""
     gb = get_usage(design, "log_gb_month")
-    if not gb or design.observability.logging != Logging.VENDOR:
+    if not gb or get_log_destination(design) != Logging.VENDOR:
         return None
     return _plan_internet_transfer("logs-to-vendor", gb, f"{gb} GB of logs to a vendor")
 

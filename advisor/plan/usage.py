@@ -10,6 +10,7 @@ from decimal import Decimal
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.derived_fields import has_derived_architecture, is_derived
 from advisor.model.design import Design, Workload
 
@@ -32,7 +33,7 @@ _SMALLEST_SCALE: Final = 0.1
 def get_usage(design: Design, field: str) -> int:
     """Return one of ``USAGE_FIELDS``. An assumed one is proportional to the CPU requests."""
     value: int = getattr(design.workload, field)
-    if not _is_marked(design, field) or value != getattr(_DEFAULTS, field):
+    if not is_stand_in(design, f"workload.{field}") or value != getattr(_DEFAULTS, field):
         return value
     return scale_default_usage(field, design.workload.cpu_requests_vcpus)
 
@@ -46,7 +47,7 @@ def scale_default_usage(field: str, cpu_requests_vcpus: float) -> int:
 def is_usage_assumed(design: Design, field: str) -> bool:
     """Return whether a usage field holds a default, scaled or not, and not a user's figure."""
     if design.origin.assumed:
-        return _is_marked(design, field)
+        return is_stand_in(design, f"workload.{field}")
     if has_derived_architecture(design) or f"workload.{field}" in design.origin.derived:
         return is_derived(design, f"workload.{field}")
     # Other files do not say where a value came from, so only the value itself can.
@@ -62,8 +63,3 @@ def get_control_plane_log_gb(design: Design, log_type: str, catalog: Catalog) ->
         return gb
     # Leases and controllers keep an idle control plane at about the default volume.
     return max(gb, Decimal(round(gb * design.workload.pods / _DEFAULTS.pods)))
-
-
-def _is_marked(design: Design, field: str) -> bool:
-    assumed = design.origin.assumed
-    return bool(assumed) and ("workload" in assumed or f"workload.{field}" in assumed)

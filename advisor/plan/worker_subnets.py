@@ -14,6 +14,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.declarations import RouteState
 from advisor.model.design import Design, is_imported
 from advisor.model.existing_egress import list_fixed_subnets, resolve_nat_mode
+from advisor.model.unseen_resources import is_load_balancer_unseen
 from advisor.model.vocabulary import (
     LoadBalancerKind,
     NatMode,
@@ -182,7 +183,7 @@ def list_unreached_zones(design: Design) -> tuple[str, ...] | None:
     if not missing:
         return ()
     balancing, assumed = design.load_balancing, design.origin.assumed
-    if all(is_assumed(assumed, f"load_balancing.{field}") for field in ("kind", "count")):
+    if is_load_balancer_unseen(design):
         return None
     exists = balancing.kind != LoadBalancerKind.NONE and balancing.count > 0
     if not exists or balancing.scheme == Scheme.INTERNAL:

@@ -15,8 +15,9 @@ from advisor.decisions.notation import (
     STRUCTURED_INPUTS,
     format_structured_answer,
 )
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.unknown_inputs import qualify_answer
 from advisor.rules import Severity
 from advisor.update_behavior import is_irreversible
 
@@ -148,7 +149,7 @@ def build_question(
     value = decisions.get_answer(decision, design, pool)
     options = decisions.list_offered_options(decision, design, catalog, pool)
     kind = _select_question_kind(decision, options)
-    assumed = is_assumed(design.origin.assumed, get_decision_field_path(decision, pool))
+    path = get_decision_field_path(decision, pool)
     labels = (
         option.label
         for option in options
@@ -160,8 +161,8 @@ def build_question(
         kind=kind,
         title=decision.title,
         why=decisions.explain(decision.why, design, catalog),
-        answer=_describe_assumption(decision, answer) if assumed else answer,
-        assumed=assumed,
+        answer=qualify_answer(design, path, answer),
+        assumed=is_stand_in(design, path),
         one_way=decision.one_way if is_irreversible(design, decision.path) else "",
         choices=_build_adjacent_number_choices(decision, value)
         if kind is QuestionKind.ENTRY
@@ -175,11 +176,6 @@ def build_question(
         mark=mark,
         several=decision.input == Input.MANY,
     )
-
-
-def _describe_assumption(decision: Decision, answer: str) -> str:
-    """An assumed goal is not the user's requirement, so its value is not shown."""
-    return "not set" if decision.path.startswith("goals.") else f"{answer}, assumed"
 
 
 def _select_question_kind(decision: Decision, options: Sequence[Option]) -> QuestionKind:

@@ -8,7 +8,7 @@ from advisor.evaluate import Evaluation
 from advisor.plan import has_known_instances
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.architecture.failures import mark_failure, mark_single_points_of_failure
-from advisor.report.architecture.model import Architecture
+from advisor.report.architecture.model import ASSUMED, Architecture
 from advisor.report.import_report import format_assumed_values
 from advisor.report.wording.findings import describe_platform
 from advisor.report.wording.gaps import describe_design_gaps
@@ -49,6 +49,8 @@ def _list_notes(evaluation: Evaluation) -> tuple[str, ...]:
         f"Costs are estimates in USD per month before tax, as of {evaluation.today.isoformat()}. "
         f"The parts add up to {format_total(bill)}."
     )
+    if any(line.is_assumed for line in bill.lines):
+        total += f" Amounts with {ASSUMED} include assumed values."
     assumed = " ".join(format_assumed_values(evaluation.design)).strip()
     qualified = " ".join([total, *describe_total(bill, names_gaps=False)])
     return tuple(filter(None, (qualified, *describe_design_gaps(evaluation.design), assumed)))

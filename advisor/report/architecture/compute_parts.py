@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from typing import Final
 
+from advisor.model.assumed_fields import Certainty, Knowledge, combine_knowledge, knowledge
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind, SubnetRole, Tool
@@ -49,18 +51,19 @@ def build_control_plane(
             brief="EKS, managed by AWS",
             cost=group.cost,
         )
+    known = combine_knowledge(design, "control_plane.count", "control_plane.instance_type")
     for key, title in ((model.API_SERVERS, "API servers"), (model.CONTROL_PLANE, "Control plane")):
         if group := groups.get(key):
             members = count_instances(group)
             yield Part(
                 key=key,
                 title=title,
-                detail=_describe_instances(group),
+                detail=known.qualify(_describe_instances(group), "instances unknown"),
                 symbol=Symbol.CONTROL_PLANE,
                 place=nodes,
                 zones=tuple(member.zone for member in members) or zones_in_use(design),
                 members=members,
-                brief=_list_instance_types(group),
+                brief=_qualify_briefly(known, _list_instance_types(group)),
                 cost=group.cost,
             )
     if group := groups.get(model.ETCD):
@@ -72,6 +75,7 @@ def _build_etcd(group: ResourceGroup, design: Design, nodes: SubnetRole) -> Part
     external = group.count(ResourceKind.INSTANCE)
     hosts = f"external, {_describe_instances(group)}" if external else "stacked on control plane"
     volumes = _describe_volumes(r for r in group.resources if r.role is ResourceRole.ETCD)
+    volumes = combine_knowledge(design, "etcd.volume.size_gib", "etcd.volume.type").qualify(volumes)
     return Part(
         key=model.ETCD,
         title="etcd",
@@ -94,17 +98,23 @@ def build_node_groups(
             continue
         key = f"{NODE_GROUP_PREFIX}{pool.name}"
         group = groups.get(key, ResourceGroup())  # a NodePool without nodes has no resources
+        size = _get_pool_knowledge(design, pool, "desired")
+        is_counted = size.certainty is not Certainty.UNKNOWN
+        brief = _qualify_briefly(
+            _get_pool_knowledge(design, pool, "instance_types"), _list_instance_types(group)
+        )
+        brief = brief if is_counted else f"size unknown, {brief}".removesuffix(", ")
         yield Part(
             key=key,
             title=pool.name,
-            detail=_describe_node_group(pool, group),
+            detail=_describe_node_group(pool, group, design),
             symbol=Symbol.INSTANCE,
             place=SubnetRole.PUBLIC if _overrides_private_subnets(pool, design) else nodes,
             zones=pool_zones(pool, design),
-            members=count_instances(group),
+            members=count_instances(group) if is_counted else (),
             cost=group.cost,
             node_groups=(pool.name,),
-            brief="Fargate" if pool.kind == PoolKind.FARGATE else _list_instance_types(group),
+            brief="Fargate" if pool.kind == PoolKind.FARGATE else brief,
         )
     if merged:
         group = groups.get(OTHER_NODE_GROUPS, ResourceGroup())
@@ -133,16 +143,29 @@ def _overrides_private_subnets(pool: NodePool, design: Design) -> bool:
     return design.provisioner.tool == Tool.CAPA and not uses_auto_scaling_groups(pool, design)
 
 
-def _describe_node_group(pool: NodePool, group: ResourceGroup) -> str:
-    kind = _NODE_GROUP_KINDS[pool.kind]
+def _get_pool_knowledge(design: Design, pool: NodePool, *fields: str) -> Knowledge:
+    return combine_knowledge(design, *(f"nodes.pools[{pool.name}].{field}" for field in fields))
+
+
+def _qualify_briefly(known: Knowledge, instance_types: str) -> str:
+    if known.certainty is Certainty.UNKNOWN:
+        return "type unknown"
+    return instance_types and model.ASSUMED * known.is_stand_in + instance_types
+
+
+def _describe_node_group(pool: NodePool, group: ResourceGroup, design: Design) -> str:
+    kind, known = _NODE_GROUP_KINDS[pool.kind], partial(_get_pool_knowledge, design, pool)
     if pool.kind == PoolKind.FARGATE:
-        return f"{kind}, {format_count(group.count(ResourceKind.FARGATE_POD), 'pod')}"
+        pods = format_count(group.count(ResourceKind.FARGATE_POD), "pod")
+        return f"{kind}, {knowledge(design, 'workload.pods').qualify(pods)}"
     first, *others = pool.instance_types
     similar = f" or {format_count(len(others), 'other type')}" if others else ""
-    facts = [kind, f"{group.count(ResourceKind.INSTANCE)} x {first}{similar}"]
-    if pool.min != pool.max:
+    types = known("instance_types").qualify(first + similar, "unknown type")
+    nodes = f"{group.count(ResourceKind.INSTANCE)} x {types}"
+    facts = [kind, f"{types}, size unknown" if known("desired").is_stand_in else nodes]
+    if pool.min != pool.max and not known("min", "max").is_stand_in:
         facts.append(f"scales {pool.min} to {pool.max}")
-    if pool.public_ip:
+    if pool.public_ip and not known("public_ip").is_stand_in:
         facts.append("public IPs")
     if pool.taints:
         facts.append("tainted")

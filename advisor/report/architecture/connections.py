@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final
 
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.model.vocabulary import IpFamily, SubnetRole
 from advisor.plan import Plan
@@ -113,7 +113,7 @@ def build_clients(design: Design, connections: Collection[Connection]) -> Iterat
 
 
 def _describe_allowlist(design: Design) -> str:
-    if is_assumed(design.origin.assumed, "control_plane.endpoint.public_cidrs"):
+    if is_stand_in(design, "control_plane.endpoint.public_cidrs"):
         return "allowlist unknown"
     cidrs = design.control_plane.endpoint.public_cidrs
     if not cidrs:

@@ -2,22 +2,35 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
 from advisor import decisions
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in, knowledge, mark_assumed
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.plan.layout import deduplicate, zones_in_use
+from advisor.plan.resources import ResourceKind
 from advisor.report.architecture import compute_parts, model, network_parts, regional_parts
 from advisor.report.architecture.connections import build_clients, build_connections
-from advisor.report.architecture.grouping import group_resources
+from advisor.report.architecture.grouping import SERVICE_PREFIX, group_resources
 from advisor.report.architecture.model import Architecture, Part, Zone
-from advisor.report.architecture.network_parts import mark_if_assumed
 
 _SOFTWARE_FIELDS: Final = ("network.cni", "load_balancing.ingress", "autoscaling.engine")
+_FIELDS_BY_PART: Final = {
+    model.NAT: ("network.nat.mode",),
+    model.INTERFACE_ENDPOINTS: ("network.endpoints",),
+    model.GATEWAY_ENDPOINTS: ("network.endpoints",),
+    model.BASTION: ("security.bastion",),
+    model.VOLUMES: ("workload.stateful_gib",),
+    model.ETCD: ("etcd.topology", "etcd.members"),
+    model.API_CLIENTS: ("control_plane.endpoint.public",),
+    f"{SERVICE_PREFIX}{ResourceKind.FILE_SYSTEM.value}": ("storage.efs",),
+    f"{SERVICE_PREFIX}{ResourceKind.QUEUE.value}": ("autoscaling.interruption",),
+}
+"""The fields that decide whether a part exists."""
 
 
 def describe_architecture(
@@ -50,17 +63,30 @@ def describe_architecture(
     parts += network_parts.build_internet_gateway(groups.get(model.INTERNET_GATEWAY), used=used)
     parts += build_clients(design, connections)
     zones = deduplicate([*zones_in_use(design), *(subnet.zone for subnet in plan.subnets)])
+    region = f"Region {design.placement.region}"  # even a stand-in decides the prices
     return Architecture(
         title=design.name,
         subtitles=(),
-        region=mark_if_assumed(f"Region {design.placement.region}", design, "placement.region"),
+        region=knowledge(design, "placement.region").qualify(region, mark_assumed(region)),
         vpc=network_parts.describe_vpc(design),
-        zones=tuple(Zone(z, mark_if_assumed(f"AZ {z}", design, "placement.zones")) for z in zones),
+        zones=tuple(_describe_zone(zone, design) for zone in zones),
         subnets=tuple(network_parts.build_subnet_rows(design, plan, parts)),
-        parts=tuple(parts),
+        parts=tuple(_mark_part(part, design) for part in parts),
         connections=tuple(connections),
         software=_list_software(evaluation.design),
     )
+
+
+def _describe_zone(name: str, design: Design) -> Zone:
+    if is_stand_in(design, "placement.zones"):
+        return Zone(name, mark_assumed(f"AZ {name}"), is_assumed=True)
+    return Zone(name, f"AZ {name}")
+
+
+def _mark_part(part: Part, design: Design) -> Part:
+    if is_stand_in(design, *_FIELDS_BY_PART.get(part.key, ())):
+        return replace(part, title=mark_assumed(part.title), is_assumed=True)
+    return part
 
 
 def _list_software(design: Design) -> tuple[str, ...]:
@@ -68,5 +94,5 @@ def _list_software(design: Design) -> tuple[str, ...]:
     return tuple(
         decisions.label(path, value)
         for path, value in values.items()
-        if value not in (None, "none") and not is_assumed(design.origin.assumed, path)
+        if value not in (None, "none") and not is_stand_in(design, path)
     )

@@ -14,6 +14,9 @@ from advisor.model.vocabulary import SubnetRole
 from advisor.report.layout.amounts import format_usd
 
 # The keys of the parts and frames that other modules refer to.
+ASSUMED: Final = "~"
+"""Marks what is assumed, where there is no room for the word."""
+
 INTERNET: Final = "internet"
 PRIVATE_NETWORK: Final = "private-network"
 API_CLIENTS: Final = "api-clients"
@@ -97,10 +100,16 @@ class PartCost:
     complete: bool = True
     lines: tuple[Line, ...] = field(default=(), compare=False, repr=False)
 
+    @property
+    def is_assumed(self) -> bool:
+        """Whether some of the amount rests on a value that an import assumed."""
+        return any(line.is_assumed for line in self.lines)
+
     def __str__(self) -> str:
+        amount = f"{ASSUMED * self.is_assumed}{format_usd(self.usd)}/mo"
         if self.complete:
-            return f"{format_usd(self.usd)}/mo"
-        return f"at least {format_usd(self.usd)}/mo" if self.usd else "unpriced"
+            return amount
+        return f"at least {amount}" if self.usd else "unpriced"
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,6 +146,8 @@ class Part:
     """The Region of a part that is outside the primary one."""
     brief: str = ""
     """The main fact of ``detail``, for a picture that has no room for all of it."""
+    is_assumed: bool = False
+    """Whether an import only assumed that the part exists."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,6 +157,7 @@ class Zone:
     name: str
     title: str
     status: Status = NORMAL
+    is_assumed: bool = False
 
 
 @dataclass(frozen=True, slots=True)

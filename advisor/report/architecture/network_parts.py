@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode, NodeSubnets, SubnetRole
 from advisor.plan import Plan
@@ -19,6 +19,18 @@ from advisor.report.architecture.grouping import ResourceGroup
 from advisor.report.architecture.model import NORMAL, Area, Member, Part, Status, SubnetRow, Symbol
 from advisor.report.layout.text import capitalize_first, format_count
 
+_BALANCERS: Final = (
+    (
+        model.INGRESS_BALANCER,
+        "Ingress load balancer",
+        ("load_balancing.kind", "load_balancing.count", "load_balancing.scheme"),
+    ),
+    (
+        model.API_BALANCER,
+        "API load balancer",
+        ("control_plane.api_load_balancer", "control_plane.api_scheme"),
+    ),
+)
 _SHARED_NAT: Final = Status(critical=True, note="Single point of failure: egress")
 """For one existing gateway. Its AZ is unknown, so the failure graph does not contain it."""
 
@@ -31,16 +43,11 @@ def get_node_subnet_role(design: Design, plan: Plan) -> SubnetRole:
     return SubnetRole.NODE if dedicated else SubnetRole.PRIVATE
 
 
-def mark_if_assumed(text: str, design: Design, field: str) -> str:
-    """Append ``(assumed)`` to ``text`` if an import found no value for ``field``."""
-    return f"{text} (assumed)" if is_assumed(design.origin.assumed, field) else text
-
-
 def describe_vpc(design: Design) -> str:
     """Return the title of the VPC: its ID if it exists, and its CIDRs if they are known."""
     network = design.network
     name = f"Existing VPC {network.vpc_id or ''}".strip() if vpc_exists(design) else "VPC"
-    if is_assumed(design.origin.assumed, "network.vpc_cidr"):
+    if is_stand_in(design, "network.vpc_cidr"):
         return f"{name} (CIDR unknown)"
     return f"{name} {', '.join(list_vpc_cidrs(design))}"
 
@@ -72,7 +79,7 @@ def _describe_subnet(design: Design, subnet: PlannedSubnet, index: int) -> str:
     field = f"network.subnets[{index}].cidr" if design.network.subnets else "network.vpc_cidr"
     # If an imported file lists no subnets, its tool chooses CIDRs that differ from the plan's.
     guessed = bool(design.origin.assumed) and not design.network.subnets
-    cidr = "" if guessed or is_assumed(design.origin.assumed, field) else subnet.cidr
+    cidr = "" if guessed or is_stand_in(design, field) else subnet.cidr
     return " ".join(filter(None, (cidr, subnet.id))) or "CIDR unknown"
 
 
@@ -82,10 +89,7 @@ def build_load_balancers(
     """Yield the load balancers for applications and for the Kubernetes API."""
     has_private = any(subnet.role == SubnetRole.PRIVATE for subnet in plan.subnets)
     inside = SubnetRole.PRIVATE if has_private else get_node_subnet_role(design, plan)
-    for key, title, field in (
-        (model.INGRESS_BALANCER, "Ingress load balancer", "load_balancing.kind"),
-        (model.API_BALANCER, "API load balancer", "control_plane.api_load_balancer"),
-    ):
+    for key, title, fields in _BALANCERS:
         group = groups.get(key, ResourceGroup())
         sizes = [(e.quantity, e.size) for e in group.resources if isinstance(e.size, BalancerSize)]
         if not sizes:
@@ -94,14 +98,18 @@ def build_load_balancers(
         listed = " + ".join(f"{count} x {_describe_balancer(size)}" for count, size in sizes)
         many = f"{quantity} x " if quantity > 1 else ""
         kinds = " + ".join(size.kind.value.upper() for _, size in sizes)
+        is_assumed = is_stand_in(design, *fields)
+        listed = mark_assumed(listed) if is_assumed else listed
         yield Part(
             key=key,
-            title=mark_if_assumed(title, design, field),
+            title=title,
             detail=f"{listed}, {format_count(len(first.zones), 'AZ')}",
             symbol=Symbol.BALANCER,
             place=SubnetRole.PUBLIC if first.public else inside,
             zones=first.zones,
-            brief=many + (kinds if len(sizes) > 1 else _describe_balancer(first)),
+            brief=model.ASSUMED * is_assumed
+            + many
+            + (kinds if len(sizes) > 1 else _describe_balancer(first)),
             cost=group.cost,
         )
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
+from advisor.model.assumed_fields import knowledge
 from advisor.model.design import Design
 from advisor.model.vocabulary import RegionMode
 from advisor.plan.layout import deduplicate
@@ -19,7 +20,6 @@ from advisor.report.architecture.grouping import (
     ResourceGroup,
 )
 from advisor.report.architecture.model import Area, Part, Symbol
-from advisor.report.architecture.network_parts import mark_if_assumed
 from advisor.report.layout.text import capitalize_first
 
 _SERVICES: Final = {
@@ -70,7 +70,7 @@ def _describe_purpose(resource: Resource, design: Design) -> str:
     if resource.role is ResourceRole.ETCD and design.etcd.backup.enabled:
         return "etcd backups"
     if resource.name == "logs-workload":
-        return mark_if_assumed("workload", design, "observability.logging")
+        return knowledge(design, "observability.logging").qualify("workload")
     if resource.usage and resource.usage[0].meter in _TRANSFERS:
         return _TRANSFERS[resource.usage[0].meter]
     return _PURPOSES.get(resource.name, resource.group)

@@ -17,6 +17,7 @@ from advisor.cost.lines import format_plain_number, format_unit_price
 from advisor.cost.omissions import list_gaps
 from advisor.cost.views import CostGrouping, Period, get_component_name, group_cost_lines
 from advisor.evaluate import Evaluation
+from advisor.model.assumed_fields import mark_assumed
 from advisor.model.markdown import (
     escape_literal,
     format_markdown_rows,
@@ -251,9 +252,9 @@ def label_line_group(lines: Sequence[Line], bill: Bill, by: CostGrouping) -> str
     first = lines[0]
     match by:
         case CostGrouping.LINE:
-            return f"{first.resource}: {first.description}{_format_zone_list(lines)}"
+            return f"{first.resource}: {describe_line(first)}{_format_zone_list(lines)}"
         case CostGrouping.ZONE:
-            return f"{get_component_name(first, bill)}: {first.description}"
+            return f"{get_component_name(first, bill)}: {describe_line(first)}"
         case _:
             return f"{label_line_item(first)}{_format_zone_list(lines)}"
 
@@ -261,9 +262,15 @@ def label_line_group(lines: Sequence[Line], bill: Bill, by: CostGrouping) -> str
 def label_line_item(line: Line) -> str:
     """Return a line's description. Log charges also say which logs they are for."""
     if line.charge not in (Charge.LOG_INGESTION, Charge.LOG_STORAGE):
-        return line.description
+        return describe_line(line)
     source = line.resource.removeprefix("logs-").replace("-", " ")
-    return f"{line.description} ({source} logs)"
+    return describe_line(line, f"{source} logs")
+
+
+def describe_line(line: Line, detail: str = "") -> str:
+    """Return a line's description with ``detail``, marked if the line rests on a stand-in."""
+    label = f"{line.description} ({detail})" if detail else line.description
+    return mark_assumed(label) if line.is_assumed else label
 
 
 def _format_zone_list(lines: Sequence[Line]) -> str:
@@ -417,7 +424,7 @@ def _format_markdown_table(section: Sequence[Line], numbers: Mapping[Provenance,
 
 
 def _markdown_row(line: Line, numbers: Mapping[Provenance, int]) -> list[str]:
-    what = f"{line.resource}: {line.description}"
+    what = f"{line.resource}: {describe_line(line)}"
     if line.unit_price is None:
         return [
             *map(escape_literal, (what, line.zone or "", line.formula)),

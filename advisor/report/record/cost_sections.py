@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from advisor.cost import Bill
 from advisor.cost.views import CostGrouping
 from advisor.evaluate import Evaluation
+from advisor.model.assumed_fields import mark_assumed
 from advisor.report.cost import estimate as cost_estimate
 from advisor.report.cost.estimate import group_lines_across_zones, label_line_group
 from advisor.report.cost.prices import label_price_kind
@@ -28,7 +30,7 @@ def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
     incomplete = set(filter(bill.is_category_partial, bill.by_category()))
     rows = [
         (
-            str(category),
+            _label_category(bill, category),
             f"{'at least ' if category in incomplete else ''}{format_usd(amount)}",
             "unknown" if incomplete or not bill.total else f"{amount / bill.total:.0%}",
         )
@@ -40,6 +42,13 @@ def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
     yield Paragraph(" ".join([*describe_total(bill), freshness]))
 
 
+def _label_category(bill: Bill, category: str) -> str:
+    assumed = [line.is_assumed for line in bill.lines if line.category == category]
+    if all(assumed):
+        return mark_assumed(str(category))
+    return f"{category} (partly assumed)" if any(assumed) else str(category)
+
+
 def build_cost_lines(evaluation: Evaluation) -> Iterator[Block]:
     """Yield every cost line with its calculation and the source of its price."""
     bill = evaluation.bill
@@ -49,7 +58,7 @@ def build_cost_lines(evaluation: Evaluation) -> Iterator[Block]:
     sums: list[int] = []
     for category, amount in bill.by_category().items():
         sums.append(len(rows))
-        rows.append((str(category), "", "", format_usd(amount)))
+        rows.append((_label_category(bill, category), "", "", format_usd(amount)))
         for lines in group_lines_across_zones(
             [x for x in shown if x.category is category], CostGrouping.CATEGORY
         ):

@@ -11,7 +11,7 @@ from advisor.decisions import Decision, Input, Step
 from advisor.formats.coverage import State
 from advisor.formats.writing import coverage_of, targets
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.report.document import (
     Block,
@@ -26,20 +26,23 @@ from advisor.update_behavior import is_irreversible
 
 def build_decisions(design: Design, catalog: Catalog) -> Iterator[Block]:
     """Yield a table of the main decisions, each with the trade-off of the selected option."""
+    main = list(filter(_needs_alternatives, decisions.list_applicable_decisions(design)))
     rows = tuple(
         (
             f"{each.title} (irreversible)" if is_irreversible(design, each.path) else each.title,
             format_decision_value(each, design),
             _describe_selected_option(each, design, catalog),
         )
-        for each in decisions.list_applicable_decisions(design)
-        if _needs_alternatives(each)
+        for each in main
+        if not is_stand_in(design, each.path)
     )
     yield Paragraph(
         "Changing an irreversible decision requires a new cluster. The appendix lists the "
         "alternatives and all other settings."
     )
     yield TableBlock(("Decision", "Selected", "Trade-off"), rows)
+    if unknown := [each.title for each in main if is_stand_in(design, each.path)]:
+        yield Paragraph(f"Not found in the input, and so unknown: {', '.join(unknown)}.")
 
 
 def _describe_selected_option(decision: Decision, design: Design, catalog: Catalog) -> str:
@@ -62,7 +65,7 @@ def build_alternatives(session: Session, catalog: Catalog) -> Iterator[Block]:
         )
         for decision in decisions.list_applicable_decisions(design)
         # An import's placeholder was never selected, so there is nothing to compare with.
-        if _needs_alternatives(decision) and not is_assumed(design.origin.assumed, decision.path)
+        if _needs_alternatives(decision) and not is_stand_in(design, decision.path)
         for option in decisions.options(decision, design, catalog)
         if option.value != paths.get(design, decision.path)
     )
@@ -117,7 +120,8 @@ def build_manual_steps(design: Design, catalog: Catalog) -> Iterator[Block]:
             f"manually."
         )
         return
-    coverage, name = coverage_of(tool, design, catalog), TOOL_LABELS.get(tool, tool)
+    name = TOOL_LABELS.get(tool, tool)
+    coverage = [e for e in coverage_of(tool, design, catalog) if not is_stand_in(design, e.path)]
     left = [each for each in coverage if each.state is State.NOT_EXPRESSIBLE]
     near = [each for each in coverage if each.state is State.APPROXIMATED]
     if left:

@@ -8,7 +8,7 @@ from typing import Final
 from advisor import presets
 from advisor.actions.problem_order import RankedProblem
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import combine_knowledge, is_stand_in, knowledge
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.plan.layout import control_plane_zones, etcd_zones, has_external_etcd
@@ -123,9 +123,14 @@ def _describe_control_plane(design: Design) -> str:
     if design.control_plane.managed:
         return "Amazon EKS runs the control plane and etcd."
     zones, backup = control_plane_zones(design), design.etcd.backup
-    nodes = format_count(len(zones), f"{design.control_plane.instance_type} node")
-    members = format_count(len(etcd_zones(design)), "member")
-    if is_assumed(design.origin.assumed, "etcd.backup.enabled"):
+    nodes = combine_knowledge(design, "control_plane.count", "control_plane.instance_type").qualify(
+        format_count(len(zones), f"{design.control_plane.instance_type} node"),
+        "nodes of unknown number or type",
+    )
+    members = knowledge(design, "etcd.members").qualify(
+        format_count(len(etcd_zones(design)), "member"), "members unknown"
+    )
+    if is_stand_in(design, "etcd.backup.enabled"):
         backups = "backups unknown"
     else:
         backups = f"backups every {backup.interval_minutes} min" if backup.enabled else "no backups"
@@ -137,14 +142,19 @@ def _describe_control_plane(design: Design) -> str:
 
 
 def _describe_workers(evaluation: Evaluation) -> str:
-    resources, pools = evaluation.plan.resources, evaluation.design.nodes.pools
-    if not pools:
-        return "There are no worker nodes."
+    design, resources = evaluation.design, evaluation.plan.resources
+    if not (pools := design.nodes.pools):
+        is_unknown = is_stand_in(design, "nodes.pools")
+        return "The worker nodes are unknown." if is_unknown else "There are no worker nodes."
     nodes = format_count(
         resources.count(ResourceKind.INSTANCE, ResourceRole.WORKERS), "EC2 worker node"
     )
+    sizes = combine_knowledge(design, *(f"nodes.pools[{pool.name}].desired" for pool in pools))
+    nodes = sizes.qualify(nodes, "an unknown number of worker nodes")
     if pods := resources.count(ResourceKind.FARGATE_POD):
-        nodes += f" and {format_count(pods, 'Fargate pod')}"
+        nodes += " and " + knowledge(design, "workload.pods").qualify(
+            format_count(pods, "Fargate pod")
+        )
     return f"The cluster has {nodes} in {format_count(len(pools), 'node group')}."
 
 

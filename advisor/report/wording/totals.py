@@ -67,12 +67,15 @@ def describe_totals(
     names: Iterable[str], bills: Sequence[Bill], *, names_gaps: bool = True
 ) -> list[str]:
     """Return one paragraph for each named total that needs qualifying."""
+    shared = []
+    if len({bill.unseen for bill in bills}) == 1 and bills[0].unseen:
+        shared, bills = [describe_unseen(bills[0])], [bill._replace(unseen=()) for bill in bills]
     paragraphs = [
         f"{name}: {' '.join(caveats)}"
         for name, bill in zip(names, bills, strict=True)
         if (caveats := _list_caveats(bill, names_gaps=names_gaps))
     ]
-    return [*paragraphs, *_list_price_refresh_commands(bills)]
+    return [*paragraphs, *shared, *_list_price_refresh_commands(bills)]
 
 
 def describe_compared_totals(names: Sequence[str], evaluations: Sequence[Evaluation]) -> list[str]:
@@ -85,6 +88,7 @@ def describe_compared_totals(names: Sequence[str], evaluations: Sequence[Evaluat
 def _list_caveats(bill: Bill, *, names_gaps: bool = True, with_range: bool = True) -> list[str]:
     sentences = (
         describe_unpriced(bill if names_gaps else bill._replace(omitted=())),
+        describe_unseen(bill),
         describe_commitment(bill),
         describe_estimates(bill),
         describe_spot_range(bill) if with_range else "",
@@ -107,6 +111,11 @@ def describe_unpriced(bill: Bill) -> str:
         reasons = _join_first_phrases(line.reason for line in bill.unpriced)
         omitted.append(f"{format_count(len(bill.unpriced), 'unpriced line')}: {reasons}")
     return f"The total is a lower bound because it omits {' and '.join(omitted)}."
+
+
+def describe_unseen(bill: Bill) -> str:
+    """Name what the total leaves out because the input shows no sign of it."""
+    return f"Excludes {' and '.join(bill.unseen)}: the input shows none." if bill.unseen else ""
 
 
 def describe_commitment(bill: Bill) -> str:

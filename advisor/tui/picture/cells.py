@@ -7,7 +7,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.report.architecture.model import Symbol
+from advisor.report.architecture.model import ASSUMED, Symbol
 from advisor.tui.picture.rows import Cell, Change, Column, Row
 from advisor.tui.theme import ERROR, FAINT, FRAME, MUTED
 
@@ -61,6 +61,7 @@ class ZoneColumns:
     def _describe_zone(self, column: Column) -> str:
         short = column.name.rpartition("-")[2]
         sign = {Change.ADDED: "+ ", Change.REMOVED: "- "}.get(column.change, "")
+        sign += ASSUMED * column.is_assumed
         names = [f" {sign}{column.name} ", f" {sign}AZ {short} ", f" {sign}{short} "]
         if column.is_down:
             names = [f" ✖ {column.name} down ", f" ✖ {short} down ", f" {short} down ", f"✖{short}"]

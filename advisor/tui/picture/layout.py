@@ -133,7 +133,7 @@ class _Layout:
         if _Detail.MARGINS in details:
             lines.append(Content())
         heading = Content.styled("$/month".rjust(_COST_WIDTH + self._change_width), MUTED)
-        lines.append(self._align(Content(), self._zones.draw_top()) + heading)
+        lines.append(self._align(self._explain_mark(), self._zones.draw_top()) + heading)
         lines += self._draw_zonal_rows([row for row in rows if row.is_zonal], details)
         if _Detail.BOTTOM in details:
             lines.append(self._align(self._draw_legend(), self._zones.draw_bottom()))
@@ -172,6 +172,14 @@ class _Layout:
                 label += Content.styled(f" {fact}", FAINT if is_removed else MUTED)
         cost = "" if is_removed or part.cost is None else format_cost([row])
         return self._align(label, middle) + self._draw_cost(row.change_usd, cost)
+
+    def _explain_mark(self) -> Content:
+        picture = self._picture
+        is_used = any(column.is_assumed for column in picture.columns) or any(
+            part.is_assumed or (part.cost and part.cost.is_assumed)
+            for part in picture.architecture.parts
+        )
+        return Content.styled(f"{model.ASSUMED} assumed", MUTED) if is_used else Content()
 
     def _draw_legend(self) -> Content:
         cells = (cell for row in self._picture.rows for cell in row.cells.values())
@@ -216,11 +224,12 @@ class _Layout:
 
 
 def format_cost(rows: Sequence[Row]) -> str:
-    """Return the cost of ``rows`` in whole dollars, marked if a price is missing."""
+    """Return the cost of ``rows`` in whole dollars, marked if it is assumed or incomplete."""
     usd = round(sum((row.usd for row in rows), Decimal(0)))
-    costs = (row.part.cost for row in rows if row.change is not Change.REMOVED)
+    costs = [row.part.cost for row in rows if row.change is not Change.REMOVED]
     if all(cost is None or cost.complete for cost in costs):
-        return f"{usd:,}"
+        is_assumed = any(cost and cost.is_assumed for cost in costs)
+        return f"{model.ASSUMED * is_assumed}{usd:,}"
     return f"≥{usd:,}" if usd else "?"
 
 

@@ -48,6 +48,7 @@ class Column(NamedTuple):
     name: str
     change: Change
     is_down: bool
+    is_assumed: bool = False
 
 
 class Cell(NamedTuple):
@@ -104,6 +105,7 @@ def build_picture(architecture: Architecture, baseline: Architecture | None = No
             name,
             _classify_presence(name in zones, name in old_zones),
             name in zones and zones[name].status.lost,
+            name in zones and zones[name].is_assumed,
         )
         for name in sorted({*zones, *old_zones})
     )
@@ -144,7 +146,7 @@ def _build_row(after: Part | None, before: Part | None, renamed: Mapping[str, st
         resized = any(cell.member.count != cell.before for cell in cells.values())
         if resized or (after.brief, after.place) != (before.brief, before.place):
             change = Change.MODIFIED
-    label = _LABELS.get(part.key, part.title)
+    label = model.ASSUMED * part.is_assumed + _LABELS.get(part.key, part.title)
     return Row(part, label, change, cells, _get_usd(after), _get_usd(after) - _get_usd(before))
 
 

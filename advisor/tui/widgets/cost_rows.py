@@ -17,6 +17,7 @@ from advisor.cost.lines import Line
 from advisor.cost.views import CostGrouping
 from advisor.report.cost.estimate import (
     count_stale_lines,
+    describe_line,
     describe_price_basis,
     group_lines_across_zones,
 )
@@ -125,7 +126,7 @@ def _iter_line_rows(
     uses = Counter(group[0].description for group in groups)
     for position, group in enumerate(groups):
         line, path = group[0], find_cost_driver_field(group[0])
-        name = line.description + f" ({line.resource})" * (uses[line.description] > 1)
+        name = describe_line(line, line.resource if uses[line.description] > 1 else "")
         figure = "unpriced" if line.amount is None else f"{line.amount * len(group):,.2f}"
         formula = f"{len(group)} x {line.formula}" if group[1:] else line.formula
         yield PageRow(
