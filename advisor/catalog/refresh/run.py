@@ -48,11 +48,11 @@ class PriceCache:
         )
 
     def unfinished(self, region: str, today: date) -> dict[str, PriceQueryResult]:
-        """Return partial results saved today or yesterday."""
+        """Return partial results saved today or yesterday. An empty one is asked for again."""
         parts = _parse_valid_parts(
             _load_document_or_empty(refreshed_prices_path(self._unfinished, region))
         )
-        return {name: part for name, part in parts.items() if _is_recent(part, today)}
+        return {name: part for name, part in parts.items() if len(part) and _is_recent(part, today)}
 
     def save_partial(self, region: str, parts: Mapping[str, PriceQueryResult]) -> None:
         """Save partial results. Writer errors propagate."""
@@ -390,6 +390,10 @@ class PriceRefreshRun:
             self._finish(self._results[region])
 
     def _finish(self, result: RegionRefreshResult) -> None:
+        # A Region can lack one service, but not all that were asked for.
+        listed = [query.name for query in self._options.queries if query.name in result.parts]
+        if not any(len(result.parts[name]) for name in listed):
+            result.failed |= dict.fromkeys(listed, "AWS returned no usable price")
         self._cache.publish(result.region, result.parts, _KNOWN)
         if not result.failed:
             self._cache.delete_partial(
