@@ -269,7 +269,7 @@ def _build_valid_design(
         update={
             "assumed": collect_assumed_fields(design, readings, untold),
             "inferred": {
-                reading.path: Inference(value=reading.value, evidence=reading.reason)
+                reading.path: Inference(value=str(reading.value), evidence=reading.reason)
                 for reading in readings
                 if reading.is_indirect
             },

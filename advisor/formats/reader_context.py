@@ -193,8 +193,8 @@ class DesignRecorder:
         """Record a value that follows from the setting at ``place``."""
         self._record_field(path, ValueOrigin.INFERRED, value, place, reason)
 
-    def suspect(self, path: str, value: str, place: Place | None, reason: str) -> None:
-        """Record software that a permission or tag suggests, although the files do not install it.
+    def suspect(self, path: str, value: str | int, place: Place | None, reason: str) -> None:
+        """Record what the files only suggest, such as software for which they have a permission.
 
         Findings that depend on it say so and are not errors; see ``advisor.rules.inferences``.
         """

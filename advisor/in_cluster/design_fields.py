@@ -36,8 +36,12 @@ from advisor.model import paths
 from advisor.model.assumed_fields import Certainty, knowledge, remove_answered_fields
 from advisor.model.declarations import DeclaredAddon, Installer
 from advisor.model.design import Design, Inference
+from advisor.model.design_gaps import add_gaps
+from advisor.model.gaps import Gap, GapKind
+from advisor.model.infrastructure import LoadBalancing
 from advisor.model.position import Position
 from advisor.model.text import printable
+from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
 
 _FIELDS_BY_SOFTWARE: Final[dict[str, dict[str, Any]]] = {
     # The first entry that sets a field wins. A retired ingress controller matters most.
@@ -102,6 +106,8 @@ def fill_design(cluster: JoinedCluster) -> FilledDesign:
     design = cluster.design
     if not design.origin.assumed:
         return FilledDesign(design, {})
+    if "load_balancing.kind" in design.origin.inferred and any(_iter_load_balancing(cluster)):
+        design = _set_aside_declared_balancers(design)
     fields: dict[str, FilledField] = {}
     for source in (_iter_software, _iter_load_balancing, _iter_storage, _iter_webhooks):
         for field in source(cluster):
@@ -116,6 +122,9 @@ def fill_design(cluster: JoinedCluster) -> FilledDesign:
             path for path in _CONTROLLER_FIELDS if paths.get(filled, path) in (False, "none")
         )
         unknown += tuple(lacking)
+    # What managed node groups do says nothing about the nodes of a separately installed Karpenter.
+    if filled.autoscaling.interruption == "managed" and _may_have_interruption_queue(cluster):
+        unknown += ("autoscaling.interruption",)
     positions = {path: field.position for path, field in fields.items()}
     addons = list(_iter_undeclared_charts(cluster))
     positions |= {f"origin.declared.addons[{addon.name}]": position for addon, position in addons}
@@ -137,6 +146,30 @@ def fill_design(cluster: JoinedCluster) -> FilledDesign:
     }
     origin = filled.origin.model_copy(update=changes)
     return FilledDesign(filled.model_copy(update={"origin": origin}), positions)
+
+
+def _set_aside_declared_balancers(design: Design) -> Design:
+    """Make way for the load balancers of the objects, which certainly serve the cluster."""
+    inferred, defaults = design.origin.inferred, LoadBalancing().model_dump(mode="json")
+    reset = {
+        path: defaults[path.rpartition(".")[2]]
+        for path in LOAD_BALANCER_FIELDS
+        if path in inferred and inferred[path].value == str(paths.get(design, path))
+    }
+    design = paths.replace(design, reset)
+    origin = design.origin.model_copy(update={"assumed": design.origin.assumed | reset})
+    reason = "the estimate covers those of the Services and Ingresses"
+    gap = Gap(GapKind.RESOURCE, "the load balancers in the cluster files", reason)
+    return add_gaps(design.model_copy(update={"origin": origin}), [gap])
+
+
+def _may_have_interruption_queue(cluster: JoinedCluster) -> bool:
+    if (karpenter := cluster.installations.get(KARPENTER)) is None:
+        return False
+    release = karpenter.release
+    if release is None or not release.has_all_values:
+        return True
+    return any("interruptionQueue" in key for key in release.values)
 
 
 def _maps_people(config_map: KubernetesObject) -> bool:
@@ -185,8 +218,9 @@ def _iter_load_balancing(cluster: JoinedCluster) -> Iterator[FilledField]:
     kinds = {each.kind for each in balancers}
     if balancers:
         yield FilledField("load_balancing.count", len(names), balancers[0].source.start)
-    if {balancer.scheme for balancer in balancers} == {"internal"}:
-        yield FilledField("load_balancing.scheme", "internal", balancers[0].source.start)
+    for stated, scheme in (("internal", "internal"), ("internet-facing", "public")):
+        if {balancer.scheme for balancer in balancers} == {stated}:
+            yield FilledField("load_balancing.scheme", scheme, balancers[0].source.start)
     if len(kinds) == 1 and balancers[0].kind:
         yield FilledField("load_balancing.kind", balancers[0].kind, balancers[0].source.start)
 

@@ -6,9 +6,17 @@ an export needs a value.
 
 from __future__ import annotations
 
+from typing import Final
+
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.model.vocabulary import IngressController, Logging, Metrics
+
+LOAD_BALANCER_FIELDS: Final = (
+    "load_balancing.kind",
+    "load_balancing.count",
+    "load_balancing.scheme",
+)
 
 
 def is_load_balancer_unseen(design: Design) -> bool:

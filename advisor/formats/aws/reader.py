@@ -16,6 +16,7 @@ from advisor.formats.aws.reading.context import ResourceImport
 from advisor.formats.aws.reading.controllers import detect_controllers
 from advisor.formats.aws.reading.instances import find_node_pool_instances
 from advisor.formats.aws.reading.launch_settings import find_launch_settings
+from advisor.formats.aws.reading.load_balancers import read_load_balancers
 from advisor.formats.aws.reading.network import (
     read_connected_networks,
     read_network,
@@ -41,6 +42,7 @@ from advisor.formats.aws.values import ResolvedValue
 from advisor.formats.import_result import DECLARED, LocatedDocumentError, ValueOrigin
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import DesignRecorder, get_nested
+from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -141,6 +143,7 @@ def _read_design_fields(context: ResourceImport) -> list[ImportedNodeGroup]:
     read_addons(context, addons, controllers, auto=auto)
     groups = read_node_groups(context)
     read_nodes(context, groups, controllers, auto=auto)
+    read_load_balancers(context)
     _record_nat_beside_public_nodes(context)
     read_ssh_cidrs(context)
     record_subnets(context)
@@ -165,7 +168,8 @@ def _mark_cluster_fields_assumed(context: ResourceImport) -> None:
     """Mark cluster-level fields as assumed when the cluster is defined in another stack."""
     for i, reading in enumerate(context.record.readings):
         silent = reading.how in (ValueOrigin.INFERRED, ValueOrigin.DEFAULTED)
-        if silent and not reading.path.startswith(_NODE_GROUP_FIELD_PREFIXES):
+        is_balancer = reading.is_indirect and reading.path in LOAD_BALANCER_FIELDS
+        if silent and not is_balancer and not reading.path.startswith(_NODE_GROUP_FIELD_PREFIXES):
             reason = "the cluster is defined elsewhere"
             context.record.readings[i] = replace(
                 reading, how=ValueOrigin.ASSUMED, place=None, reason=reason

@@ -196,6 +196,7 @@ def _routes_to_wan(difference: Difference) -> bool:
 _FIRST, _SECOND, _THIRD = Release
 _EKSCTL: Final = ("eksctl",)
 _STACK: Final = ("cloudformation",)
+_HAS_BALANCER: Final = _mentions("::LoadBalancer")
 _READ, _INFERRED = ValueOrigin.READ, ValueOrigin.INFERRED
 _DEFAULTED, _ASSUMED = ValueOrigin.DEFAULTED, ValueOrigin.ASSUMED
 
@@ -283,7 +284,11 @@ NETWORK_READINGS: Final = (
     ChangedReading(_THIRD, "network.peer_cidrs", ANY, ANY, _STACK, when=_adds_routed_cidrs),
     ChangedReading(_THIRD, "network.api_client_cidrs", None, ANY, _STACK, when=_has_unedited_peers),
     ChangedReading(_THIRD, "network.nat.mode", "none", "external", _STACK, when=_routes_to_wan),
+    ChangedReading(_THIRD, "load_balancing.kind", "nlb", ANY, _STACK, when=_HAS_BALANCER),
+    ChangedReading(_THIRD, "load_balancing.kind", "none", ANY, _STACK, when=_HAS_BALANCER),
+    ChangedReading(_THIRD, "load_balancing.count", 1, ANY, _STACK, when=_HAS_BALANCER),
+    ChangedReading(_THIRD, "load_balancing.scheme", "public", ANY, _STACK, when=_HAS_BALANCER),
 )
-"""Pod subnets and routes that were not read."""
+"""Pod subnets, routes and load balancers that were not read."""
 
 CHANGED_READINGS: Final = (*NEW_FIELDS, *CHANGED_VALUES, *NETWORK_READINGS)

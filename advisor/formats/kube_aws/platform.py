@@ -148,7 +148,7 @@ def _record_load_balancing_defaults(case: KubeAwsImportContext) -> None:
     )
     word = LoadBalancerController.IN_TREE.value
     record.default(f"{path}.controller", word, reason)
-    record.default(f"{path}.kind", LoadBalancerKind.CLB.value, reason)
+    record.assume(f"{path}.kind", LoadBalancerKind.CLB.value, reason)
     reason = (
         "kube-aws installs no ingress controller; one that you installed would not appear in the "
         "file"

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any, Final
 
+from advisor.formats.aws.reading.load_balancers import GATEWAY_TYPE, KINDS_BY_TYPE
+from advisor.formats.importing.billable_resources import describe_billable_resource
 from advisor.formats.live.context import RunningCluster, get_tag
 from advisor.formats.reader_context import DesignRecorder, DocumentView
 from advisor.model.vocabulary import (
@@ -16,7 +18,6 @@ from advisor.model.vocabulary import (
 
 _CONTROLLER_TAG: Final = "elbv2.k8s.aws/cluster"
 _INGRESS_TAG: Final = "ingress.k8s.aws/stack"
-_KINDS: Final = {"network": LoadBalancerKind.NLB, "application": LoadBalancerKind.ALB}
 
 
 def find_controller_load_balancer(running: RunningCluster) -> DocumentView | None:
@@ -35,7 +36,12 @@ def read_load_balancers(running: RunningCluster, record: DesignRecorder) -> None
         record.infer("load_balancing.controller", controller, created.place, reason)
     if running.was_fully_read("loadBalancer"):
         place = running.responses.get("loadBalancer").place
-        balancers = list(running.get_resources("loadBalancer").values())
+        balancers = []
+        for name, view in running.get_resources("loadBalancer").items():
+            if view.get("Type").text() == GATEWAY_TYPE:
+                record.add_gap(describe_billable_resource(f"Gateway Load Balancer {name}"))
+            else:
+                balancers.append(view)
         for key, (value, reason) in _describe_load_balancers(balancers).items():
             record.infer(f"load_balancing.{key}", value, place, reason)
 
@@ -46,7 +52,7 @@ def _describe_load_balancers(balancers: list[DocumentView]) -> dict[str, tuple[A
         reason = "no load balancer has the cluster's tags"
         return {"kind": (LoadBalancerKind.NONE.value, reason), "count": (0, reason)}
     kinds = Counter(
-        _KINDS.get(view.get("Type").text() or "", LoadBalancerKind.CLB) for view in balancers
+        KINDS_BY_TYPE.get(view.get("Type").text() or "", LoadBalancerKind.CLB) for view in balancers
     )
     counts = ", ".join(f"{number} {kind.value}" for kind, number in sorted(kinds.items()))
     public = sum(view.get("Scheme").text() == "internet-facing" for view in balancers)

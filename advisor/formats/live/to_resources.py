@@ -235,6 +235,9 @@ class _ResponseConverter:
         running = self._running
         scaling_groups = running.get_resources("autoScalingGroup")
         for name, view in running.get_resources("nodegroup").items():
+            # Not ``_exists``: a node group that failed to be created can still have instances.
+            if view.get("status").text() == "DELETING":
+                continue
             owned = (
                 group.get("name").text()
                 for group in view.get("resources", "autoScalingGroups").items()

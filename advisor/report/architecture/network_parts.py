@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
+from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
 from advisor.model.vocabulary import NatMode, NodeSubnets, SubnetRole
 from advisor.plan import Plan
 from advisor.plan.layout import PlannedSubnet, deduplicate, zones_in_use
@@ -20,11 +21,7 @@ from advisor.report.architecture.model import NORMAL, Area, Member, Part, Status
 from advisor.report.layout.text import capitalize_first, format_count
 
 _BALANCERS: Final = (
-    (
-        model.INGRESS_BALANCER,
-        "Ingress load balancer",
-        ("load_balancing.kind", "load_balancing.count", "load_balancing.scheme"),
-    ),
+    (model.INGRESS_BALANCER, "Ingress load balancer", LOAD_BALANCER_FIELDS),
     (
         model.API_BALANCER,
         "API load balancer",

@@ -27,6 +27,7 @@ from advisor.formats.importing.node_groups import (
     ImportedNodeGroup,
 )
 from advisor.formats.reader_context import SourcedValue
+from advisor.model.gaps import Gap, GapKind
 from advisor.model.vocabulary import (
     PoolKind,
     SubnetRole,
@@ -159,6 +160,10 @@ def _read_managed_node_group(context: ResourceImport, group: AwsResource) -> Imp
     set_field_or_default(
         pool, "spot_percent", capacity, spot_percent, 0, "the capacity type defaults to On-Demand"
     )
+    if capacity.nonempty_text() == "CAPACITY_BLOCK":
+        subject = f'the Capacity Block of node group "{pool.name}"'
+        reason = "its price is set at purchase, so On-Demand prices stand in"
+        context.record.add_gap(Gap(GapKind.CHARGE, subject, reason), capacity.place)
     _read_az_rebalance(pool, group)
     _read_labels(pool, group.get("Labels"))
     _read_taints(pool, group.get("Taints"))

@@ -18,7 +18,7 @@ from advisor.formats.aws.reading.controllers import (
     LOAD_BALANCER_CONTROLLER,
     TERMINATION_HANDLER,
 )
-from advisor.formats.terraform.hcl.values import HclValue, unknown
+from advisor.formats.terraform.hcl.values import unknown
 from advisor.formats.terraform.module_model import ExpandedModule, ModuleCall, ModuleResource
 from advisor.formats.terraform.module_models.eks_call import EksCall
 from advisor.formats.terraform.module_models.eks_cluster import describe_addon
@@ -176,7 +176,8 @@ def _list_blueprint_addon(given: Settings, name: str) -> Iterator[ModuleResource
     settings = Settings(given.get(name), {"namespace": namespace})
     values = _describe_release(settings) | {"chart": chart}
     if chart == LOAD_BALANCER_CONTROLLER:
-        own = [{"name": key, "value": HclValue(True)} for key in _LOAD_BALANCER_VALUES]
+        value = unknown("the values that the module sets")
+        own = [{"name": key, "value": value} for key in _LOAD_BALANCER_VALUES]
         values["set"] = [*own, *(each for _, each in list_entries(values["set"]))]
     else:
         values["values"] = unknown("the values that the module sets")

@@ -57,6 +57,7 @@ from advisor.formats.terraform.reading.plan_json import (
 )
 from advisor.formats.terraform.reading.provider_targets import ProviderTarget
 from advisor.formats.terraform.reading.to_resources import (
+    LOAD_BALANCER_TYPES,
     MAIN_ROUTE_TABLE_TYPES,
     ResourceConverter,
     to_terraform_location,
@@ -448,7 +449,8 @@ def _add_unknown_conditions(
     """Mark the resources that may be missing even if the cluster exists."""
     for each in kept:
         causes = tuple(e for e in each.count_depends_on if e not in cluster.count_depends_on)
-        if causes and each.kind in _CONDITIONAL_IF_UNCERTAIN and each.address in resources:
+        is_conditional = each.kind in _CONDITIONAL_IF_UNCERTAIN or each.kind in LOAD_BALANCER_TYPES
+        if causes and is_conditional and each.address in resources:
             resources[each.address]["Condition"] = UnknownArgument.describe("the count", causes)
 
 

@@ -6,7 +6,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from advisor.formats.aws.values import ResourceReference
-from advisor.formats.terraform.reading.to_resources import REFERENCE_ARGUMENTS, RELEVANT_TYPES
+from advisor.formats.terraform.reading.to_resources import (
+    LOAD_BALANCER_TYPES,
+    REFERENCE_ARGUMENTS,
+    RELEVANT_TYPES,
+)
 from advisor.formats.terraform.references import (
     ReferenceResolver,
     TerraformResourceInstance,
@@ -56,10 +60,11 @@ class _OwnershipResolver:
         if address not in self._vpcs:
             each = self._instances[address]
             self._vpcs[address] = found = {address} if each.kind == "aws_vpc" else set()
-            if each.kind in _IN_SUBNET:
+            if each.kind in _IN_SUBNET or each.kind in LOAD_BALANCER_TYPES:
+                argument = "subnet_id" if each.kind in _IN_SUBNET else "subnets"
                 found |= {
                     vpc
-                    for subnet in self.find_referenced(address, "subnet_id")
+                    for subnet in self.find_referenced(address, argument)
                     for vpc in self.find_vpcs(subnet)
                 }
             elif each.kind in _IN_VPC:
@@ -92,6 +97,8 @@ def select_cluster_resources(
             owner = owners.find_referenced(address, "cluster_name")
             if owner and cluster not in owner:
                 continue
+        if others and each.kind in LOAD_BALANCER_TYPES:
+            continue  # it may serve any of the clusters
         if vpcs and (stands := owners.find_vpcs(address)) and vpcs.isdisjoint(stands):
             continue
         kept.append(address)

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
+from advisor.formats.aws.resource_types import CLASSIC_LOAD_BALANCER, LOAD_BALANCER
 from advisor.formats.aws.resources import AwsResources
 from advisor.formats.aws.values import GeneratedName, ResourceReference, UnknownValue
 from advisor.formats.import_result import Place
@@ -125,9 +126,11 @@ RESOURCE_TYPES: Final[Mapping[str, ResourceTypeMapping]] = {
     "aws_cloudwatch_event_rule": ResourceTypeMapping("AWS::Events::Rule"),
 }
 """The resource types that describe a cluster. All other types in a plan are ignored."""
+LOAD_BALANCER_TYPES: Final = frozenset({"aws_lb", "aws_alb", "aws_elb"})
 RELEVANT_TYPES: Final = frozenset(
     {
         *RESOURCE_TYPES,
+        *LOAD_BALANCER_TYPES,
         "helm_release",
         "aws_iam_policy_document",
         "aws_security_group",
@@ -148,7 +151,7 @@ REFERENCE_ARGUMENTS: Final = {
     "key_arn": "aws_kms_key", "target_key_id": "aws_kms_key", "role_arn": "aws_iam_role",
     "launch_configuration": "aws_launch_configuration", "security_group_id": "aws_eks_cluster",
     "node_role_arn": "aws_iam_role", "pod_execution_role_arn": "aws_iam_role",
-    "service_account_role_arn": "aws_iam_role",
+    "service_account_role_arn": "aws_iam_role", "subnets": "aws_subnet",
 }  # fmt: skip
 """Arguments that refer to another resource, with that resource's type."""
 _DYNAMIC_BLOCK_REFERENCES: Final = frozenset({"id", "launch_template_id", "key_arn"})
@@ -233,6 +236,8 @@ class ResourceConverter:
             return {}
         if instance.kind == "helm_release":
             return {instance.address: convert_helm_release(instance)}
+        if instance.kind in LOAD_BALANCER_TYPES:
+            return {instance.address: _convert_load_balancer(instance)}
         if instance.kind == "aws_security_group":
             return _convert_security_group(instance)
         if instance.kind == "aws_security_group_rule" and instance.values.get("type") == "egress":
@@ -544,6 +549,19 @@ def _decode_user_data(text: str) -> str:
         return base64.b64decode(text, validate=True).decode("utf-8", errors="replace")
     except (ValueError, binascii.Error):
         return text
+
+
+def _convert_load_balancer(instance: TerraformResourceInstance) -> Tree:
+    marks = instance.unknown if isinstance(instance.unknown, dict) else {}
+    kind, internal = (
+        UnknownValue(_NOT_YET) if marks.get(name) is True else instance.values.get(name)
+        for name in ("load_balancer_type", "internal")
+    )
+    scheme = {"true": "internal", "false": "internet-facing"}.get(str(internal).lower(), internal)
+    return {
+        "Type": CLASSIC_LOAD_BALANCER if instance.kind == "aws_elb" else LOAD_BALANCER,
+        "Properties": {"Type": kind, "Scheme": scheme},
+    }
 
 
 def _convert_security_group(instance: TerraformResourceInstance) -> Tree:
