@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
@@ -364,6 +364,8 @@ class PriceCoverage(NamedTuple):
     refreshed: date | None
     stale_spot: int = 0
     """How many of the ``stale`` prices are Spot prices."""
+    dates: Mapping[str, Mapping[str, int]] = {}
+    """For each group of prices, how many have each date."""
 
     @property
     def known(self) -> int:
@@ -427,7 +429,23 @@ def measure_price_coverage(
         stale_spot=sum(is_stale(origin, today) for origin in spot),
         undated=sum(not origin.as_of for origin in origins),
         refreshed=date.fromisoformat(max(refreshed)) if refreshed else None,
+        dates=_count_price_dates(book),
     )
+
+
+def _count_price_dates(book: RegionPriceBook) -> dict[str, Counter[str]]:
+    types = book.priced_instance_types()
+    groups: dict[str, Iterable[Price | SpotDiscount | Commitment | None]] = {
+        "On-Demand": map(book.on_demand, types),
+        "Spot": map(book.spot, book.spot_instance_types()),
+        "Reserved Instances": (book.commitment_of(name, 1, "no_upfront") for name in types),
+        "Savings Plans": (book.compute_savings_plan(name, 1) for name in types),
+        "Other services": (book.service(*key.split("/", 1)) for key in book.service_keys()),
+    }
+    return {
+        group: Counter(price.provenance.as_of for price in prices if price)
+        for group, prices in groups.items()
+    }
 
 
 def diff_region_prices(before: RegionPriceBook, after: RegionPriceBook) -> RegionPriceDiff:

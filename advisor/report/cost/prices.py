@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from typing import Any, Final
 
 from advisor.catalog import Price, ProvenanceKind
-from advisor.catalog.freshness import max_age_days
+from advisor.catalog.freshness import format_share, max_age_days
 from advisor.catalog.regions import NOTABLE_PERCENT, PriceCoverage, RegionPriceDiff, UnitPriceChange
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style
 from advisor.report.layout.text import format_count
@@ -31,7 +32,9 @@ def status_text(
 ) -> str:
     """Render price age and coverage by Region, and by service if there is only one Region."""
     refreshed = sum(bool(region.refreshed) for region in regions)
-    lines = screen.wrap(f"Bundled prices: snapshot from {bundled.isoformat()}.", Style.BOLD)
+    lines = screen.wrap("Dates of the prices in use:", Style.BOLD)
+    lines += screen.wrap_each(_describe_price_dates(regions))
+    lines += ["", *screen.wrap(f"The bundled prices were packaged on {bundled.isoformat()}.")]
     lines += screen.wrap(f"Regions refreshed locally: {refreshed} of {len(regions)}.")
     problems = (f"! {problem.rstrip('.')}. Using bundled prices instead." for problem in damaged)
     lines += screen.wrap_each(problems, Style.WARNING)
@@ -41,6 +44,20 @@ def status_text(
     lines += screen.format_notes(_summarize_kinds_and_origins(regions))
     lines += _format_refresh_advice(regions, screen)
     return "\n".join(lines) + "\n"
+
+
+def _describe_price_dates(regions: Sequence[PriceCoverage]) -> Iterator[str]:
+    """Yield the most common and the oldest date of each group of prices."""
+    groups: defaultdict[str, Counter[str]] = defaultdict(Counter)
+    for region in regions:
+        for group, counts in region.dates.items():
+            groups[group].update(counts)
+    for group, dates in groups.items():
+        if dated := sorted(filter(None, dates)):
+            common = max(dated, key=dates.__getitem__)
+            oldest = f", the oldest from {dated[0]}" if dated[0] != common else ""
+            share = format_share(Decimal(dates[common]) / dates.total())
+            yield f"{group}: {share} from {common}{oldest}."
 
 
 def status_data(
@@ -75,6 +92,11 @@ def status_data(
                 "stale": region.stale,
                 "stale_spot": region.stale_spot,
                 "undated": region.undated,
+                "dates": [
+                    {"prices": group, "as_of": as_of or None, "count": count}
+                    for group, counts in region.dates.items()
+                    for as_of, count in sorted(counts.items())
+                ],
             }
             for region in regions
         ],
