@@ -168,6 +168,8 @@ def _list_deciding_fields(line: Line) -> tuple[str, ...]:
 
 
 def _omit_amount(line: Line, unknown: Sequence[str], causes: tuple[str, ...]) -> Line:
+    if line.kind is ResourceKind.VOLUME and line.amount is None:
+        return line  # it names a volume type that has no price
     description = line.description
     if line.kind in _ITEM_NAMES and not all(path.endswith(_COUNTS) for path in unknown):
         description = _ITEM_NAMES[line.kind]

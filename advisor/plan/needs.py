@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.catalog import Catalog
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, Goals
 from advisor.model.vocabulary import LoadBalancerKind, NetworkAccess, NodeSubnets, Scheme
 from advisor.plan.capacity import compute_cluster_capacity
@@ -26,6 +26,11 @@ _FORBIDDEN_EXPOSURES: Final = {
     NetworkAccess.PRIVATE: _INBOUND_FIELDS,
     NetworkAccess.ISOLATED: EXPOSURE_FIELDS,
 }
+_NO_NEEDS: Final = {
+    "network_access": NetworkAccess.PUBLIC,
+    "needs_control_plane_access": False,
+    "allow_spot": True,
+}
 
 
 class Need(NamedTuple):
@@ -42,7 +47,12 @@ class Need(NamedTuple):
 
 def list_needs(design: Design, catalog: Catalog, goals: Goals | None = None) -> tuple[Need, ...]:
     """Test ``goals``, by default the design's own. A goal that requires nothing is left out."""
-    return tuple(_iter_needs(design, catalog, goals or design.goals))
+    return tuple(_iter_needs(design, catalog, goals or _drop_assumed_needs(design)))
+
+
+def _drop_assumed_needs(design: Design) -> Goals:
+    unset = {name: free for name, free in _NO_NEEDS.items() if is_stand_in(design, f"goals.{name}")}
+    return design.goals.model_copy(update=unset) if unset else design.goals
 
 
 def list_internet_exposures(design: Design) -> dict[str, str]:
@@ -81,7 +91,7 @@ def _iter_needs(design: Design, catalog: Catalog, goals: Goals) -> Iterator[Need
 
 def _test_network_access(design: Design, access: NetworkAccess) -> Need:
     fields = _FORBIDDEN_EXPOSURES[access]
-    known = [field for field in fields if not is_assumed(design.origin.assumed, field)]
+    known = [field for field in fields if not is_stand_in(design, field)]
     exposures = list_internet_exposures(design)
     title = (
         "Private API" if access is NetworkAccess.PRIVATE_API else f"{access.capitalize()} network"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Final
 
+from advisor.model.unseen_resources import is_load_balancer_unseen
 from advisor.model.vocabulary import LoadBalancerKind, ServiceDns, TargetType
 from advisor.scenarios.cluster import SHARED_NAT, RunningCluster
 from advisor.scenarios.failure import (
@@ -50,14 +51,16 @@ def check_ingress(
     zones = cluster.load_balancer_zones
     if not zones:
         return ServiceHealth(INGRESS, Impact(Outcome.UNAFFECTED, "the design has no load balancer"))
+    is_unseen = is_load_balancer_unseen(cluster.design)
+    subject = "the assumed load balancer" if is_unseen else "the load balancer"
     healthy = [zone for zone in zones if zone not in failure.zones and zone not in failed_nodes]
     if not healthy or "balancer" in names:
-        cause = f"the load balancer {'has only one AZ' if len(zones) == 1 else 'is down'}"
-        detail = "the load balancer is down, so clients cannot reach any pods"
+        cause = f"{subject} {'has only one AZ' if len(zones) == 1 else 'is down'}"
+        detail = f"{subject} is down, so clients cannot reach any pods"
         return ServiceHealth(INGRESS, Impact(Outcome.DOWN, cause), detail)
     if impact := _check_load_balancer_services(cluster, failure):
         return ServiceHealth(INGRESS, impact)
-    cause = f"the load balancer is healthy in {len(healthy)} of {len(zones)} AZ"
+    cause = f"{subject} is healthy in {len(healthy)} of {len(zones)} AZ"
     cause += "" if len(zones) == 1 else "s"
     seconds = cluster.timings.load_balancer_switch_seconds
     if failed_nodes.intersection(zones):

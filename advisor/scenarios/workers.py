@@ -9,7 +9,7 @@ from operator import mul
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_assumed, is_stand_in
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
@@ -132,7 +132,8 @@ class Workers:
             return ""
         if lacks_karpenter_node_pools(design) or is_assumed(design.origin.assumed, "nodes.pools"):
             return "nodes.pools"
-        size = "desired" if design.autoscaling.engine == NodeAutoscaler.NONE else "min"
+        is_fixed = design.autoscaling.engine == NodeAutoscaler.NONE
+        size = "desired" if is_fixed or is_stand_in(design, "autoscaling.engine") else "min"
         fields = list_unknown_pool_fields(design, size)
         if design.workload.shapes:
             pools = filter(_is_auto_mode_placeholder, design.nodes.pools)

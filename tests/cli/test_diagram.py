@@ -47,7 +47,8 @@ def test_an_eksctl_file_is_drawn_with_its_single_point_of_failure(run):
     Path("shop.yaml").write_text(EKSCTL, encoding="utf-8")
     text = read_text(run("diagram", "shop.yaml").out)
     assert "general managed node group, 3 x m6i.large" in text
-    assert "Ingress load balancer (assumed)" in text
+    assert "Ingress load balancer" not in text
+    assert "Excludes ingress load balancers" in text
     assert "Private subnet CIDR unknown" in text
     assert "AZ us-east-1a Single point of failure: workload" in text
 

@@ -35,7 +35,10 @@ def build_architecture(
         return mark_failure(architecture, failure)
     if not has_known_instances(evaluation.design):
         return architecture
-    return mark_single_points_of_failure(architecture, build_graph(evaluation.scenarios.cluster))
+    cluster = evaluation.scenarios.cluster
+    return mark_single_points_of_failure(
+        architecture, build_graph(cluster), knows_nodes=not cluster.workers.unknown_nodes
+    )
 
 
 def _summarize_evaluation(evaluation: Evaluation) -> str:

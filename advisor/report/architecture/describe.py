@@ -28,6 +28,11 @@ _FIELDS_BY_PART: Final = {
     model.ETCD: ("etcd.topology", "etcd.members"),
     model.API_CLIENTS: ("control_plane.endpoint.public",),
     f"{SERVICE_PREFIX}{ResourceKind.FILE_SYSTEM.value}": ("storage.efs",),
+    f"{SERVICE_PREFIX}{ResourceKind.SNAPSHOT.value}": ("storage.snapshots",),
+    f"{SERVICE_PREFIX}{ResourceKind.DATA_TRANSFER.value}": (
+        "workload.east_west_gb_month",
+        "workload.egress_gb_month",
+    ),
     f"{SERVICE_PREFIX}{ResourceKind.QUEUE.value}": ("autoscaling.interruption",),
 }
 """The fields that decide whether a part exists."""
@@ -74,6 +79,7 @@ def describe_architecture(
         parts=tuple(_mark_part(part, design) for part in parts),
         connections=tuple(connections),
         software=_list_software(evaluation.design),
+        unseen=evaluation.bill.unseen,
     )
 
 

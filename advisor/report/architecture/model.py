@@ -210,6 +210,8 @@ class Architecture:
     outcomes: tuple[Outcome, ...] = ()
     software: tuple[str, ...] = ()
     """The CNI, ingress controller and node autoscaler, which have no AWS resources to draw."""
+    unseen: tuple[str, ...] = ()
+    """What is neither drawn nor priced, because the input shows no sign of it."""
 
     def list_parts(self, place: Area | SubnetRole) -> list[Part]:
         """Return the parts in one place, from top to bottom."""

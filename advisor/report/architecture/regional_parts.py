@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.model.assumed_fields import knowledge
+from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
 from advisor.model.vocabulary import RegionMode
 from advisor.plan.layout import deduplicate
@@ -38,6 +38,7 @@ _SERVICES: Final = {
 _PURPOSES: Final = {
     "state-store": "cluster state",
     "logs-control-plane": "control plane",
+    "logs-workload": "workload",
     "logs-flow": "VPC Flow Logs",
     "prometheus-volume": "Prometheus",
     "key-secrets": "Secrets encryption",
@@ -46,6 +47,15 @@ _PURPOSES: Final = {
     "interruptions": "interruption notices",
 }
 """What a resource is for, by its name in the plan."""
+_FIELDS_BY_RESOURCE: Final = {
+    "logs-workload": ("observability.logging",),
+    "logs-control-plane": ("control_plane.logs",),
+    "logs-flow": ("network.flow_logs",),
+    "key-secrets": ("security.secrets_encryption",),
+    "zone-api": ("control_plane.dns",),
+    "zone-services": ("load_balancing.dns",),
+}
+"""The fields that decide whether a resource exists."""
 _TRANSFERS: Final = {
     Meter.CROSS_ZONE_GB: "cross-AZ",
     Meter.INTERNET_EGRESS_GB: "internet",
@@ -67,10 +77,14 @@ def build_services(groups: Mapping[str, ResourceGroup], design: Design) -> Itera
 
 
 def _describe_purpose(resource: Resource, design: Design) -> str:
+    purpose = _name_purpose(resource, design)
+    fields = _FIELDS_BY_RESOURCE.get(resource.name, ())
+    return mark_assumed(purpose) if is_stand_in(design, *fields) else purpose
+
+
+def _name_purpose(resource: Resource, design: Design) -> str:
     if resource.role is ResourceRole.ETCD and design.etcd.backup.enabled:
         return "etcd backups"
-    if resource.name == "logs-workload":
-        return knowledge(design, "observability.logging").qualify("workload")
     if resource.usage and resource.usage[0].meter in _TRANSFERS:
         return _TRANSFERS[resource.usage[0].meter]
     return _PURPOSES.get(resource.name, resource.group)

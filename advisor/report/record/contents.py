@@ -14,6 +14,7 @@ from advisor.report.document import (
     Block,
     DecisionRecord,
     DiagramBlock,
+    Paragraph,
     Section,
 )
 from advisor.report.record.address_section import build_address_plan
@@ -44,6 +45,7 @@ from advisor.session import Session
 
 __all__ = ["DecisionRecord", "RecordContext", "build_decision_record"]
 
+STAND_IN_NOTE: Final = "These results use assumed values for what the input does not show."
 _MAX_NODE_GROUPS: Final = 5
 """More rows would make the diagram too small to read on one page."""
 
@@ -91,8 +93,8 @@ def _iter_main_sections(
         title = f"Compared with {against.design.name}"
         yield title, build_comparison(against, evaluation, context.rules), 40
     yield "Cost", build_cost_summary(evaluation), 20
-    yield "Availability", build_scenario_table(evaluation), 40
-    yield "Recommendations", build_recommendations(session), 40
+    yield "Availability", _note_stand_ins(evaluation, build_scenario_table(evaluation)), 40
+    yield "Recommendations", _note_stand_ins(evaluation, build_recommendations(session)), 40
     yield "Decisions", build_decisions(evaluation.design, context.catalog), 36
 
 
@@ -103,12 +105,25 @@ def _iter_appendix_sections(
     yield "Questions for the cluster owner", build_review_questions(evaluation)
     yield "Assumed values", build_assumed_values(design)
     yield "Requirements", build_settings_table(design, Step.WHAT_FOR)
-    yield "Alternatives", build_alternatives(session, context.catalog)
+    yield "Alternatives", _note_stand_ins(evaluation, build_alternatives(session, context.catalog))
     yield "Irreversible decisions", build_irreversible_decisions(design)
     yield address_table.TITLE, build_address_plan(design, context.catalog)
     yield "Cost line items", build_cost_lines(evaluation)
-    yield "AZ failure in detail", build_zone_failures(evaluation, context)
-    yield "Downtime by cause", build_downtime_causes(evaluation, context.parameters)
+    yield (
+        "AZ failure in detail",
+        _note_stand_ins(evaluation, build_zone_failures(evaluation, context)),
+    )
+    yield (
+        "Downtime by cause",
+        _note_stand_ins(evaluation, build_downtime_causes(evaluation, context.parameters)),
+    )
     yield "Manual steps", build_manual_steps(design, context.catalog)
     yield "Other settings", build_settings_table(design)
     yield "Author's description", build_author_description(design)
+
+
+def _note_stand_ins(evaluation: Evaluation, blocks: Iterable[Block]) -> Iterator[Block]:
+    """Mark a section whose figures come from a model of the whole cluster, not from one field."""
+    if evaluation.design.origin.assumed:
+        yield Paragraph(STAND_IN_NOTE)
+    yield from blocks

@@ -71,7 +71,9 @@ def build_summary(
         f"Failure scenarios. {summarize_scenarios(evaluation.scenarios)}",
         describe_required_capacity(evaluation.design),
         describe_unprotected(evaluation.scenarios),
-        _describe_single_points_of_failure(architecture) if has_known_instances(design) else "",
+        _describe_single_points_of_failure(evaluation, architecture)
+        if has_known_instances(design)
+        else "",
         *describe_design_gaps(design),
         " ".join(describe_total(bill, names_gaps=False)),
         "The input does not set every value. The appendix lists what is assumed."
@@ -158,13 +160,15 @@ def _describe_workers(evaluation: Evaluation) -> str:
     return f"The cluster has {nodes} in {format_count(len(pools), 'node group')}."
 
 
-def _describe_single_points_of_failure(architecture: Architecture) -> str:
+def _describe_single_points_of_failure(evaluation: Evaluation, architecture: Architecture) -> str:
     names = [zone.title for zone in architecture.zones if zone.status.critical]
     names += [
         f"nodes of {part.title}" if part.node_groups else part.title
         for part in architecture.parts
         if part.status.critical
     ]
+    if not names and evaluation.scenarios.cluster.workers.unknown_capacity:
+        return "Single points of failure at peak load are unknown."
     if not names:
         return "No single AZ, node or NAT gateway failure causes an outage at peak load."
     more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""

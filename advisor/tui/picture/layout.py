@@ -202,7 +202,9 @@ class _Layout:
             largest = sorted((row for row in hidden if row.usd), key=lambda row: -row.usd)
             names = Content.styled(f" {', '.join(row.label for row in largest)}", FAINT)
             yield self._align(Content("Other"), names) + self._draw_sum(hidden)
-        yield (self._align(Content("Total"), Content()) + self._draw_sum(rows)).stylize("bold")
+        unseen = ", ".join(self._picture.architecture.unseen)
+        note = Content.styled(f" excludes {unseen}", MUTED) if unseen else Content()
+        yield (self._align(Content("Total"), note) + self._draw_sum(rows)).stylize("bold")
 
     def _draw_sum(self, rows: Sequence[Row]) -> Content:
         change = sum((row.change_usd for row in rows), Decimal(0))

@@ -146,7 +146,8 @@ def _build_row(after: Part | None, before: Part | None, renamed: Mapping[str, st
         resized = any(cell.member.count != cell.before for cell in cells.values())
         if resized or (after.brief, after.place) != (before.brief, before.place):
             change = Change.MODIFIED
-    label = model.ASSUMED * part.is_assumed + _LABELS.get(part.key, part.title)
+    short = _LABELS.get(part.key)
+    label = model.ASSUMED * part.is_assumed + short if short else part.title
     return Row(part, label, change, cells, _get_usd(after), _get_usd(after) - _get_usd(before))
 
 
