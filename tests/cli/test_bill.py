@@ -383,7 +383,7 @@ def save_usage(run, compare, items, design="idle"):
 def test_after_saving_the_total_is_within_five_percent_of_the_bill(run, compare):
     saved, total = save_usage(run, compare, IDLE_MONTH)
     billed = sum(Decimal(item[2]) for item in IDLE_MONTH) * 730 / 720
-    assert "The estimate has another $21/month that is not in the bill." in saved.out
+    assert "The estimate has another" not in saved.out
     assert "load_balancing.count=0" in saved.err
     assert abs(total / billed - 1) < Decimal("0.01")
 

@@ -213,3 +213,16 @@ def test_a_mirror_may_lack_services_that_no_total_needs(server, run):
     done = run("prices", "refresh", "--region", REGION, "--bulk-url", server.url)
     assert done.code == ExitCode.OK
     assert "GuardDuty/eks_runtime" in done.err
+
+
+def test_an_empty_reply_fails_and_is_asked_for_again(server, refresh):
+    items, server.items = server.items, []
+    assert refresh("NAT").code == ExitCode.AWS
+    server.items = items
+    assert refresh("NAT").code == ExitCode.OK
+
+
+def test_status_gives_the_dates_of_the_prices(run):
+    spot = load_book().spot("m5.large").provenance.as_of
+    lines = run("prices", "status", "--region", REGION).out.splitlines()
+    assert spot in next(line for line in lines if line.startswith("Spot: "))

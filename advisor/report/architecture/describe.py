@@ -20,7 +20,7 @@ from advisor.report.architecture.model import Architecture, Part, Zone
 
 _SOFTWARE_FIELDS: Final = ("network.cni", "load_balancing.ingress", "autoscaling.engine")
 _FIELDS_BY_PART: Final = {
-    model.NAT: ("network.nat.mode",),
+    model.NAT: ("network.nat.mode", "network.node_subnets"),
     model.INTERFACE_ENDPOINTS: ("network.endpoints",),
     model.GATEWAY_ENDPOINTS: ("network.endpoints",),
     model.BASTION: ("security.bastion",),

@@ -79,6 +79,8 @@ def build_services(groups: Mapping[str, ResourceGroup], design: Design) -> Itera
 def _describe_purpose(resource: Resource, design: Design) -> str:
     purpose = _name_purpose(resource, design)
     fields = _FIELDS_BY_RESOURCE.get(resource.name, ())
+    if resource.role is ResourceRole.ETCD:
+        fields = ("etcd.backup.enabled",)
     return mark_assumed(purpose) if is_stand_in(design, *fields) else purpose
 
 

@@ -117,7 +117,7 @@ def _iter_appendix_sections(
         "Downtime by cause",
         _note_stand_ins(evaluation, build_downtime_causes(evaluation, context.parameters)),
     )
-    yield "Manual steps", build_manual_steps(design, context.catalog)
+    yield "Manual steps", _note_stand_ins(evaluation, build_manual_steps(design, context.catalog))
     yield "Other settings", build_settings_table(design)
     yield "Author's description", build_author_description(design)
 

@@ -822,3 +822,19 @@ def test_firewall_and_cloud_wan_routes_are_egress(imported: ReadWorld, target: d
     assert (network.nat.mode, network.peer_cidrs) == ("external", ("192.168.4.0/24",))
     routes = {(s.route.egress, s.route.table_id) for s in network.subnets if s.id in PRIVATE}
     assert routes == {("external", "rtb-1")}
+
+
+@pytest.mark.slow
+def test_a_gateway_load_balancer_is_named_and_not_counted(imported: ReadWorld) -> None:
+    world = World()
+    world.load_balancers = [each | {"Type": "gateway"} for each in world.load_balancers]
+    design = imported(world).design
+    assert design.load_balancing.count == 0
+    assert any(gap.subject.startswith("Gateway Load Balancer") for gap in design.origin.gaps)
+
+
+@pytest.mark.slow
+def test_a_node_group_that_is_being_deleted_is_omitted(imported: ReadWorld) -> None:
+    world = World()
+    world.node_groups.append(node_group("retired") | {"status": "DELETING"})
+    assert "retired" not in [pool.name for pool in imported(world).design.nodes.pools]

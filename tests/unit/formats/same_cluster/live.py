@@ -21,17 +21,6 @@ from tests.unit.formats.same_cluster.yaml_formats import build_batch_launch_data
 Tree = dict[str, Any]
 
 _LOG_TYPES = ("api", "audit", "authenticator", "controllerManager", "scheduler")
-_LOAD_BALANCER = {
-    "LoadBalancerArn": aws.arn("elasticloadbalancing", "loadbalancer/net/web/1"),
-    "LoadBalancerName": "web",
-    "Scheme": "internet-facing",
-    "Type": "network",
-    "VpcId": aws.VPC,
-    "AvailabilityZones": [
-        {"ZoneName": zone, "SubnetId": subnet}
-        for zone, subnet in zip(ZONES, aws.PUBLIC, strict=True)
-    ],
-}
 _SERVICE_ROLE = "aws-service-role/eks.amazonaws.com/AWSServiceRoleForAmazonEKS"
 
 
@@ -52,9 +41,7 @@ def serve_cluster(c: Cluster, server: AwsServices) -> None:
         templates=_describe_launch_templates(c),
         endpoints=[],
         retention=None,
-        # Files do not show load balancers, so their cost estimate assumes one.
-        load_balancers=[_LOAD_BALANCER],
-        load_balancer_tags={"web": aws.tags(**{f"kubernetes.io/cluster/{c.name}": "owned"})},
+        load_balancers=[],
         trusted=[],
     )
     if c.batch:
