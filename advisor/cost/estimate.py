@@ -215,7 +215,7 @@ class Bill(NamedTuple):
             "complete_usd": None if self.omitted else _sum_if_fully_priced(lines),
             "without_commitment_usd": self.total_without_commitment,
             "control_plane_usd": _sum_ignoring_unpriced_usage(
-                x for x in lines if x.category in _PLANE
+                x for x in lines if x.category in _PLANE and not _is_assumed_usage(x)
             ),
             "eks_fee_usd": self.eks_fee_usd,
             "commitment_saves_usd": self.commitment_saves_usd,
@@ -297,6 +297,10 @@ def _price_resource(resource: Resource, pricing: PricingContext) -> Iterator[Lin
         yield from priced_by(resource, pricing)
     for usage in resource.usage:
         yield from price_usage(resource, usage, pricing)
+
+
+def _is_assumed_usage(line: Line) -> bool:
+    return line.is_assumed and line.charge in USAGE_CHARGES
 
 
 def _sum_priced_lines(lines: Iterable[Line]) -> Decimal:

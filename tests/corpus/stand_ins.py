@@ -90,10 +90,11 @@ def list_statements(design: Design, context: Context, *, with_report: bool) -> s
     """Return each statement of the views with its place. A mark covers only its own statement."""
     evaluation = context.evaluate(design)
     architecture = build_architecture(evaluation)
+    mark = "assumed" * ("assumed" in architecture.subtitles[1])
     return {
         *(("check", f"{f.severity} {f.rule} {f.message}") for f in evaluation.findings.fired),
         *(("cost", f"{label_line_item(x)} {x.formula} {x.amount}") for x in evaluation.bill.lines),
-        ("diagram", f"AZ outage: {evaluation.scenarios[ScenarioId.ZONE].workloads.outcome}"),
+        ("diagram", f"AZ outage: {evaluation.scenarios[ScenarioId.ZONE].workloads.outcome} {mark}"),
         *(("diagram", text) for text in _iter_diagram(architecture)),
         *(("picture", text) for text in _iter_picture(architecture)),
         *(_iter_report(evaluation, context) if with_report else ()),

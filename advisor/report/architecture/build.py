@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from advisor.evaluate import Evaluation
+from advisor.model.assumed_fields import is_stand_in
 from advisor.plan import has_known_instances
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.architecture.failures import mark_failure, mark_single_points_of_failure
@@ -14,7 +15,7 @@ from advisor.report.wording.findings import describe_platform
 from advisor.report.wording.gaps import describe_design_gaps
 from advisor.report.wording.scenarios import describe_result
 from advisor.report.wording.totals import describe_total, format_monthly_total, format_total
-from advisor.scenarios import ScenarioId
+from advisor.scenarios import Outcome, ScenarioId
 from advisor.topology.build import build_graph
 from advisor.whatif import FailureSimulation
 
@@ -42,7 +43,11 @@ def build_architecture(
 
 
 def _summarize_evaluation(evaluation: Evaluation) -> str:
-    outcome = describe_result(evaluation.scenarios[ScenarioId.ZONE])
+    result = evaluation.scenarios[ScenarioId.ZONE]
+    outcome = describe_result(result)
+    survives = result.workloads.outcome in (Outcome.UNAFFECTED, Outcome.DEGRADED)
+    if survives and is_stand_in(evaluation.design, "workload.stateful_gib"):
+        outcome += ", for an assumed workload"
     return f"Cost: {format_monthly_total(evaluation.bill)}. AZ outage: {outcome}."
 
 
@@ -53,7 +58,7 @@ def _list_notes(evaluation: Evaluation) -> tuple[str, ...]:
         f"The parts add up to {format_total(bill)}."
     )
     if any(line.is_assumed for line in bill.lines):
-        total += f" Amounts with {ASSUMED} include assumed values."
+        total += f" Figures with {ASSUMED} include assumed values."
     assumed = " ".join(format_assumed_values(evaluation.design)).strip()
     qualified = " ".join([total, *describe_total(bill, names_gaps=False)])
     return tuple(filter(None, (qualified, *describe_design_gaps(evaluation.design), assumed)))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -24,6 +25,7 @@ from advisor.report.architecture.grouping import (
 from advisor.report.architecture.model import Area, Member, Part, Symbol
 from advisor.report.layout.text import format_count
 
+_UNKNOWN_INSTANCES: Final = "instances unknown"
 _NODE_GROUP_KINDS: Final = {
     PoolKind.KOPS: "instance group",
     PoolKind.MANAGED_NODE_GROUP: "managed node group",
@@ -58,7 +60,9 @@ def build_control_plane(
             yield Part(
                 key=key,
                 title=title,
-                detail=known.qualify(_describe_instances(group), "instances unknown"),
+                detail=known.qualify(_describe_instances(group), _UNKNOWN_INSTANCES)
+                if members
+                else _UNKNOWN_INSTANCES,
                 symbol=Symbol.CONTROL_PLANE,
                 place=nodes,
                 zones=tuple(member.zone for member in members) or zones_in_use(design),
@@ -98,8 +102,7 @@ def build_node_groups(
             continue
         key = f"{NODE_GROUP_PREFIX}{pool.name}"
         group = groups.get(key, ResourceGroup())  # a NodePool without nodes has no resources
-        size = _get_pool_knowledge(design, pool, "desired")
-        is_counted = size.certainty is not Certainty.UNKNOWN
+        is_counted = not _is_size_unknown(pool, design)
         brief = _qualify_briefly(
             _get_pool_knowledge(design, pool, "instance_types"), _list_instance_types(group)
         )
@@ -111,7 +114,7 @@ def build_node_groups(
             symbol=Symbol.INSTANCE,
             place=SubnetRole.PUBLIC if _overrides_private_subnets(pool, design) else nodes,
             zones=pool_zones(pool, design),
-            members=count_instances(group) if is_counted else (),
+            members=_count_nodes(pool, group, design) if is_counted else (),
             cost=group.cost,
             node_groups=(pool.name,),
             brief="Fargate" if pool.kind == PoolKind.FARGATE else brief,
@@ -147,6 +150,19 @@ def _get_pool_knowledge(design: Design, pool: NodePool, *fields: str) -> Knowled
     return combine_knowledge(design, *(f"nodes.pools[{pool.name}].{field}" for field in fields))
 
 
+def _is_size_unknown(pool: NodePool, design: Design) -> bool:
+    size = _get_pool_knowledge(design, pool, "desired")
+    return size.certainty is Certainty.UNKNOWN or (size.is_stand_in and not pool.desired)
+
+
+def _count_nodes(pool: NodePool, group: ResourceGroup, design: Design) -> tuple[Member, ...]:
+    known = _get_pool_knowledge(design, pool, "desired", "zones", "spot_percent")
+    members = count_instances(group)
+    if not known.is_stand_in:
+        return members
+    return tuple(replace(member, text=model.ASSUMED + member.text) for member in members)
+
+
 def _qualify_briefly(known: Knowledge, instance_types: str) -> str:
     if known.certainty is Certainty.UNKNOWN:
         return "type unknown"
@@ -162,7 +178,11 @@ def _describe_node_group(pool: NodePool, group: ResourceGroup, design: Design) -
     similar = f" or {format_count(len(others), 'other type')}" if others else ""
     types = known("instance_types").qualify(first + similar, "unknown type")
     nodes = f"{group.count(ResourceKind.INSTANCE)} x {types}"
-    facts = [kind, f"{types}, size unknown" if known("desired").is_stand_in else nodes]
+    if _is_size_unknown(pool, design):
+        nodes = f"{types}, size unknown"
+    elif not known("instance_types").is_stand_in:  # one mark is enough
+        nodes = known("desired").qualify(nodes)
+    facts = [kind, nodes]
     if pool.min != pool.max and not known("min", "max").is_stand_in:
         facts.append(f"scales {pool.min} to {pool.max}")
     if pool.public_ip and not known("public_ip").is_stand_in:
@@ -232,7 +252,7 @@ def _describe_instances(group: ResourceGroup) -> str:
     for each in group.resources:
         if isinstance(each.size, InstanceSize):
             counts[each.size.instance_type] += each.quantity
-    return ", ".join(f"{n} x {name}" if name else "instances unknown" for name, n in counts.items())
+    return ", ".join(f"{n} x {name}" if name else _UNKNOWN_INSTANCES for name, n in counts.items())
 
 
 def _describe_volumes(resources: Iterable[Resource]) -> str:
