@@ -270,3 +270,11 @@ def test_the_next_run_recovers_from_an_interruption_between_the_two_writes(
     assert (export().code, config.read_text()) == (0, EKSCTL.replace("maxSize: 6", "maxSize: 9"))
     change({MAX: 6}, "design.yaml")
     assert (export().code, config.read_text()) == (0, EKSCTL)
+
+
+def test_a_write_without_changes_keeps_what_the_manifests_added(run):
+    run("export", "eksctl", "spot-saver", "-o", "out/")
+    run("import", "out", "--name", "shop")
+    imported = DesignStore().text("shop")
+    assert "No changes" in run("export", "eksctl", "shop", "-o", "out/spot-saver.yaml").err
+    assert DesignStore().text("shop") == imported

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from advisor.actions.editing.cluster_files import encode_text
 from advisor.actions.editing.design_source import DesignSource, Relation
+from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.editing.write_back import WriteBack
 from advisor.formats.editing.concurrent_edits import (
     is_in_files,
@@ -23,6 +24,7 @@ from advisor.formats.editing.user_edits import drop_confirmed, dump_values, list
 from advisor.model.assumed_fields import find_covering_path, is_assumed, remove_answered_fields
 from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.changes import apply_changes
+from advisor.model.declarations import Declarations, Installer
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
 from advisor.store.origins import describe_origin
@@ -103,7 +105,8 @@ def _describe_reading(
     # A gap that the user has deleted stays closed, unless the files have changed since.
     known = {(gap.kind, gap.subject) for gap in stored.gaps}
     gaps = [gap for gap in read.gaps if write_back.outside and (gap.kind, gap.subject) not in known]
-    assumed = _merge_assumed_fields(old, design, after, unread)
+    assumed = _merge_assumed_fields(write_back, design, unread)
+    has_objects = _has_objects(write_back)
     return {
         "assumed": assumed,
         "unknown": {p: why for p, why in (stored.unknown | read.unknown).items() if p in assumed},
@@ -111,25 +114,49 @@ def _describe_reading(
         "inferred": {
             path: inference
             for path, inference in stored.inferred.items()
-            if path in read.inferred or path in unread
+            if path in read.inferred or path in unread or has_objects
         },
         "nonuniform": read.nonuniform,
-        "declared": read.declared,
+        "declared": _keep_objects(stored.declared, read.declared) if has_objects else read.declared,
     }
 
 
+def _has_objects(write_back: WriteBack) -> bool:
+    """Whether Kubernetes objects added to the import. A write-back does not read them again."""
+    files = write_back.edit.after
+    own = files.imported.objects if files.imported else None
+    return bool(write_back.design.origin.from_objects or files.input.manifests or own)
+
+
+def _keep_objects(stored: Declarations, read: Declarations) -> Declarations:
+    names = {addon.name for addon in read.addons}
+    charts = (a for a in stored.addons if a.installer is Installer.HELM and a.name not in names)
+    kept = {
+        "addons": (*read.addons, *charts),
+        "mentions_ebs_driver": stored.mentions_ebs_driver,
+        "aws_auth_mappings": read.aws_auth_mappings or stored.aws_auth_mappings,
+    }
+    return read.model_copy(update=kept)
+
+
 def _merge_assumed_fields(
-    old: Design, new: Design, read: Design, unread: Sequence[str]
+    write_back: WriteBack, new: Design, unread: Sequence[str]
 ) -> dict[str, Any]:
-    answers = _list_differing_paths(read, new)
+    old, read = write_back.design, write_back.edit.after.design
+    answers = [path for path in _list_differing_paths(read, new) if not path.endswith("]")]
     assumed = remove_answered_fields(read.origin.assumed, answers, dump_values(new))
     if not old.origin.assumed:  # the first release recorded none
         return assumed
     changed = _list_differing_paths(old, new)
+    # The user cannot have confirmed a stand-in that has only now come about.
     renewed = {path for path in assumed if "[]" not in path and find_covering_path(changed, path)}
-    of_objects = {
-        p: value for p, value in old.origin.assumed.items() if find_covering_path(unread, p)
-    }
+    if (source := write_back.source).text is not None:
+        earlier = open_original_file(source.text, source.format, write_back.edit.after.catalog)
+        renewed |= {path for path in assumed if not is_assumed(earlier.design.origin.assumed, path)}
+    stored = old.origin.assumed
+    of_objects = {path: value for path, value in stored.items() if find_covering_path(unread, path)}
+    if _has_objects(write_back):  # they can make a field unknown that the files seem to decide
+        of_objects |= remove_answered_fields(stored, changed, dump_values(new))
     return drop_confirmed(assumed, old.origin.assumed, renewed) | of_objects
 
 

@@ -200,20 +200,28 @@ def plan_write_back(
     _reject_conflicts([p for p in conflicts if p not in withheld_paths], files, overwrite)
     wanted = revert_fields(wanted, files.design, withheld_paths)
     changes = list_changed_values(files.design, wanted)
-    if not changes:
-        edit = VerifiedEdit(files, files)
-    elif not merges_exports:
-        edit = write_changes(files, {change.path: change.new for change in changes})
-    elif is_joined(files):
-        edit = write_main_file(files, wanted)
-    else:
-        edit = write_design_as_edit(files, wanted, renames_groups=not as_export)
-        if base_text and not outdated:
-            keys = find_overwritten_keys(base_text, files.text, edit.after.text)
-            _reject_conflicts(keys, files, overwrite)
+    edit = _edit_files(files, wanted, merges_exports, as_export=as_export)
+    if base_text and not outdated:
+        keys = find_overwritten_keys(base_text, files.text, edit.after.text)
+        _reject_conflicts(keys, files, overwrite)
     outside = tuple(_list_outside_edits(design, own, merged))
     overwritten = tuple(change for change in changes if change.path in conflicts)
     return WriteBack(edit, source, design, merged, outside, overwritten, wanted, withheld)
+
+
+def _edit_files(
+    files: ClusterFiles, wanted: Design, merges_exports: bool, *, as_export: bool
+) -> VerifiedEdit:
+    changes = {change.path: change.new for change in list_changed_values(files.design, wanted)}
+    if not (changes and merges_exports):
+        return write_changes(files, changes)
+    try:
+        if is_joined(files):
+            return write_main_file(files, wanted)
+        return write_design_as_edit(files, wanted, renames_groups=not as_export)
+    except NotMergedError as error:
+        pending = f"These changes stay pending: {_join_paths(list(changes))}."
+        raise NotMergedError(error.message, hint=f"{error.hint or ''} {pending}".lstrip()) from None
 
 
 def _list_outside_edits(design: Design, own: Design, merged: Design) -> Iterator[ChangedValue]:
