@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import OrderedDict
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import TYPE_CHECKING, Final, NamedTuple
@@ -357,6 +358,26 @@ class Session:
         """Make ``design`` the result of the last edit, without a new undo step."""
         self._design = design
 
+    def rebase(
+        self,
+        move: Callable[[Design], Design],
+        move_saved: Callable[[Design], Design] | None = None,
+    ) -> None:
+        """Pass the design and its whole history through ``move``, without a new undo step.
+
+        If ``move`` raises ``AdvisorError`` for the current design, nothing changes. Another step
+        for which it does is dropped. ``move_saved`` replaces it for the design that was saved.
+        """
+        design = move(self._design)
+        self.evaluate(design)
+        self._undo, self._redo = (_rebase_steps(s, move, design) for s in (self._undo, self._redo))
+        saved, self._saved = self._saved, None
+        with suppress(AdvisorError):
+            self._saved = saved and (move_saved or move)(saved)
+            self._opened = (move_saved or move)(self._opened)
+        self._design = design
+        self._set_context(_forget_answers(self._context))
+
     def _commit_edit(self, design: Design, label: str) -> bool:
         if design == self._design:
             return False
@@ -394,6 +415,22 @@ class Session:
             return compute_effect(self.evaluation, self.evaluate(design))
         except AdvisorError as problem:
             return ChangeEffect(refused=problem.message)
+
+
+def _rebase_steps(
+    steps: list[UndoEntry], move: Callable[[Design], Design], current: Design
+) -> list[UndoEntry]:
+    moved: list[UndoEntry] = []
+    for step in reversed(steps):
+        with suppress(AdvisorError):
+            if (design := move(step.design)) != (moved[-1].design if moved else current):
+                moved.append(UndoEntry(design, step.label, _forget_answers(step.context)))
+    return moved[::-1]
+
+
+def _forget_answers(context: AnswerContext) -> AnswerContext:
+    """The way back to an earlier answer would restore values of the design before its rebase."""
+    return replace(context, withdrawals={}, answers={})
 
 
 def compute_effect(before: Evaluation, after: Evaluation) -> ChangeEffect:

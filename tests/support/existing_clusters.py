@@ -52,3 +52,66 @@ resource "aws_eks_node_group" "web" {
   }
 }
 """
+CLOUDFORMATION = """\
+AWSTemplateFormatVersion: "2010-09-09"
+Resources:
+  Cluster:
+    Type: AWS::EKS::Cluster
+    Properties:
+      Name: shop
+      Version: "1.34"
+      RoleArn: arn:aws:iam::111122223333:role/cluster
+      ResourcesVpcConfig:
+        SubnetIds: [subnet-0a1b2c3d4e5f60001, subnet-0a1b2c3d4e5f60002]
+  Web:
+    Type: AWS::EKS::Nodegroup
+    Properties:
+      ClusterName: !Ref Cluster
+      NodegroupName: web
+      NodeRole: arn:aws:iam::111122223333:role/node
+      Subnets: [subnet-0a1b2c3d4e5f60001, subnet-0a1b2c3d4e5f60002]
+      InstanceTypes: [m6i.large]
+      AmiType: AL2023_x86_64_STANDARD
+      ScalingConfig:
+        MinSize: 3
+        DesiredSize: 3
+        MaxSize: 6
+"""
+KOPS = """\
+apiVersion: kops.k8s.io/v1alpha2
+kind: Cluster
+metadata: {name: shop.k8s.local}
+spec:
+  cloudProvider: aws
+  configBase: s3://shop-state/shop.k8s.local
+  kubernetesVersion: 1.34.2
+  networkCIDR: 10.0.0.0/16
+  networking: {calico: {}}
+  api:
+    loadBalancer: {class: Network, type: Public}
+  etcdClusters:
+    - name: main
+      etcdMembers:
+        - {name: a, instanceGroup: control-plane}
+  subnets:
+    - {name: a, zone: eu-west-1a, type: Public, cidr: 10.0.0.0/19}
+---
+apiVersion: kops.k8s.io/v1alpha2
+kind: InstanceGroup
+metadata:
+  name: control-plane
+  labels: {kops.k8s.io/cluster: shop.k8s.local}
+spec: {role: Master, machineType: m5.large, minSize: 1, maxSize: 1, subnets: [a]}
+---
+apiVersion: kops.k8s.io/v1alpha2
+kind: InstanceGroup
+metadata:
+  name: web
+  labels: {kops.k8s.io/cluster: shop.k8s.local}
+spec:
+  role: Node
+  machineType: m6i.large
+  minSize: 3
+  maxSize: 6
+  subnets: [a]
+"""

@@ -78,11 +78,33 @@ def update_baseline(baseline: Baseline, file: Path, results: Sequence[CheckResul
         entries.update(
             _build_baseline_entry(key, each)
             for each in result.findings
-            if _can_baseline_finding(each)
+            if can_baseline_finding(each)
         )
     updated = Baseline(frozenset(entries))
     write_file(file, dump_baseline(updated))
     return updated
+
+
+def add_to_baseline(file: Path, result: CheckResult) -> Baseline:
+    """Add the findings of ``result`` to ``file``, and keep its other entries."""
+    key = _cluster_key(result, file)
+    added = {_build_baseline_entry(key, f) for f in result.findings if can_baseline_finding(f)}
+    updated = Baseline(read_baseline(file, missing_ok=True).entries | added)
+    write_file(file, dump_baseline(updated))
+    return updated
+
+
+def remove_from_baseline(file: Path, result: CheckResult) -> Baseline:
+    """Remove the entries that accept a finding of ``result`` from ``file``."""
+    rules = {rule for finding in result.findings for rule in finding.ids}
+    kept = frozenset(
+        entry
+        for entry in read_baseline(file).entries
+        if entry.rule not in rules
+        or not apply_baseline(Baseline(frozenset({entry})), file, result).baselined
+    )
+    write_file(file, dump_baseline(Baseline(kept)))
+    return Baseline(kept)
 
 
 def apply_baseline(baseline: Baseline, file: Path, result: CheckResult) -> CheckResult:
@@ -99,7 +121,7 @@ def apply_baseline(baseline: Baseline, file: Path, result: CheckResult) -> Check
         return any(_matches_in_own_file(entry, finding) for entry in file_entries.get(name, ()))
 
     accepted = tuple(
-        each for each in result.findings if _can_baseline_finding(each) and is_listed(each)
+        each for each in result.findings if can_baseline_finding(each) and is_listed(each)
     )
     new = tuple(each for each in result.findings if each not in accepted)
     return replace(result, findings=new, baselined=accepted)
@@ -166,7 +188,7 @@ def _cluster_key(result: CheckResult, file: Path, *, with_environment: bool = Tr
     return f"{key}#{cluster.address}" if cluster.address else key
 
 
-def _can_baseline_finding(finding: Finding) -> bool:
+def can_baseline_finding(finding: Finding) -> bool:
     """A broken rule checks nothing, so it must stay visible until it is fixed.
 
     Advice that assumes production fails nothing, and its entry would hide the later warning.

@@ -92,6 +92,8 @@ class Cluster:
     """The cluster as its own files define it, if manifests or NodePools were added."""
     objects: AttachedObjects | None = None
     """The Kubernetes objects and Helm releases that belong to the cluster, from any source."""
+    requested: InputOptions | None = None
+    """``options`` before the search of a folder added those of the deployment."""
 
     def __repr__(self) -> str:
         # The input may hold secrets from variable files, which must not reach logs.
@@ -301,6 +303,7 @@ class Cluster:
             self.complete_findings,
             self.without_manifests.input,
             self.locate_source(),
+            self,
         )
 
 
@@ -460,7 +463,7 @@ def read_clusters(
 
 def read_cluster(resolved: ResolvedInput, context: Context, options: InputOptions) -> Cluster:
     """Parse a resolved input that defines one cluster, with the objects that belong to it."""
-    version, imported, options = context.tool_version, None, resolved.apply_to(options)
+    version, imported = context.tool_version, None
     if resolved.foreign:
         imported = resolved.read(context.catalog, release=version or "")
         design = imported.design
@@ -471,8 +474,21 @@ def read_cluster(resolved: ResolvedInput, context: Context, options: InputOption
         if version is not None:
             release = _supported_release(design.provisioner.tool.value, version)
             design = paths.replace(design, {"provisioner.version": release})
-    cluster = Cluster(add_gaps(design, resolved.gaps), context, resolved, options, imported)
+    design, applied = add_gaps(design, resolved.gaps), resolved.apply_to(options)
+    cluster = Cluster(design, context, resolved, applied, imported, requested=options)
     return _complete_cluster(cluster, None)
+
+
+def replace_files(cluster: Cluster, edited: ResolvedInput, imported: ImportResult) -> Cluster:
+    """Return ``cluster`` as it would be loaded from ``edited``, whose reading is ``imported``."""
+    own = replace(
+        cluster.without_manifests,
+        design=add_gaps(imported.design, edited.gaps),
+        context=cluster.context,
+        input=edited,
+        imported=imported,
+    )
+    return _complete_cluster(own, cluster.manifests)
 
 
 def add_manifests(

@@ -1,0 +1,1 @@
+"""A cluster that is open for editing: its files, and the edits that are not written yet."""
