@@ -191,9 +191,13 @@ class Session:
         """The label of the edit that redo would reapply, or an empty string."""
         return self._redo[-1].label if self._redo else ""
 
-    def mark_saved(self) -> None:
-        """Record that the current design has been saved."""
-        self._saved = self._design
+    def mark_saved(self, design: Design | None = None) -> None:
+        """Record that ``design``, by default the current one, has been saved."""
+        self._saved = design or self._design
+
+    def mark_unsaved(self) -> None:
+        """Record that what was saved is out of date."""
+        self._saved = None
 
     def evaluate(self, design: Design) -> Evaluation:
         """Evaluate ``design``, reusing the cached result for identical content."""

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
     from datetime import date
 
+    from advisor.actions.loading.load import Cluster
     from advisor.actions.loading.local_clusters import LocalCluster
     from advisor.actions.repair import FixProposer
     from advisor.availability import Parameters
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     from advisor.explore import SearchContext
     from advisor.inputs import LoadedDesign
     from advisor.model.design import Design
+    from advisor.model.source_location import SourceLocation
     from advisor.model.vocabulary import Tool
     from advisor.rules import RuleBook
     from advisor.session import DesignEvaluator
@@ -54,6 +56,8 @@ class WizardContext:
     source: LoadedDesign | None = None
     load_by_name: Callable[[str], LoadedDesign] | None = None
     """Like ``load``, but ignores files and folders."""
+    load_located: Callable[[SourceLocation], Cluster] | None = None
+    """Loads the files of an opened cluster whose pending edits are recovered."""
     find_clusters: Callable[[Callable[[str], None]], Sequence[LocalCluster]] | None = None
     """Searches the working directory, and passes each step to a callback that may raise to stop."""
     parameters: Parameters | None = None

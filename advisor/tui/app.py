@@ -10,6 +10,7 @@ import contextlib
 import gc
 import os
 import signal
+import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
@@ -110,6 +111,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         self.opening = opening
         self.work: OpenDesign | None = None
         self._autosave: Timer | None = None
+        self._rollouts: list[tuple[str, list[tuple[str, ...]]]] = []
         for theme in THEMES:
             self.register_theme(theme)
         chosen = opening.theme or os.environ.get("TEXTUAL_THEME", "")
@@ -138,6 +140,8 @@ class AdvisorApp(BaseApp[WizardResult]):
             Exception: An internal error. Unsaved work is kept for recovery.
         """
         result = self.run() or WizardResult(ExitCode.INTERRUPTED)
+        if steps := self.format_rollouts():  # not every terminal lets the wizard copy them
+            sys.stderr.write(f"{steps}\n")
         if self.crash is not None:
             if self.work is not None:
                 self.work.close_keeping_recovery()
@@ -152,6 +156,17 @@ class AdvisorApp(BaseApp[WizardResult]):
             )
         reference = self.work.origin if self.work.is_saved else ""
         return WizardResult(design=self.work.design, reference=reference)
+
+    def format_rollouts(self) -> str:
+        """Return the steps that apply what was written to the files of clusters, in order."""
+        from advisor.formats.exporting.command_blocks import format_steps
+
+        lines: list[str] = []
+        for name, rollouts in self._rollouts:
+            for number, steps in enumerate(rollouts, 1):
+                what = f"write {number} of {len(rollouts)}" if rollouts[1:] else "the written files"
+                lines += (f"To apply {what} to {name}, unless you already have:", *steps)
+        return "\n".join(format_steps(lines, lambda line: [line]))
 
     async def run_action(
         self,
@@ -258,6 +273,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         from advisor.tui.screens.design import DesignScreen
 
         self.work = work
+        self._rollouts.append((work.design.name, work.rollouts))
         work.changed.subscribe(self, self._schedule_autosave)
         self.push_screen(self._prepare_screen(DesignScreen(work, self.opening, view, question)))
 

@@ -40,10 +40,14 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         describe_unwritten_change,
     )
 
-    caveat = f"This changes the design, but not {work.files.input.name}"
+    cluster, name = work.cluster, work.files.input.name
+    caveat = f"This changes the design, but not {name}"
+    if cluster:
+        caveat = f"The problem stays, because {name} cannot take this fix"
     try:
         now = work.preview_write_back(work.design)
-        then = work.preview_write_back(apply_changes(work.design, fix.values))
+        fixed = apply_changes(work.design, work.translate_changes(fix.values))
+        then = work.preview_write_back(fixed)
         assert now is not None, "the design has files"
         assert then is not None, "the design has files"
         # The answers that no file holds, such as the environment, decide which rules apply.
@@ -58,7 +62,13 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         effects = [text for text in describe_rollout_effects(then) if text not in known]
         unwritten = [describe_unwritten_change(u) for u in then.unwritten if u not in now.unwritten]
     except AdvisorError as error:
-        return CheckedFix(caveat=f"{caveat}: {error.message.splitlines()[0]}")
+        text = f"{caveat}: {error.message.splitlines()[0]}"
+        # As a pending edit, it would keep all others from being written.
+        return CheckedFix(rejection=text) if cluster else CheckedFix(caveat=text)
+    if cluster and not diff:
+        shown = cluster.reading.preview(fixed).evaluation.design
+        if shown != work.evaluation.design:  # it would count as an answer, and hide the problem
+            return CheckedFix(rejection=f"{caveat}.")
     reason = explain_unconfirmed_fix(fix.repair, edit) if fix.repair else ""
     if edit.added_errors:
         error_found = edit.added_errors[0]

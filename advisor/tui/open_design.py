@@ -16,6 +16,7 @@ from textual.signal import Signal
 from advisor import presets
 from advisor.errors import AdvisorError, StorageError
 from advisor.inputs import InputKind, LoadedDesign
+from advisor.model.baseline import read_baseline
 from advisor.model.design import Design, is_imported
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.session import Changes, DesignEvaluator, Session, apply_changes
@@ -23,7 +24,6 @@ from advisor.store.designs import SavedDesignFile
 from advisor.store.files import is_path, slugify_design_name
 from advisor.store.origins import (
     OriginalFileText,
-    describe_origin,
     load_original_file,
     make_relative,
     save_original_file,
@@ -37,6 +37,8 @@ if TYPE_CHECKING:
     from advisor.actions.editing.cluster_files import ClusterFiles
     from advisor.actions.editing.design_source import DesignSource
     from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.opened.cluster import OpenedCluster
+    from advisor.actions.opened.reading import Reading
     from advisor.catalog import Catalog
     from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
@@ -60,12 +62,13 @@ class OpenDesign:
         made_from: str = "",
         saved: bool = True,
         loaded: LoadedDesign | None = None,
+        reading: Reading | None = None,
     ) -> None:
         """Open ``design``. Raises ``AdvisorError`` if it cannot be evaluated.
 
         ``origin`` is the name or path it is saved under, or empty if it was never saved. In that
         case, ``made_from`` says where it came from. ``loaded`` has the files that it was
-        just imported from.
+        just imported from, and ``reading`` is set if they can be read again and edited.
         """
         self.opened = design
         """The design as it was opened."""
@@ -101,22 +104,31 @@ class OpenDesign:
         self._planned: tuple[Design, WriteBack] | None = None
         self._judged: tuple[Evaluation, Evaluation] | None = None
         self._autosave: Autosave = opening.recoveries.begin()
-        _ = self.session.evaluation
+        self.rollouts: list[tuple[str, ...]] = []
+        """For each write to the cluster's files, the steps that apply it."""
+        self.cluster: OpenedCluster | None = None
+        """Set if the cluster's own files are open, as opposed to a design."""
+        if reading is None:
+            _ = self.session.evaluation
+        else:
+            from advisor.actions.opened import cluster
+
+            self.cluster = cluster.OpenedCluster(reading, self.session)
 
     @classmethod
     def from_source(
         cls, owner: DOMNode, opening: WizardContext, source: LoadedDesign
     ) -> OpenDesign:
         """Open a saved design, file or preset. Raises ``AdvisorError``."""
-        saved, design = source.saved, source.design
-        if source.imported is not None and (source.text or source.location):
-            from advisor.formats.editing.user_edits import record_imported_values
+        saved, design, reading = source.saved, source.design, None
+        if source.imported is not None:
+            from advisor.actions.opened.reading import Reading, record_origin
 
-            origin: dict[str, Any] = {"location": source.location}
-            if source.text:
-                origin["tool"] = design.provisioner.tool
-                origin |= describe_origin(_encode_text(source.text), source.name)
-            design = record_imported_values(_update_origin(design, origin), source.imported.design)
+            if source.cluster and source.location:
+                reading = Reading(source.cluster)
+                design = reading.preview(reading.design).design
+            else:
+                design = record_origin(source)
         return cls(
             owner,
             opening,
@@ -125,6 +137,7 @@ class OpenDesign:
             digest=saved.digest if saved else None,
             made_from="preset" if source.kind is InputKind.PRESET else "imported",
             loaded=source,
+            reading=reading,
         )
 
     @classmethod
@@ -132,10 +145,32 @@ class OpenDesign:
         cls, owner: DOMNode, opening: WizardContext, recovery: RecoveredDesign
     ) -> OpenDesign:
         """Resume unsaved work from an earlier session. Raises ``AdvisorError``."""
+        design = recovery.design()
+        location, base = design.origin.location, read_baseline(design)
+        if location and base and opening.load_located and not recovery.origin:
+            from advisor.actions.opened.reading import Reading
+
+            # Otherwise it opens as a design, whose edits are merged when they are written.
+            with suppress(AdvisorError):
+                reading = Reading(opening.load_located(location))
+                work = cls(
+                    owner,
+                    opening,
+                    design,
+                    recovered=recovery,
+                    made_from="imported",
+                    loaded=reading.loaded,
+                    reading=reading,
+                )
+                assert work.cluster is not None, "it has a reading"
+                work.cluster.resume(
+                    base, load_original_file(design, None, opening.store.folder).text or ""
+                )
+                return work
         return cls(
             owner,
             opening,
-            recovery.design(),
+            design,
             origin=recovery.origin,
             digest=recovery.digest or None,
             recovered=recovery,
@@ -157,9 +192,11 @@ class OpenDesign:
 
     def set_environment(self, environment: str) -> None:
         """Set what an opened cluster is used for. One key says it again, so it needs no saving."""
+        was_saved = self.is_saved
         self.apply({"goals.environment": environment}, "Environment")
-        self.opened = self.design
-        self.session.mark_saved()
+        if was_saved:
+            self.opened = self.design
+            self.session.mark_saved()
 
     def accept_resize(self) -> bool:
         """Resize the nodes for a changed workload, and return whether the design changed."""
@@ -206,6 +243,8 @@ class OpenDesign:
     def set_evaluator(self, evaluator: DesignEvaluator, catalog: Catalog | None = None) -> None:
         """Replace the evaluation function and notify the views."""
         self.session.set_evaluator(evaluator, catalog)
+        if self.cluster and catalog:
+            self.cluster.set_catalog(catalog)
         self.changed.publish(self)
 
     # --- files ----------------------------------------------------------------------------------
@@ -217,7 +256,9 @@ class OpenDesign:
 
     @property
     def evaluation(self) -> Evaluation:
-        """The design's evaluation, including findings about the file it was imported from."""
+        """The evaluation of the design, or of an opened cluster as it would be written."""
+        if self.cluster:
+            return self.cluster.evaluation
         found = self.session.evaluation
         if self._imported is None:
             return found
@@ -230,12 +271,32 @@ class OpenDesign:
         return self._judged[1]
 
     @property
+    def quick_evaluation(self) -> Evaluation:
+        """``evaluation``, or a stand-in until ``is_evaluated``, for what a key press draws."""
+        return self.cluster.quick_evaluation if self.cluster else self.evaluation
+
+    @property
+    def is_evaluated(self) -> bool:
+        """Whether ``evaluation`` needs no edit of the files."""
+        return self.cluster is None or self.cluster.has_preview
+
+    def translate_changes(self, changes: Changes) -> Changes:
+        """Return changes to the design of ``evaluation`` as changes to ``design``."""
+        return self.cluster.translate_changes(changes) if self.cluster else changes
+
+    def refresh_files(self) -> bool:
+        """Read the files of an opened cluster again, and return whether they have changed."""
+        has_changed = self.cluster is not None and self.cluster.refresh()
+        self.changed.publish(self)
+        return has_changed
+
+    @property
     def imported(self) -> ImportResult | None:
         """The reading of the files as they were opened; None for a saved design or a preset."""
         return self._imported
 
     def _read_edited_file(self) -> ImportResult | None:
-        """Terraform is too slow to edit after every answer, so its findings stay as they were."""
+        """A file that came from a pipe can still be edited in memory."""
         if self._loaded is None or self._imported is None or not self._loaded.text:
             return None
         from advisor.actions.editing.rewrite import open_original_file
@@ -246,9 +307,13 @@ class OpenDesign:
         except AdvisorError:
             return None
 
-    @cached_property
+    @property
     def source(self) -> DesignSource | None:
         """What is known about the files that the design was imported from; None if it has none."""
+        return self.cluster.reading.source if self.cluster else self._source
+
+    @cached_property
+    def _source(self) -> DesignSource | None:
         origin = self.design.origin
         if not (origin.tool or origin.location or (origin.assumed and self._loaded is None)):
             return None
@@ -259,9 +324,13 @@ class OpenDesign:
         text = self.imported_text().text
         return find_design_source(self.design, text, self._design_file, self._store)
 
-    @cached_property
+    @property
     def files(self) -> ClusterFiles | None:
         """The files of ``source`` as they were last read, for previews; None if unavailable."""
+        return self.cluster.reading.files if self.cluster else self._files
+
+    @cached_property
+    def _files(self) -> ClusterFiles | None:
         if (source := self.source) is None:
             return None
         from advisor.actions.editing.cluster_files import ClusterFiles
@@ -269,11 +338,6 @@ class OpenDesign:
 
         loaded, evaluate = self._loaded, self.session.evaluate
         with suppress(AdvisorError):
-            if loaded and loaded.imported and loaded.input and loaded.location:
-                imported = loaded.imported
-                return ClusterFiles(
-                    loaded.input, imported.design, imported, self._catalog, evaluate
-                )
             if source.text is not None:
                 name = loaded.name if loaded else Path(self.design.origin.file).name
                 name = shorten_path(source.location.path) if source.location else name
@@ -289,6 +353,8 @@ class OpenDesign:
 
     def preview_write_back(self, design: Design) -> WriteBack | None:
         """Return the edits of ``files`` for ``design``; None without files. Raises on failure."""
+        if self.cluster:
+            return self.cluster.preview_write_back(design)
         if self.source is None or self.files is None:
             return None
         if self._planned is not None and self._planned[0] is design:
@@ -300,18 +366,70 @@ class OpenDesign:
             self._planned = design, planned
         return planned
 
+    def plan_write(self, source: DesignSource | None = None) -> WriteBack:
+        """Return the edits of the files as they are on disk now. Raises ``AdvisorError``.
+
+        ``source`` says where the files of a design are, if they have moved.
+        """
+        from advisor.actions.editing.write_back import plan_write_back
+
+        if self.cluster:
+            try:
+                return self.cluster.plan_write()
+            finally:
+                self.changed.publish(self)
+        source = source or self.source
+        assert source is not None, "the design was imported"
+        return plan_write_back(self.design, source, self.read_files(source))
+
     def save_write_back(self, write_back: WriteBack) -> list[SavedDesignFile]:
-        """Write edits planned on a fresh reading of the files. Raises ``AdvisorError``."""
+        """Write the result of ``plan_write``.
+
+        Raises:
+            FilesChangedError: The edits must be planned again.
+            AdvisorError: The files cannot be written.
+        """
+        rollout = write_back.effects.rollout
+        steps = (*rollout.notes, *rollout.steps) if rollout.commands else ()
+        if self.cluster is None:
+            saved = self._write_design_to_files(write_back)
+        else:
+            saved, self._is_written = self.cluster.write(write_back, self._store), True
+            if self.origin:
+                self.session.mark_unsaved()  # its file has the base from before this write
+                with suppress(AdvisorError):  # the title then says that it is not saved
+                    self.save(self.origin)
+        self.rollouts += [steps] if steps else []
+        with suppress(StorageError):  # the next autosave reports it
+            self.write_recovery_file()
+            self._discard_recovered()
+        self.changed.publish(self)
+        return saved
+
+    def _write_design_to_files(self, write_back: WriteBack) -> list[SavedDesignFile]:
         from advisor.actions.editing.saving import save_write_back
         from advisor.actions.editing.updated_design import update_design
+        from advisor.actions.opened.cluster import FilesChangedError
+        from advisor.actions.opened.pending_edits import (
+            list_new_names,
+            rename_groups,
+            reverse_edits,
+        )
         from advisor.formats.editing.concurrent_edits import differs_outside_files
 
+        if self.read_files(write_back.source).texts != write_back.edit.before.texts:
+            raise FilesChangedError(write_back.edit.before.input.name)
         is_whole = not (write_back.unwritten or differs_outside_files(self.opened, self.design))
         updated, path = update_design(write_back), self._design_file
         own = SavedDesignFile(self.origin, path, self._digest or "") if path else None
         saved = save_write_back(write_back, updated, own, self._store)
-        self.source, self.files, self._planned = updated.source, write_back.edit.after, None
-        self.session.amend(updated.design)
+        self._source, self._files, self._planned = updated.source, write_back.edit.after, None
+        # An undo must bring back neither the earlier base, nor what the files have changed since.
+        names = list_new_names(write_back.renames)
+        last = rename_groups(self.design, names)
+        self.session.rebase(
+            lambda step: reverse_edits(rename_groups(step, names), last, updated.design)
+        )
         if self._loaded is not None:
             self._loaded = replace(self._loaded, text=updated.source.text or "")
         if saved.design_file is not None:
@@ -320,7 +438,6 @@ class OpenDesign:
         elif is_whole and self._loaded is not None and not self.origin:  # it lives in its files
             self._is_written, self.opened = True, self.design
             self.session.mark_saved()
-        self.changed.publish(self)
         return saved.files
 
     @property
@@ -356,6 +473,17 @@ class OpenDesign:
         return "saved" if self.origin else "written" if self._is_written else self.made_from
 
     @property
+    def alert(self) -> str:
+        """What the title bar warns of instead of ``save_status``, if anything."""
+        if self.cluster and self.cluster.fault:
+            return "files changed, not read"
+        if self.cluster and self.cluster.conflicts:
+            return "conflict with the files"
+        if self.is_saved:
+            return ""
+        return "pending changes" if self.cluster and not self.origin else "not saved"
+
+    @property
     def is_saved(self) -> bool:
         """Whether the design has no unsaved changes."""
         return self.session.is_saved
@@ -374,6 +502,8 @@ class OpenDesign:
 
     def imported_text(self) -> OriginalFileText:
         """Return the original source text, which an export can patch."""
+        if self.cluster:
+            return OriginalFileText(self.cluster.reading.source.text)
         if self._loaded is not None and self._loaded.text:
             return OriginalFileText(self._loaded.text)
         folder = Path(self.origin).parent if is_path(self.origin) else None
@@ -384,18 +514,16 @@ class OpenDesign:
         if self.is_saved or self._given_up:
             self._autosave.discard()
         else:
-            self._store_source_copy(self._store.folder)
-            design = self._locate_source_from(self.design, self.origin)
+            design = self._store_source_copy(self.design, self._store.folder)
+            design = self._locate_source_from(design, self.origin)
             self._autosave.write(design, origin=self.origin, digest=self._digest or "")
 
     def save(self, reference: str, *, overwrite: bool = False) -> SavedDesignFile:
         """Save under ``reference``; raises ``NameTaken``, ``StorageError`` and the like."""
-        self._store_source_copy(
-            Path(reference).parent if is_path(reference) else self._store.folder
-        )
+        folder = Path(reference).parent if is_path(reference) else self._store.folder
         expected = self._digest if reference == self.origin else None
         design = self._rename_for(reference)
-        located = self._locate_source_from(design, reference)
+        located = self._locate_source_from(self._store_source_copy(design, folder), reference)
         saved = self._store.save(reference, located, expected=expected, overwrite=overwrite)
         self.session.replace(design, "Rename the cluster")
         self.origin, self._digest = saved.name, saved.digest
@@ -422,15 +550,21 @@ class OpenDesign:
             return apply_changes(design, {"name": slugify_design_name(Path(reference).stem)})
         return design  # the first file of a design that already has a unique name
 
-    def _store_source_copy(self, folder: Path) -> None:
-        """Store a copy of the source file next to the design so that exports can patch it."""
-        if self._loaded is not None and self._loaded.text and not self._read_only:
-            data = _encode_text(self._loaded.text)
-            save_original_file(data, self._loaded.name, folder, self._store.folder)
+    def _store_source_copy(self, design: Design, folder: Path) -> Design:
+        """Store the source file's text for later exports. Return the design that belongs to it."""
+        text = self._loaded.text if self._loaded else ""
+        if self.cluster:
+            design, text = self.cluster.prepare_for_storage(design)
+        if self._loaded is not None and text and not self._read_only:
+            save_original_file(_encode_text(text), self._loaded.name, folder, self._store.folder)
+        return design
 
     def delete_recovery_file(self) -> None:
         """Delete the recovery file after the work was saved or discarded."""
         self._autosave.discard()
+        self._discard_recovered()
+
+    def _discard_recovered(self) -> None:
         if self._recovered is not None:
             with suppress(StorageError):  # at worst, recovery is offered again
                 self._recoveries.discard(self._recovered)

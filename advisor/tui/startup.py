@@ -7,12 +7,13 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from advisor import api
-from advisor.actions.loading.load import load_reference
+from advisor.actions.loading.load import Cluster, load_reference
 from advisor.catalog import Catalog
 from advisor.inputs import InputOptions, LoadedDesign
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.infrastructure import Placement
+from advisor.model.source_location import SourceLocation
 from advisor.rules import Finding
 from advisor.session import DesignEvaluator, Session
 from advisor.store.designs import DesignStore
@@ -49,6 +50,11 @@ def prepare_wizard(
     def load_by_name(name: str) -> LoadedDesign:
         return load_reference(name, context, InputOptions(allow_paths=False)).as_source()
 
+    def load_located(location: SourceLocation) -> Cluster:
+        from advisor.actions.opened import disk
+
+        return disk.load_located(location, context, later_options)
+
     def find_clusters(progress: Callable[[str], None]) -> list[LocalCluster]:
         from advisor.actions.loading.local_clusters import find_local_clusters
 
@@ -74,6 +80,7 @@ def prepare_wizard(
         store=ReadOnlyStore(home) if read_only else DesignStore(home),
         load=load,
         load_by_name=load_by_name,
+        load_located=load_located if later_options.allow_paths else None,
         find_clusters=find_clusters if later_options.allow_paths else None,
         recoveries=NullRecoveryStore(home) if read_only else RecoveryStore(home),
         source=initial.as_source() if initial else None,

@@ -11,7 +11,6 @@ import pytest
 
 from advisor import api
 from advisor.__main__ import main
-from advisor.actions.editing.write_back import plan_write_back
 from advisor.actions.fix.advise import save_in_place
 from advisor.actions.upgrade.steps import apply_step
 from advisor.errors import AdvisorError
@@ -79,7 +78,7 @@ def open_in_wizard(reference):
 
 
 def write_open_design(work):
-    work.save_write_back(plan_write_back(work.design, work.source, work.read_files(work.source)))
+    work.save_write_back(work.plan_write())
 
 
 def write_by_wizard(tool, reference, file, changes, edit_outside):

@@ -1,6 +1,7 @@
 """An existing cluster opens on its worst problem, and the fix is written to its files."""
 
 import re
+import textwrap
 from pathlib import Path
 
 import pytest
@@ -12,6 +13,7 @@ from advisor.model import paths
 from advisor.savings import SavingsList
 from advisor.session import Session
 from advisor.tui.app import AdvisorApp
+from advisor.tui.open_design import OpenDesign
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.table import ProblemTable
 from advisor.tui.startup import prepare_wizard
@@ -59,7 +61,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         assert "-    availabilityZones: [eu-west-1a]" in text
         assert app.screen.views.problems.list.rows[-2].symbol[0] == "$", "savings come last"
         await pilot.press("enter", "w")
-        await until(pilot, lambda text: "Apply this change to shop.yaml?" in text)
+        await until(pilot, lambda text: "Write this change to shop.yaml?" in text)
         assert Path("shop.yaml").read_text() == ONE_AZ
         await pilot.press("a")
         text = await until(pilot, lambda text: "shop  written" in text and "open problems" in text)
@@ -85,9 +87,79 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         waiver = {"rule": "CP-009", "reason": "A toy", "who": "Grace", "until": "2027-01-31"}
         app.work.apply({"nodes.pools[web].max": 9, "waivers": [waiver]}, "Edit")
         await pilot.press("w")
-        assert "Apply this change" in await until(pilot, lambda text: "Cancel" in text)
+        assert "Write this change" in await until(pilot, lambda text: "Cancel" in text)
         await pilot.press("a")
-        assert "not saved" in await until(pilot, lambda text: "Written:" in text)
+        assert "pending changes" in await until(pilot, lambda text: "Written:" in text)
+
+
+async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
+    Path("shop.yaml").write_text(EKSCTL + "vpc: {nat: {gateway: Single}}\n")
+    app = AdvisorApp(prepare(environment="production"))
+    async with app.run_test(size=(120, 40)) as pilot:
+        assert "What it takes" in await wait_for_problems(pilot)
+        await pilot.press("enter", "enter", "1")
+        assert app.work.is_saved
+        assert re.search(r"Network +✖1", await until(pilot, lambda text: "Network" in text))
+        await pilot.press("2")
+        await wait_for_problems(pilot)
+        await pilot.press("enter", "e", "w")
+        text = await until(pilot, lambda text: "Enter: write" in text and "HighlyAvailable" in text)
+        assert "Not applied to a running cluster" in text
+
+
+async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepare):
+    app = AdvisorApp(prepare(environment="production"))
+    async with app.run_test(size=(80, 24)) as pilot:
+        app.work.apply({"nodes.pools[web].max": 9}, "More nodes")
+        await pilot.press("w")
+        await until(pilot, lambda text: "Enter: write" in text)
+        Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 7"))
+        await pilot.press("enter")
+        assert "max: 7 in the files, 9 here" in await until(pilot, lambda text: "Both you" in text)
+        await pilot.press("k")
+        assert "nothing was written" in await until(pilot, lambda text: "maxSize: 9" in text)
+        await pilot.press("y", "enter")
+        await until(pilot, lambda text: "Written:" in text)
+        assert "maxSize: 9" in Path("shop.yaml").read_text()
+        Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 11"))
+        await until(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
+        assert app.screen.shown.design.nodes.pools[0].max == 11
+        assert "Copy the commands" in await until(pilot, lambda text: "Written:" not in text)
+    assert app.clipboard
+    assert textwrap.indent(app.clipboard, "  ") in app.format_rollouts()
+
+
+def test_recovered_edits_meet_the_files_as_they_are_now(prepare):
+    opening, owner = prepare(), type("Owner", (), {})()
+    work = OpenDesign.from_source(owner, opening, opening.source)
+    work.set_environment("production")
+    work.apply({"nodes.pools[web].max": 9}, "More nodes")
+    work.close_keeping_recovery()
+    (recovery,) = opening.recoveries.pending()
+    Path("shop.yaml").unlink()
+    assert OpenDesign.from_recovery(owner, opening, recovery).design.nodes.pools[0].max == 9
+    Path("shop.yaml").write_text(ONE_AZ.replace("m6i.large", "m6i.4xlarge"))
+    work = OpenDesign.from_recovery(owner, opening, recovery)
+    shown = work.evaluation.bill.total
+    work.save_write_back(work.plan_write())
+    assert shown == prepare().source.cluster.evaluation.bill.total
+    assert (work.is_saved, opening.recoveries.pending()) == (True, [])
+
+
+@pytest.mark.parametrize("is_reopened", [False, True])
+def test_undoing_the_write_of_a_saved_cluster_keeps_an_outside_edit(prepare, is_reopened):
+    opening, owner = prepare(), type("Owner", (), {})()
+    work = OpenDesign.from_source(owner, opening, opening.source)
+    work.save("mine")
+    if is_reopened:
+        work = OpenDesign.from_source(owner, opening, opening.load("mine"))
+    work.apply({"nodes.pools[web].max": 9}, "More nodes")
+    Path("shop.yaml").write_text(theirs := ONE_AZ.replace("m6i.large", "m6i.4xlarge"))
+    work.save_write_back(work.plan_write())
+    assert work.is_saved
+    work.undo()
+    work.save_write_back(work.plan_write())
+    assert Path("shop.yaml").read_text() == theirs
 
 
 def test_a_known_environment_is_not_asked_for(prepare):

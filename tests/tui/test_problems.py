@@ -316,5 +316,5 @@ async def test_a_fix_that_the_file_does_not_confirm_says_so(tmp_path, monkeypatc
     finding = next(f for f in work.session.evaluation.findings.fired if f.rule == "SEC-007")
     repair = opening.offer(work.session, finding)
     checked = check_fix_in_file(work, ProblemFix(repair.edits, repair.effect, repair=repair))
-    assert checked.caveat.startswith("This changes the design, but not") != is_written
+    assert checked.caveat.startswith("The problem stays, because") != is_written
     assert bool(checked.diff) or not is_written

@@ -39,7 +39,7 @@ async def test_a_change_is_applied_to_the_file_as_it_is_now(wizard, reference, n
             app.work.apply({"nodes.pools[web].max": size}, "More nodes")
             Path(name).write_text(Path(name).read_text() + "# ours\n")
             await pilot.press("w")
-            await until(pilot, lambda screen: f"Apply this change to {name}?" in screen)
+            await until(pilot, lambda screen: f"Write this change to {name}?" in screen)
             await pilot.press("a")
             await until(pilot, lambda screen: "Written:" in screen)
     expected = text.replace("maxSize: 6", "maxSize: 10").replace(
@@ -62,7 +62,7 @@ async def test_a_design_without_a_location_asks_for_its_files(wizard):
         await pilot.press("w")
         await until(pilot, lambda screen: "Where are the files of shop?" in screen)
         await pilot.press(*"shop.yaml", "enter")
-        await until(pilot, lambda screen: "Apply this change to shop.yaml?" in screen)
+        await until(pilot, lambda screen: "Write this change to shop.yaml?" in screen)
         await pilot.press("a")
         await until(pilot, lambda screen: "shop.yaml (unchanged)" in screen)
         assert [pool.name for pool in app.work.design.nodes.pools] == ["web-2"]

@@ -16,12 +16,14 @@ from advisor.actions.editing.write_back import ConflictingEditsError, WriteBack,
 from advisor.actions.opened import disk
 from advisor.actions.opened.pending_edits import (
     carry_edits,
+    is_environment,
     list_edited_paths,
     list_outside_changes,
     overlaps,
     rename_group_in_path,
     rename_groups,
     rename_groups_in_changes,
+    reverse_edits,
 )
 from advisor.actions.opened.reading import Reading, WritePreview
 from advisor.actions.opened.waivers import BaselineFile, locate_baseline
@@ -35,7 +37,7 @@ from advisor.model.design import Design
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.rules import Finding
-from advisor.session import Changes, Session
+from advisor.session import Changes, Session, apply_changes
 from advisor.store.designs import DesignStore, SavedDesignFile
 
 _IDENTITY: Final = ("name", "placement.region", "provisioner.tool")
@@ -44,6 +46,9 @@ _IDENTITY: Final = ("name", "placement.region", "provisioner.tool")
 
 class FilesChangedError(AdvisorError):
     """The files have changed since the edits were planned."""
+
+    def __init__(self, name: str) -> None:
+        super().__init__(f"{printable(name, 300)} has changed, so nothing was written.")
 
 
 class _Dispute(NamedTuple):
@@ -111,9 +116,17 @@ class OpenedCluster:
         return self._shown[2]
 
     def translate_changes(self, changes: Changes) -> Changes:
-        """Spell changes to ``evaluation`` for the session, where replaced groups keep their name."""
+        """Spell changes to ``evaluation`` for the session, which has renamed no node group."""
         old_names = {new: old for old, new in self.preview.new_names.items()}
         return rename_groups_in_changes(changes, old_names)
+
+    def is_pending(self, changes: Changes) -> bool:
+        """Return whether these changes to ``evaluation`` were made, but the files lack them."""
+        design, own = self._session.design, self.translate_changes(changes)
+        if any(overlaps(path, self.preview.unwritten) for path in own):
+            with suppress(AdvisorError):
+                return not list_edited_paths(design, apply_changes(design, own))
+        return False
 
     def set_catalog(self, catalog: Catalog) -> None:
         """Use refreshed prices."""
@@ -165,6 +178,7 @@ class OpenedCluster:
         assumed = {p: value for p, value in now.origin.assumed.items() if not overlaps(p, items)}
         origin = own.model_copy(update={"assumed": assumed})
         self._move_edits(base.model_copy(update={"origin": origin}), text, self.reading)
+        self._session.mark_saved(carry_edits(self._session.design, now, now, is_environment))
 
     def _move_edits(self, base: Design, text: str, reading: Reading) -> None:
         outside, disputed = list_outside_changes(base, reading.design), list[str]()
@@ -191,6 +205,11 @@ class OpenedCluster:
             return ()
         edited = list_edited_paths(self.reading.design, self._session.design)
         return tuple(path for path in edited if overlaps(path, self._dispute.paths))
+
+    def describe_conflicts(self) -> str:
+        """Name the fields of ``conflicts`` in a sentence; empty if there are none."""
+        fields = printable(", ".join(self.conflicts), 400)
+        return fields and f"Both you and {self.name} have changed {fields}."
 
     def resolve_conflicts(self, *, keep_own: bool) -> None:
         """Keep the pending values, or take those of the files. Raises ``AdvisorError``."""
@@ -225,9 +244,8 @@ class OpenedCluster:
             raise AdvisorError(
                 self.fault.message, hint=f"{self.fault.hint} Your changes stay pending.".lstrip()
             )
-        if conflicts := self.conflicts:
-            fields = printable(", ".join(conflicts), 400)
-            raise ConflictingEditsError(f"Both you and {self.name} have changed {fields}.")
+        if conflicts := self.describe_conflicts():
+            raise ConflictingEditsError(conflicts)
         return self.preview_write_back(self._session.design)
 
     def preview_write_back(self, design: Design) -> WriteBack:
@@ -246,7 +264,7 @@ class OpenedCluster:
             AdvisorError: The files cannot be written.
         """
         if self.refresh() or self.fault or planned.edit.before is not self.reading.files:
-            raise FilesChangedError(f"{self.name} has changed, so nothing was written.")
+            raise FilesChangedError(self.name)
         preview = self.preview
         saved = save_file_edits(planned.edits, store)
         if saved:
@@ -265,15 +283,11 @@ class OpenedCluster:
             try:
                 return carry_edits(own, base, reading.design, lambda p: not overlaps(p, written))
             except AdvisorError:  # they contradict what the files now say
-                return carry_edits(own, base, reading.design, lambda p: p == "goals.environment")
+                return carry_edits(own, base, reading.design, is_environment)
 
         def move(design: Design) -> Design:
             own = rename_groups(design, names)
-
-            def is_reversible(path: str) -> bool:  # a stand-in value must not reach the files
-                return overlaps(path, written) and not is_assumed(own.origin.assumed, path)
-
-            return carry_edits(own, last, keep_unwritten(design), is_reversible)
+            return reverse_edits(own, last, keep_unwritten(design), lambda p: overlaps(p, written))
 
         self._session.rebase(move, move_saved=keep_unwritten)
         self.reading, self._shown, self._dispute = reading, None, None

@@ -5,12 +5,32 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from advisor.actions.loading.load import Cluster, read_cluster
+from advisor.actions.context import Context
+from advisor.actions.editing.design_source import shorten_path
+from advisor.actions.loading.load import Cluster, load_reference, read_cluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputOptions, ResolvedInput, resolve, split_clusters
+from advisor.model.gaps import GapKind
+from advisor.model.source_location import SourceLocation
 from advisor.model.text import printable
+from advisor.store.files import is_path
 
 Stamps = tuple[object, ...]
+
+
+def load_located(location: SourceLocation, context: Context, options: InputOptions) -> Cluster:
+    """Load the cluster whose files a design records. Raises ``AdvisorError``."""
+    path = shorten_path(location.path)
+    options = replace(
+        options,
+        var_files=tuple(map(shorten_path, location.var_files)),
+        workspace=location.workspace,
+        cluster=location.cluster,
+    )
+    cluster = load_reference(path if is_path(path) else f"./{path}", context, options)
+    if cluster.locate_source() is None:
+        raise AdvisorError(f"Cannot edit {printable(path, 300)} any more.")
+    return cluster
 
 
 def read_again(cluster: Cluster) -> Cluster:
@@ -24,12 +44,24 @@ def read_again(cluster: Cluster) -> Cluster:
     for one_cluster in (True, False):
         for part in split_clusters(resolve(reference, options, one_cluster=one_cluster)):
             if part.foreign and _identify(part) == _identify(cluster.input):
-                is_same = _list_contents(part) == _list_contents(cluster.input)
-                return cluster if is_same else read_cluster(part, cluster.context, options)
+                if _list_contents(part) == _list_contents(cluster.input):
+                    return cluster
+                return _require_whole(read_cluster(part, cluster.context, options), cluster)
     raise AdvisorError(
         f'Cannot find cluster "{cluster.name}" in {printable(cluster.input.name, 300)} any more.',
         hint="Restore its files, or open them again.",
     )
+
+
+def _require_whole(cluster: Cluster, earlier: Cluster) -> Cluster:
+    """A reader may skip a broken part of a file, whose settings would then seem to be removed."""
+    known = {gap.file for gap in earlier.gaps if gap.kind is GapKind.FILE}
+    own = {file.name for file in earlier.input.files} - known
+    for gap in cluster.gaps:
+        if gap.kind is GapKind.FILE and gap.file in own:
+            place = printable(gap.file, 300) + (f", line {gap.line}" if gap.line else "")
+            raise AdvisorError(f"Cannot read {place}: {gap.reason}.", hint=gap.remedy)
+    return cluster
 
 
 def list_check_arguments(cluster: Cluster) -> list[str]:

@@ -7,6 +7,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from advisor.actions.partial_fixes import get_node_group
 from advisor.errors import AdvisorError
 from advisor.formats.editing.user_edits import (
     dump_values,
@@ -29,6 +30,11 @@ def overlaps(path: str, others: Iterable[str]) -> bool:
     """Return whether ``path`` is one of ``others``, lies in one or contains one."""
     pairs = (sorted((path, other), key=len) for other in others)
     return any(f"{inner}.".startswith((f"{outer}.", f"{outer}[")) for outer, inner in pairs)
+
+
+def is_environment(path: str) -> bool:
+    """Return whether ``path`` is the one answer that fits any files, and that needs no saving."""
+    return path == "goals.environment"
 
 
 def carry_edits(
@@ -72,6 +78,17 @@ def carry_edits(
         ) from None
 
 
+def reverse_edits(
+    earlier: Design, written: Design, onto: Design, keeps: Callable[[str], bool] = lambda _: True
+) -> Design:
+    """Return ``onto`` with the way back from ``written`` to ``earlier``, a step of its history.
+
+    A field that was not known then keeps its value, because a stand-in must not reach the files.
+    """
+    assumed = earlier.origin.assumed
+    return carry_edits(earlier, written, onto, lambda p: keeps(p) and not is_assumed(assumed, p))
+
+
 def _iter_answered_paths(base: Design, design: Design, values: Any) -> Iterator[str]:
     """An answer can confirm a stand-in value, which only the origin then shows."""
     assumed = design.origin.assumed
@@ -97,6 +114,11 @@ def list_outside_changes(old: Design, new: Design) -> list[str]:
         for path in list_edited_paths(old, new)
         if not (is_assumed(old.origin.assumed, path) and is_assumed(new.origin.assumed, path))
     ]
+
+
+def list_new_names(renames: Changes) -> dict[str, str]:
+    """Return the new name of each node group that ``renames`` changes."""
+    return {get_node_group(path): name for path, name in renames.items()}
 
 
 def rename_groups(design: Design, names: Mapping[str, str]) -> Design:

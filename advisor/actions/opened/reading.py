@@ -14,12 +14,13 @@ from advisor.actions.editing.write_back import WriteBack, plan_write_back
 from advisor.actions.loading.load import Cluster, replace_files
 from advisor.actions.opened.pending_edits import (
     carry_edits,
+    is_environment,
     list_edited_paths,
+    list_new_names,
     overlaps,
     rename_group_in_path,
     rename_groups,
 )
-from advisor.actions.partial_fixes import get_node_group
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.formats.editing.concurrent_edits import is_in_files, list_changed_values
@@ -110,7 +111,7 @@ class Reading:
         if write_back.edits and after.imported is not None:
             cluster = replace_files(cluster, after.input, after.imported)
             written = tuple(p for p in edited if is_in_files(p) and not overlaps(p, left))
-        names = {get_node_group(path): name for path, name in write_back.renames.items()}
+        names = list_new_names(write_back.renames)
         unwritten = tuple(path for path in edited if path not in written)
         evaluation = self._evaluate(cluster, design, written, names)
         return WritePreview(design, cluster, evaluation, write_back, written, unwritten, names)
@@ -133,5 +134,5 @@ class Reading:
         try:
             answered = carry_edits(own, base, onto, is_answer)
         except AdvisorError:  # an answer depends on a change that the files cannot hold
-            answered = carry_edits(own, base, onto, lambda path: path == "goals.environment")
+            answered = carry_edits(own, base, onto, is_environment)
         return replace(cluster, design=answered).evaluation

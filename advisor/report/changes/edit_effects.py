@@ -17,8 +17,17 @@ from advisor.report.wording.repairs import describe_unapplied, format_added_find
 def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
     """Yield the warnings, and then the commands, as prose and ``Command`` for ``format_steps``."""
     yield from describe_cluster_effects(effects)
-    for finding in effects.added_findings:
-        yield f"The edit adds {format_added_finding(finding)}"
+    yield from describe_added_findings(effects)
+    yield from list_rollout_steps(effects)
+
+
+def describe_added_findings(effects: EditEffects) -> list[str]:
+    """Return a sentence for each finding that only the edited files have."""
+    return [f"The edit adds {format_added_finding(finding)}" for finding in effects.added_findings]
+
+
+def list_rollout_steps(effects: EditEffects) -> Iterator[str]:
+    """Yield the commands with their prose, or why there are none."""
     rollout = effects.rollout
     yield from rollout.notes
     if rollout.obstacle:

@@ -6,8 +6,13 @@ from collections.abc import Iterator
 
 from advisor.actions.editing.write_back import UnwrittenChange, WriteBack
 from advisor.model.text import printable
-from advisor.report.changes.edit_effects import describe_cluster_effects, describe_edit_effects
-from advisor.report.wording.repairs import describe_other_losses, value_text
+from advisor.report.changes.edit_effects import (
+    describe_added_findings,
+    describe_cluster_effects,
+    describe_edit_effects,
+    list_rollout_steps,
+)
+from advisor.report.wording.repairs import describe_other_losses, describe_unapplied, value_text
 
 
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
@@ -28,6 +33,16 @@ def describe_rollout_effects(write_back: WriteBack) -> Iterator[str]:
     """Yield what applying the edited files does to the running cluster."""
     yield from describe_other_losses(write_back.edit.rollout_losses)
     yield from describe_cluster_effects(write_back.effects)
+
+
+def list_write_warnings(write_back: WriteBack) -> list[str]:
+    """Return the warnings alone. What a small pane must not hide comes first."""
+    effects = write_back.effects
+    unapplied = describe_unapplied(effects.transition.unapplied) if effects.transition else ()
+    urgent = (*unapplied, *describe_added_findings(effects), *describe_rollout_effects(write_back))
+    steps = set(list_rollout_steps(effects))
+    others = (line for line in describe_write_back(write_back) if line not in steps)
+    return list(dict.fromkeys((*urgent, *others)))
 
 
 def describe_unwritten_change(unwritten: UnwrittenChange) -> str:

@@ -62,6 +62,13 @@ def render_change(row: ProblemRow) -> Content:
     )
 
 
+def render_remedy(problem: Problem) -> Content:
+    """Render how to fix ``problem`` manually."""
+    return Content(
+        printable(problem.findings[0].remedy, _MAX_TEXT_LENGTH) if problem.findings else ""
+    )
+
+
 def render_effects(problem: Problem) -> Content:
     """Render the scenarios and findings that the fix of ``problem`` changes."""
     if problem.fix is None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from enum import Enum
 from typing import Final, NamedTuple
 
@@ -17,9 +18,11 @@ from advisor.model.design import Design, is_imported
 from advisor.model.text import printable
 from advisor.report.layout.text import format_count
 from advisor.report.problems import format_price, name_fix, name_problem
+from advisor.report.wording.repairs import describe_unapplied
 from advisor.rules import Finding, Severity
 from advisor.tui.field_lookup import find_finding_field, locate_question
 from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
+from advisor.update_behavior import UpdateBehavior
 
 _SYMBOLS: Final = {
     ProblemKind.BLOCKER: ("✖", ERROR),
@@ -39,6 +42,7 @@ class RowAction(Enum):
 
     NONE = ""
     FIX = "Fix"
+    INSTRUCT = "See what it takes"
     QUESTION = "Open the question"
     UPGRADE = "Plan the upgrade"
     EXPLAIN = "Explain"
@@ -61,6 +65,8 @@ class ProblemRow(NamedTuple):
     """The rule that the Waive key waives, or whose waiver it removes."""
     unevaluated: tuple[Finding, ...] = ()
     """For a value that is not set, the rules that need it."""
+    instructions: tuple[str, ...] = ()
+    """What the fix takes, if the cluster's tool never applies it."""
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -94,11 +100,19 @@ def build_problem_rows(
 
 
 def _build_row(problem: Problem, design: Design) -> ProblemRow:
+    if problem.manual_fix:  # it is previewed and priced like any other
+        problem = replace(problem, fix=problem.manual_fix)
     finding = problem.findings[0] if problem.findings else None
     path = _find_deciding_field(problem, design)
+    unapplied = problem.fix.unapplied if problem.fix else ()
     fix, action = name_fix(problem), RowAction.EXPLAIN
     if problem.kind is ProblemKind.WAIVED and finding and finding.waiver:
         fix = f"Waived until {finding.waiver.until}"
+    elif problem.kind is ProblemKind.WAIVED:
+        fix = "Waived in the baseline file"
+    elif unapplied:
+        is_fixed = any(update.behavior is UpdateBehavior.NEW_CLUSTER for update in unapplied)
+        fix, action = f"{'New cluster' if is_fixed else 'Manual'}: {fix}", RowAction.INSTRUCT
     elif problem.fix is not None:
         action = RowAction.FIX
     elif problem.is_pending:
@@ -117,7 +131,16 @@ def _build_row(problem: Problem, design: Design) -> ProblemRow:
         problem,
         path,
         finding.rule if finding else "",
+        instructions=tuple(describe_unapplied(unapplied)),
     )
+
+
+def mark_pending_fix(row: ProblemRow) -> ProblemRow:
+    """Return the row of a problem whose fix was chosen, but has no place in the files."""
+    assert row.problem is not None, "the row has a fix"
+    reason = "your files have no place for this change, so it stays pending"
+    problem = replace(row.problem, fix=None, no_fix_reason=reason)
+    return row._replace(fix="Pending: not in your files", action=RowAction.EXPLAIN, problem=problem)
 
 
 def _find_deciding_field(problem: Problem, design: Design) -> str:

@@ -70,12 +70,12 @@ class DecideView(Vertical):
         self._opening = opening
         self.pane = QuestionPane()
         self.rail = Rail()
-        self.picture = PreviewPicture(work.evaluation)
+        self.picture = PreviewPicture(work.quick_evaluation)
         self.answers = AnswerController(self.pane, work, look)
-        self.summary_bar = SummaryBar(work.evaluation)
+        self.summary_bar = SummaryBar(work.quick_evaluation)
         """The screen shows it above every view."""
         self._step_bar = StepBar()
-        self._summary = SummaryPane(work.evaluation)
+        self._summary = SummaryPane(work.quick_evaluation)
         self._question_list = QuestionList()
         self._previewer = OptionPreviewer(self, work.session, self._show_previews)
         self._previews = Previews()
@@ -116,7 +116,7 @@ class DecideView(Vertical):
             look.step,
             list_route_steps(design, look.sight),
             frozenset(look.visited),
-            group_findings_by_step(self.work.evaluation.findings.fired),
+            group_findings_by_step(self.work.quick_evaluation.findings.fired),
         )
         self._step_bar.show(progress)
         self.rail.show(progress, partial(list_main_answers, design, look.sight.pool))
@@ -126,7 +126,7 @@ class DecideView(Vertical):
 
     def _build_questions(self, step: Step) -> list[WizardQuestion]:
         catalog, session = self._opening.catalog, self.work.session
-        marked = map_severity_by_decision(self.work.evaluation.findings.fired)
+        marked = map_severity_by_decision(self.work.quick_evaluation.findings.fired)
         questions = build_step_questions(session.design, catalog, step, self.look.sight, marked)
         return [shorten_option_list(question, session, catalog) for question in questions]
 
@@ -187,10 +187,12 @@ class DecideView(Vertical):
                 label = f"{'without' if choice.chosen else 'with'} {label}"
             if not choice.chosen or question.kind is QuestionKind.MANY:
                 row = state.previews.rows.get(state.cursor)
-        current = self.work.evaluation
+        current = self.work.quick_evaluation
         shown = row.evaluation if row and row.evaluation and not row.is_current else current
         question_id = question.decision.id if question and question.decision else ""
-        self.picture.preview(current, shown, label, self.look.step, question_id)
+        # An option changes the design, which can have edits that the files do not take.
+        before = current if shown is current else self.work.session.evaluation
+        self.picture.preview(before, shown, label, self.look.step, question_id)
         self._summary.show(shown)
         title = "Requirements" if shown is current else "Requirements (preview)"
         if self._summary.border_title != title:  # setting it repaints the whole pane

@@ -21,6 +21,7 @@ from advisor.report.wording.findings import describe_platform
 from advisor.session import compute_effect
 from advisor.store.user_files import read_record, write_record
 from advisor.tui import messages
+from advisor.tui.file_watch import FileWatch
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.screens.decide import DecideView
@@ -107,8 +108,10 @@ class DesignScreen(WizardScreen[None]):
         sight = QuestionFilter(short_path=opening.short_path)
         first = list_route_steps(work.design, sight)[0]
         self.look = NavigationState(step=first, view=view, sight=sight, visited={first})
-        self.shown = work.evaluation
+        self.shown = work.quick_evaluation
         """The evaluation on screen, which can briefly lag behind the design during input."""
+        self._evaluated = self.shown
+        self._watch: FileWatch | None = None
         self._opening = opening
         self._first_question = question
         self._timer: Handle | None = None
@@ -130,6 +133,9 @@ class DesignScreen(WizardScreen[None]):
     def on_mount(self) -> None:
         """Subscribe to design changes and draw the initial view."""
         self.work.changed.subscribe(self, self._design_changed)
+        if self.work.cluster:
+            self._watch = FileWatch(self, self.work, self.work.cluster)
+            self._watch.request_preview()
         if self.work.imported is not None and not self.work.origin:
             self.action_view(_PROBLEMS)
             needs_environment = self._opening.needs_environment
@@ -147,7 +153,8 @@ class DesignScreen(WizardScreen[None]):
         from advisor.tui.screens.environment import ask_for_environment
 
         await ask_for_environment(self.app, self.work)
-        self.shown = self.work.evaluation  # the findings that it reveals are no effect of an edit
+        # The findings that it reveals are no effect of an edit.
+        self.shown = self._evaluated = self.work.evaluation
 
     def _resume(self) -> None:
         """Open the question and the tab at which the design was left."""
@@ -224,6 +231,8 @@ class DesignScreen(WizardScreen[None]):
 
     def _design_changed(self, _: OpenDesign) -> None:
         """Schedule a redraw, immediately for a single edit and debounced for a burst."""
+        if self._watch:
+            self._watch.request_preview()
         if self._timer is None:
             in_burst = monotonic() - self._drawn_at < _BURST_SECONDS
             pause = _DEBOUNCE_SECONDS if in_burst else _AT_ONCE_SECONDS
@@ -231,7 +240,7 @@ class DesignScreen(WizardScreen[None]):
 
     def on_key(self) -> None:
         """Refresh stale questions so that a typed-ahead key acts on the current answers."""
-        if self.shown is not self.work.evaluation and self.look.view == DECIDE:
+        if self.shown is not self.work.quick_evaluation and self.look.view == DECIDE:
             self._decide.draw()
         if self._decide.answers.has_notice:
             self._decide.answers.has_notice = False
@@ -240,7 +249,11 @@ class DesignScreen(WizardScreen[None]):
     def _show_change(self) -> None:
         self._timer = None
         self._drawn_at = monotonic()
-        before, self.shown = self.shown, self.work.evaluation
+        before, self.shown = self._evaluated, self.work.quick_evaluation
+        if self.work.is_evaluated:
+            self._evaluated = self.shown
+        else:  # the files may not take the edit, so its effect is not known yet
+            before, self.look.change = self.shown, ""
         texts = {field: getattr(self.shown.design, field) for field in _DESCRIPTIVE_FIELDS}
         if before.design.model_copy(update=texts) != self.shown.design:
             change = describe_effect(compute_effect(before, self.shown))
@@ -262,7 +275,7 @@ class DesignScreen(WizardScreen[None]):
         self._remember_position()
 
     def _draw_bars(self) -> None:
-        design, saved = self.work.design, self.work.is_saved
+        design = self.work.design
         about = (
             f"{design.placement.region} · {design.provisioner.tool.value} · "
             f"Kubernetes {design.kubernetes.version}"
@@ -273,7 +286,7 @@ class DesignScreen(WizardScreen[None]):
         ):
             about = describe_platform(design)
         name = self.work.origin or design.name
-        self.query_one(TitleBar).show(name, self.work.save_status if saved else "", about)
+        self.query_one(TitleBar).show(name, self.work.save_status, about, self.work.alert)
         counts = render_finding_counts(self.shown.findings.fired)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -22,6 +23,7 @@ from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption, ToolRe
 from advisor.actions.problems import Problem, iter_problem_lists
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
+from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.writing import targets
 from advisor.model.design import is_imported
 from advisor.model.vocabulary import Tool
@@ -30,8 +32,10 @@ from advisor.recommend.recommender import list_architecture_questions
 from advisor.report.layout.text import format_count
 from advisor.report.wording.departures import describe_departure_cost, title_departure
 from advisor.savings import SavingsList
+from advisor.session import Session
 from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Result
+from advisor.tui.command_steps import copy_block, name_block, split_blocks
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
 from advisor.tui.placeholders import Placeholder, has_default_name, list_placeholders
 from advisor.tui.questions import build_question
@@ -60,6 +64,7 @@ _WRITE: Final = "write"
 _FINISH: Final = "finish"
 _GO_TO_QUESTION: Final = "go to the question"
 _REPORTS: Final = {"html": "HTML", "markdown": "Markdown"}
+_COMMENT_WIDTH: Final = 64
 _MAX_LISTED_CHANGES: Final = 8
 
 
@@ -143,7 +148,7 @@ class ExportView(RowPage):
         is_wanted = self.is_attached and self.display
         if (
             is_wanted
-            and self._review.evaluation is self._work.evaluation
+            and self._review.evaluation is self._work.quick_evaluation
             and next(steps, 1) is None
         ):
             call_after(self.app, _REST_SECONDS, partial(self._compare_next, steps))
@@ -160,7 +165,8 @@ class ExportView(RowPage):
         review.advice = tool_choice.recommend_tool([*tools.values()], session.evaluation)
         # The savings, which are slow to find, add no row that is counted.
         findings = review.evaluation.findings
-        for problems in iter_problem_lists(session, findings, self._opening.offer, SavingsList):
+        listed = Session(review.evaluation.design, session.evaluate, catalog=session.catalog)
+        for problems in iter_problem_lists(listed, findings, self._opening.offer, SavingsList):
             review.problems = problems
             yield
         self.post_message(ProblemsCounted(review.evaluation, review.problems))
@@ -211,10 +217,10 @@ class ExportView(RowPage):
         source = export.main if export.is_edit else None
         if outcome is not None:
             lines = [Content.styled(outcome.status, SUCCESS), *outcome.notes]
-            title = f"Next commands, explained in {outcome.guide}"
-            source = (
-                Source(title, "\n".join(outcome.commands), "bash") if outcome.commands else None
-            )
+            steps = outcome.steps
+            title = "Next commands" + f", explained in {outcome.guide}" * bool(outcome.guide)
+            text = "\n".join(format_steps(steps, _wrap_as_comment, indent=""))
+            source = Source(title, text, "bash") if steps else None
         can_write = export.is_edit or export.ready is not None
         action: tuple[str, Callable[[], object]] | None
         action = ("write", self.action_write) if can_write else None
@@ -233,14 +239,25 @@ class ExportView(RowPage):
             action=action,
             source=(lambda: source) if source else None,
         )
-        if source is not None and outcome is not None:
+        rollouts = self._work.rollouts
+        for number, steps in enumerate(rollouts, 1):
+            yield from self._iter_command_rows(steps, f" of write {number}" * bool(rollouts[1:]))
+        if outcome is not None and outcome.steps not in rollouts:
+            yield from self._iter_command_rows(outcome.steps, " of the export" * bool(rollouts))
+
+    def _iter_command_rows(self, steps: Sequence[str], suffix: str) -> Iterator[PageRow]:
+        blocks = [block for block in split_blocks(steps) if block.text]
+        for position, block in enumerate(blocks):
+            name = name_block(position, len(blocks)) + suffix
             yield PageRow(
-                "copy",
-                Content("  Copy the next commands"),
+                f"copy {name}",
+                Content(f"  Copy {name}"),
                 title="Next commands",
-                about=Content("k8s-advisor deploys nothing. Run these commands yourself."),
-                action=("copy", self.action_copy),
-                source=lambda: source,
+                about=rows.join_lines(
+                    *block.prose, "k8s-advisor deploys nothing. Run these commands yourself."
+                ),
+                action=("copy", partial(copy_block, self.app, block.text, name)),
+                source=partial(Source, "Commands", block.text, "bash"),
             )
 
     def _build_finish_row(self, write_row: PageRow) -> PageRow | None:
@@ -452,7 +469,9 @@ class ExportView(RowPage):
         self.show()
         export, outcome = self._review.export, None
         if export.is_edit:
-            outcome = await export_writing.write_to_source(app, work, opening, export.ready)
+            from advisor.tui.screens.write_back import write_to_source  # a new design needs none
+
+            outcome = await write_to_source(app, work, opening, export.ready)
         elif export.ready is not None:
             name = work.design.name
             outcome = await export_writing.write_export(app, export.ready, name, opening.store)
@@ -469,8 +488,10 @@ class ExportView(RowPage):
 
     def action_copy(self) -> None:
         """Copy the previewed file or commands."""
-        row = self.current_row
-        if source := row.source() if row and row.source else self.default_source:
+        row, outcome = self.current_row, self._review.outcome
+        if row and row.id in (_WRITE, _FINISH) and outcome and outcome.steps:
+            self.notify("Use the rows below, which copy one block of commands at a time.")
+        elif source := row.source() if row and row.source else self.default_source:
             self.app.copy_to_clipboard(source.text)
             lines = format_count(len(source.text.splitlines()), "line")
             self.notify(f"Copied {lines}, if your terminal allows it.", timeout=4)
@@ -515,3 +536,7 @@ class ExportView(RowPage):
 def _add_heading(title: str, section: Iterable[PageRow]) -> list[PageRow]:
     listed = list(section)
     return [build_heading(title), *listed] if listed else []
+
+
+def _wrap_as_comment(prose: str) -> list[str]:
+    return textwrap.wrap(prose, _COMMENT_WIDTH, initial_indent="# ", subsequent_indent="# ")

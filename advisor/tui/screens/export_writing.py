@@ -7,8 +7,6 @@ from pathlib import Path
 from shlex import quote
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from textual.content import Content
-
 from advisor.actions.export.design import (
     ExportResult,
     build_zip_archive,
@@ -18,17 +16,14 @@ from advisor.actions.export.design import (
 from advisor.actions.export.folder import FolderUpdate, NewClusterError, update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError, StorageError
-from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.result import Command
-from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changes, list_apply_steps
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
 from advisor.store.user_files import replace_file
-from advisor.tui.diffs import render_diff
 from advisor.tui.screens.dialogs import (
     CANCEL,
     Ask,
@@ -42,13 +37,9 @@ from advisor.tui.screens.files import send_to_browser
 if TYPE_CHECKING:
     from textual.app import App
 
-    from advisor.actions.editing.design_source import DesignSource
-    from advisor.actions.editing.write_back import WriteBack
     from advisor.formats.writing import Export
     from advisor.report.record.contents import DecisionRecord
     from advisor.store.designs import DesignStore
-    from advisor.tui import WizardContext
-    from advisor.tui.open_design import OpenDesign
 
 
 class WriteOutcome(NamedTuple):
@@ -56,100 +47,10 @@ class WriteOutcome(NamedTuple):
 
     status: str
     notes: tuple[str, ...] = ()
-    commands: tuple[str, ...] = ()
+    steps: tuple[str, ...] = ()
+    """Prose and ``Command`` lines."""
     guide: str = ""
     """The file that explains the commands."""
-
-
-async def write_to_source(
-    app: App[Any], work: OpenDesign, opening: WizardContext, ready: ExportResult | None
-) -> WriteOutcome | None:
-    """Apply the design's changes to its own files, as they are now. Return None if cancelled.
-
-    ``ready`` is the export that may be written elsewhere instead, if the format merges exports.
-    """
-    from advisor.actions.editing.write_back import plan_write_back
-
-    source, name = work.source, work.design.name
-    assert source is not None, "the design was imported"
-    try:
-        if app.is_web:
-            return (
-                await write_export(app, ready, name, opening.store)
-                if ready
-                else _send_diff(app, work)
-            )
-        if not source.is_located:
-            if (path := await _ask_for_source(app, work, may_be_new=ready is not None)) is None:
-                return None
-            source = source.at(path)
-            if ready and not (path.exists() and _defines_cluster(work, source)):
-                if not await _accepts_errors(app, ready):
-                    return None
-                return await _write_export_to(
-                    app, ready.export, path, opening.store, is_deployed=True
-                )
-        write_back = plan_write_back(work.design, source, work.read_files(source))
-        answer = await _confirm_write_back(app, write_back, offers_export=ready is not None)
-        if answer == "elsewhere" and ready:
-            return await write_export(
-                app, ready, name, opening.store, source=write_back.edit.before.input.path
-            )
-        return _save_write_back(work, write_back) if answer == "apply" else None
-    except AdvisorError as problem:
-        await show_error_dialog(app, "Cannot write your changes", problem)
-        return None
-
-
-def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
-    write_back = work.preview_write_back(work.design)
-    if write_back is None or not write_back.edits:
-        return WriteOutcome("There are no changes to write.")
-    name = f"{work.design.name}.patch"
-    send_to_browser(app, name, write_back.diff.encode("utf-8", errors="surrogateescape"))
-    return WriteOutcome(f"Sent to your browser: {name}")
-
-
-async def _ask_for_source(app: App[Any], work: OpenDesign, *, may_be_new: bool) -> Path | None:
-    text = "Enter the file or folder that it was imported from."
-    if may_be_new:
-        text += " Another path gets a full export."
-    question = AskLine(f"Where are the files of {work.design.name}?", text, "", _check_path)
-    answer = await app.push_screen_wait(question)
-    return None if answer is None else Path(answer).expanduser()
-
-
-def _defines_cluster(work: OpenDesign, source: DesignSource) -> bool:
-    try:
-        work.read_files(source)
-    except AdvisorError:
-        return False
-    return True
-
-
-async def _confirm_write_back(
-    app: App[Any], write_back: WriteBack, *, offers_export: bool
-) -> str | None:
-    from advisor.report.changes.write_back import describe_write_back
-
-    names = ", ".join(printable(edit.file.name, 200) for edit in write_back.edits)
-    answers = [DialogChoice("apply", "a", "Apply")] if names else []
-    if offers_export:
-        answers.append(DialogChoice("elsewhere", "e", "Export to another path"))
-    answers.append(CANCEL)
-    source = printable(write_back.edit.before.input.name, 200)
-    title = f"Apply this change to {names}?" if names else f"There is nothing to write to {source}."
-    notes = Content("\n".join(format_steps(describe_write_back(write_back), lambda line: [line])))
-    text = Content("\n\n").join(filter(None, (notes, render_diff(write_back.diff, context=0))))
-    return await app.push_screen_wait(Ask(title, text, answers))
-
-
-def _save_write_back(work: OpenDesign, write_back: WriteBack) -> WriteOutcome:
-    from advisor.report.changes.write_back import describe_write_back
-
-    notes = tuple(format_steps(describe_write_back(write_back), lambda line: [line]))
-    saved = work.save_write_back(write_back)
-    return WriteOutcome(f"✓ Written: {', '.join(str(f.path.absolute()) for f in saved)}", notes)
 
 
 async def write_export(
@@ -161,7 +62,7 @@ async def write_export(
     cluster gets no commands, because they would create it.
     """
     export = ready.export
-    if not await _accepts_errors(app, ready):
+    if not await accepts_errors(app, ready):
         return None
     suggested, ending = f"{name}-{export.target}", Path(export.file).suffix or ".yaml"
     if app.is_web:
@@ -180,12 +81,13 @@ async def write_export(
     )
     if path is None:
         return None
-    return await _write_export_to(app, export, path, store, is_deployed=source is not None)
+    return await write_export_to(app, export, path, store, is_deployed=source is not None)
 
 
-async def _write_export_to(
+async def write_export_to(
     app: App[Any], export: Export, path: Path, store: DesignStore, *, is_deployed: bool
 ) -> WriteOutcome | None:
+    """Write the export to a file or a folder. Return None if nothing was written."""
     folder = is_directory_output(str(path))
     notes: list[str] = []
     steps: tuple[str, ...] = ()
@@ -204,8 +106,7 @@ async def _write_export_to(
     commands = () if is_deployed else _list_next_commands(export, path, folder=folder)
     if steps:
         notes.append(f"These steps change a running cluster. To create one, follow {README}.")
-        lines = (step if isinstance(step, Command) else f"# {step}" for step in steps)
-        commands = (f"cd {quote(str(path))}", *lines)
+        commands = (Command(f"cd {quote(str(path))}"), *steps)
     guide = str(path / README) if folder else path.name
     return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide)
 
@@ -265,7 +166,7 @@ async def write_report(
 def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[str, ...]:
     """Return the commands that deploy what was written to ``path``."""
     if folder:
-        return (f"cd {quote(str(path))}", *export.commands) if export.commands else ()
+        return (Command(f"cd {quote(str(path))}"), *export.commands) if export.commands else ()
     export = rename_main_file_in_commands(export, path.name)
     # A single file lists its commands in its header, and comes without the scripts.
     return tuple(
@@ -280,7 +181,7 @@ async def _prompt_for_output_path(
 ) -> Path | None:
     """Prompt for an output path and confirm before overwriting. Return None if cancelled."""
     answer = await app.push_screen_wait(
-        AskLine(title, text, suggested, partial(_check_path, source=source))
+        AskLine(title, text, suggested, partial(check_output_path, source=source))
     )
     if answer is None:
         return None
@@ -291,13 +192,13 @@ async def _prompt_for_output_path(
     return path
 
 
-async def _accepts_errors(app: App[Any], ready: ExportResult) -> bool:
+async def accepts_errors(app: App[Any], ready: ExportResult) -> bool:
     """Ask before a full export with errors. An edit names only those that it adds."""
     text = f'See the {format_count(len(ready.refused), "error")} under "Before you deploy".'
     return not ready.refused or await confirm(app, f"{ready.refusal}.", text, "Write anyway")
 
 
-def _check_path(text: str, source: Path | None = None) -> None:
+def check_output_path(text: str, source: Path | None = None) -> None:
     """Raise ``StorageError`` if the parent folder does not exist, or the path is ``source``."""
     path = Path(text).expanduser()
     if source is not None and path.resolve() == source.resolve():

@@ -25,11 +25,17 @@ from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.diffs import render_diff
 from advisor.tui.file_fixes import CheckedFix, check_fix_in_file
-from advisor.tui.problems.details import render_background, render_change, render_effects
+from advisor.tui.problems.details import (
+    render_background,
+    render_change,
+    render_effects,
+    render_remedy,
+)
 from advisor.tui.problems.rows import (
     ProblemRow,
     RowAction,
     build_problem_rows,
+    mark_pending_fix,
 )
 from advisor.tui.screens.decide import Row
 from advisor.tui.theme import ERROR, MUTED, WARNING, render_key_hints
@@ -45,6 +51,7 @@ if TYPE_CHECKING:
 _TITLE: Final = "Problems, worst first"
 _DIFF_SECONDS: Final = 0.12
 """Editing and reading the files again takes too long to do for every row that the cursor passes."""
+_EDITS: Final = (RowAction.FIX, RowAction.INSTRUCT)
 _PAGE: Final = 8
 _ROWS_PER_CONTEXT_LINE: Final = 12
 
@@ -67,7 +74,7 @@ class ProblemsView(Vertical):
         super().__init__(id="problems")
         self._work, self._opening = work, opening
         self.list = ProblemList()
-        self.picture = PreviewPicture(work.evaluation, widget_id="fix-picture")
+        self.picture = PreviewPicture(work.quick_evaluation, widget_id="fix-picture")
         self._text = Static()
         self._change = VerticalScroll(self._text, id="change", classes="pane", can_focus=False)
         self._searched: Evaluation | None = None
@@ -94,18 +101,19 @@ class ProblemsView(Vertical):
     @property
     def is_busy(self) -> bool:
         """Whether the list or the preview is still being computed."""
-        return self._search is not None or self._timer is not None
+        is_listed = self._work.is_evaluated and self._searched is self._work.quick_evaluation
+        return bool(self._search or self._timer or (self.display and not is_listed))
 
     @property
     def current(self) -> ProblemRow | None:
         """The highlighted row, unless the design has changed since it was listed."""
-        return self.list.current if self._listed is self._work.evaluation else None
+        return self.list.current if self._listed is self._work.quick_evaluation else None
 
     # --- finding the problems --------------------------------------------------------------------
 
     def show(self, _evaluation: Evaluation) -> None:
         """Start to find the problems of the open design, if it has changed."""
-        evaluation = self._work.evaluation
+        evaluation = self._work.quick_evaluation
         if evaluation is self._searched:
             return
         self.on_unmount()
@@ -113,12 +121,15 @@ class ProblemsView(Vertical):
         self._checked.clear()
         self.list.border_title = Content.assemble(_TITLE, (" · checking…", f"not bold {MUTED}"))
         self.picture.preview(evaluation, evaluation, "", decisions.Step.WHERE)
-        self._search = BackgroundSearch(self.post_message, self._prepare_search(evaluation))
+        if self._work.is_evaluated:  # or else a problem could leave the list, and come back
+            self._search = BackgroundSearch(self.post_message, self._prepare_search(evaluation))
 
     def _prepare_search(
         self, evaluation: Evaluation
     ) -> Callable[[], Iterator[tuple[Evaluation, Sequence[Problem]]]]:
-        opening, files = self._opening, self._work.files
+        opening, files, cluster = self._opening, self._work.files, self._work.cluster
+        if cluster and cluster.preview.write_back:
+            files = cluster.preview.write_back.edit.after
         # The wizard's own session is not thread-safe.
         session = Session(evaluation.design, opening.evaluator, catalog=opening.catalog)
         own_files = files and replace(files, evaluator=session.evaluate)
@@ -151,7 +162,7 @@ class ProblemsView(Vertical):
         """Show the list as far as it is known."""
         event.stop()
         evaluation, problems = event.value
-        if evaluation is self._work.evaluation:
+        if evaluation is self._work.quick_evaluation:
             self._listed, self._problems = evaluation, problems
             self._draw_rows()
             self.post_message(messages.ProblemsCounted(evaluation, problems))
@@ -167,7 +178,7 @@ class ProblemsView(Vertical):
     def select(self, rule: str) -> None:
         """Move the cursor to the row that reports ``rule``, as soon as it is listed."""
         self._wanted_rule = rule
-        if self._listed is self._work.evaluation:
+        if self._listed is self._work.quick_evaluation:
             self._draw_rows()
 
     # --- drawing ---------------------------------------------------------------------------------
@@ -177,9 +188,14 @@ class ProblemsView(Vertical):
         rule, self._wanted_rule = self._wanted_rule, ""
         self._is_unfolded |= any(f.rule == rule for f in self._listed.findings.not_evaluated)
         rows = build_problem_rows(self._problems, self._listed, is_unfolded=self._is_unfolded)
+        rows = [mark_pending_fix(row) if self._is_pending(row) else row for row in rows]
         wanted = (row.id for row in rows if any(f.rule == rule for f in row.findings))
         self.list.show(rows, next(wanted, ""))
         self._draw_preview()
+
+    def _is_pending(self, row: ProblemRow) -> bool:
+        cluster, fix = self._work.cluster, row.problem.fix if row.problem else None
+        return bool(cluster and fix and cluster.is_pending(fix.values))
 
     def on_problem_list_highlighted(self, event: ProblemList.Highlighted) -> None:
         """Preview the fix under the cursor."""
@@ -192,7 +208,7 @@ class ProblemsView(Vertical):
             self._timer = None
         if (row := self.current) is None:
             return
-        fix = row.problem.fix if row.problem and row.action is RowAction.FIX else None
+        fix = row.problem.fix if row.problem and row.action in _EDITS else None
         self._draw_picture(row, fix)
         self._draw_change(row, fix)
         self.list.border_subtitle = _render_row_keys(row)
@@ -200,7 +216,7 @@ class ProblemsView(Vertical):
             self._timer = call_after(self, _DIFF_SECONDS, self._check_current_fix)
 
     def _draw_picture(self, row: ProblemRow, fix: ProblemFix | None) -> None:
-        now = self._work.evaluation
+        now = self._work.quick_evaluation
         after = fix.effect.evaluations[1] if fix and fix.effect.evaluations else now
         step = decisions.find_step_for_path(row.path) if row.path else decisions.Step.WHERE
         self.picture.preview(now, after, "with the fix", step)
@@ -213,13 +229,21 @@ class ProblemsView(Vertical):
         checked, files = self._checked.get(row.id) if fix else None, self._work.files
         title = "Changes" if fix else "How to fix it" if row.problem else "Rules"
         parts = [render_change(row)]
-        if checked and files and row.problem:
+        if row.instructions:
+            title = "What it takes"
+            parts = [Content.styled(text, WARNING) for text in row.instructions]
+            parts.append(
+                render_diff(checked.diff, 1) if checked and checked.diff else render_change(row)
+            )
+        elif checked and files and row.problem:
             if checked.diff:
                 title = files.input.name
                 # What the fix does to the running cluster needs the room more.
                 rows = _ROWS_PER_CONTEXT_LINE * (2 if checked.notes else 1)
                 context = min(3, self._change.size.height // rows)
                 parts = [render_diff(checked.diff, context), render_effects(row.problem)]
+            else:
+                parts.append(render_remedy(row.problem))
             warnings = [Content.styled(text, WARNING) for text in (checked.caveat, *checked.notes)]
             parts[1:1] = warnings
             parts.insert(0, Content.styled(checked.rejection, ERROR))
@@ -259,6 +283,8 @@ class ProblemsView(Vertical):
             return
         if row.action is RowAction.FIX and row.problem and row.problem.fix:
             self._apply_fix(row, row.problem.fix)
+        elif row.action is RowAction.INSTRUCT and row.problem and row.problem.fix:
+            self._offer_unapplied_edit(row, row.problem.fix)
         elif row.action is RowAction.QUESTION:
             self.action_question()
         elif row.action is RowAction.FOLD:
@@ -269,6 +295,22 @@ class ProblemsView(Vertical):
             action = "upgrade" if row.action is RowAction.UPGRADE else "explain"
             self.call_later(self.run_action, f"screen.{action}")
 
+    @in_background(exclusive=True, group="dialog")
+    async def _offer_unapplied_edit(self, row: ProblemRow, fix: ProblemFix) -> None:
+        from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
+
+        caution = (
+            "Make the edit if the cluster does not exist yet, or to record a change that you made "
+            "manually. Otherwise the problem leaves this list, and the cluster keeps it."
+        )
+        question = Ask(
+            "An edit alone does not fix the running cluster.",
+            "\n\n".join((*row.instructions, caution)),
+            (CANCEL, DialogChoice("edit", "e", "Make the edit anyway")),
+        )
+        if await self.app.push_screen_wait(question) == "edit":
+            self._apply_fix(row, fix)
+
     def _apply_fix(self, row: ProblemRow, fix: ProblemFix) -> None:
         checked = self._check_fix(row, fix)
         if checked.rejection:
@@ -276,7 +318,7 @@ class ProblemsView(Vertical):
             self._report(checked.rejection, is_warning=True)
             return
         try:
-            self._work.apply(fix.values, f"Fix: {row.title}")
+            self._work.apply(self._work.translate_changes(fix.values), f"Fix: {row.title}")
         except AdvisorError as error:
             self._report(describe_rejection(error), is_warning=True)
             return
@@ -290,7 +332,8 @@ class ProblemsView(Vertical):
     def action_question(self) -> None:
         """Open the question that decides the highlighted row."""
         if (row := self.current) and row.path:
-            self.post_message(messages.JumpWanted(row.path))
+            (path,) = self._work.translate_changes({row.path: None})
+            self.post_message(messages.JumpWanted(path))
 
     @in_background(exclusive=True, group="dialog")
     async def action_waive(self) -> None:
@@ -303,7 +346,7 @@ class ProblemsView(Vertical):
             self._report("Only a finding can be waived, and this row has none.")
             return
         try:
-            if done := await toggle_waiver(self.app, self._work, self._opening, row.waiver_rule):
+            if done := await toggle_waiver(self.app, self._work, self._opening, row):
                 self._report(done)
         except AdvisorError as error:
             self._report(describe_rejection(error), is_warning=True)

@@ -26,12 +26,12 @@ class TitleBar(Widget):
         self._left = Content("")
         self._right = Content("")
 
-    def show(self, name: str, standing: str, about: str) -> None:
-        """Update the bar. An empty ``standing`` means that there are unsaved changes."""
+    def show(self, name: str, standing: str, about: str, alert: str) -> None:
+        """Update the bar. An ``alert``, as for unsaved changes, replaces ``standing``."""
         state = (
-            Content.styled(standing, "$foreground-muted")
-            if standing
-            else Content.styled("● not saved", "$text-warning")
+            Content.styled(f"● {alert}", "$text-warning")
+            if alert
+            else Content.styled(standing, "$foreground-muted")
         )
         self._left = Content.assemble(
             (" k8s-advisor ", "bold $text-primary"),

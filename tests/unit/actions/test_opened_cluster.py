@@ -77,7 +77,8 @@ class Shop:
         shown = summarize(self.opened.evaluation)
         self.opened.write(planned, DesignStore())
         assert self.opened.fault is None
-        assert shown == summarize(self.opened.evaluation) == summarize(checked := self.check())
+        checked = self.check()
+        assert shown == summarize(self.opened.evaluation) == summarize(checked)
         return checked.design.nodes.pools[0]
 
 
@@ -116,7 +117,7 @@ def test_a_change_without_a_place_stays_pending_and_changes_no_result(shop):
 
 @for_each_tool
 def test_a_conflict_names_the_field_and_survives_a_crash(shop):
-    shop.session.apply({MAX: 9, "nodes.pools[web].min": 2})
+    shop.session.apply({MAX: 9, "nodes.pools[web].min": 2, "nodes.pools[web].desired": 2})
     shop.edit(r"(?m) 6$", " 12")
     shop.opened.refresh()
     stored, text = shop.opened.prepare_for_storage(shop.session.design)
@@ -147,15 +148,15 @@ def test_a_broken_or_deleted_file_loses_no_pending_edit(shop):
     assert shop.file.read_text().endswith("# ours\n")
 
 
-def test_edits_that_are_invalid_together_wait_for_another_value(shop):
-    shop.session.apply({MAX: 4})
-    shop.edit("desiredCapacity: 3", "desiredCapacity: 5")
+def test_edits_that_are_invalid_together_wait_for_an_undo(shop):
+    shop.session.apply({"placement.zones": ["eu-west-1a", "eu-west-1b"]})
+    shop.file.write_text(EKSCTL.replace("eu-west-1", "eu-west-2"))
     shop.opened.refresh()
-    assert MAX in shop.opened.fault.message
+    assert "placement.zones" in shop.opened.fault.message
     assert not shop.opened.is_stale
-    shop.session.apply({MAX: 7})
+    shop.session.undo()
     assert shop.opened.is_stale
-    assert shop.write().desired == 5
+    assert shop.opened.refresh()
 
 
 def test_no_edit_reaches_another_cluster_in_the_same_file_unasked(shop):
@@ -196,9 +197,11 @@ def test_the_shown_command_ignores_a_waived_finding(shop, capsys, is_listed):
     opened.set_waived([second], is_waived=True)
     opened.refresh()
     assert (opened.fault, opened.evaluation.findings.fired) == (None, tuple(rest))
-    main([*shlex.split(opened.check_command)[1:], "--at", DAY, "--json"])
+    main([*shlex.split(opened.check_command)[1:], "--at", DAY, "--format", "json"])
     reported = json.loads(capsys.readouterr().out)["findings"]
-    assert sorted(f["rule"] for f in reported) == sorted(f.rule for f in rest)
+    assert sorted(f["rule"] for f in reported if f["state"] == "fires") == sorted(
+        f.rule for f in rest
+    )
     opened.set_waived([second], is_waived=False)
     assert opened.evaluation.findings.fired == (second, *rest)
 

@@ -1,0 +1,109 @@
+"""The dialog that confirms an edit of the user's files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import ClassVar, Final
+
+from textual.app import ComposeResult
+from textual.binding import Binding, BindingType
+from textual.containers import Container, VerticalScroll
+from textual.content import Content
+from textual.widgets import Static
+
+from advisor.actions.editing.write_back import WriteBack
+from advisor.model.text import printable
+from advisor.report.changes.edit_effects import list_rollout_steps
+from advisor.report.changes.write_back import list_write_warnings
+from advisor.tui.command_steps import CommandBlock, copy_block, name_block, split_blocks
+from advisor.tui.diffs import render_diff
+from advisor.tui.screens.dialogs import CANCEL_BINDING, Dialog
+from advisor.tui.theme import MUTED, WARNING
+
+_MIN_PANE_HEIGHT: Final = 3
+_BORDER: Final = 2
+_FRAME_LINES: Final = 6
+"""The dialog's border, title and keys."""
+
+
+class WriteDialog(Dialog[str]):
+    """The diff, the warnings and the commands, each in a pane that the others cannot push away."""
+
+    AUTO_FOCUS = "#write-diff"
+    BINDINGS: ClassVar[list[BindingType]] = [
+        CANCEL_BINDING,
+        Binding("c", "dismiss(None)", show=False),
+        Binding("enter,a", "dismiss('apply')", show=False),
+        Binding("e", "export", show=False),
+        Binding("y", "copy", show=False),
+    ]
+
+    def __init__(self, write_back: WriteBack, notice: str, *, offers_export: bool) -> None:
+        """``notice`` says why the question is asked again."""
+        names = ", ".join(printable(edit.file.name, 200) for edit in write_back.edits)
+        blocks = split_blocks(list_rollout_steps(write_back.effects))
+        self._blocks = [block.text for block in blocks if block.text]
+        keys = ["Enter: write", "Tab: next pane", *["y: copy"] * bool(self._blocks)]
+        keys += [*["e: export elsewhere"] * offers_export, "Esc: cancel"]
+        super().__init__(f"Write this change to {names}?", keys="   ".join(keys))
+        self._notice, self._offers_export, self._copied = notice, offers_export, 0
+        warnings = list_write_warnings(write_back)
+        marked = (Content.assemble(("▲ ", WARNING), text) for text in warnings)
+        texts = {
+            ("diff", "Changes"): render_diff(write_back.diff, context=1),
+            ("warnings", f"Before you apply it ({len(warnings)})"): Content("\n").join(marked),
+            ("commands", "Commands to run after writing"): Content("\n").join(_render(blocks)),
+        }
+        self._panes = [_build_pane(*names, text) for names, text in texts.items() if text]
+
+    def compose_body(self) -> ComposeResult:
+        """Create the panes."""
+        self.show_note(self._notice, WARNING)
+        yield Container(*self._panes)
+
+    def on_resize(self) -> None:
+        """Share the height once the texts are wrapped."""
+        self.call_after_refresh(self._share_height)
+
+    def on_descendant_focus(self) -> None:
+        """Give the pane that is being read its share."""
+        self.call_after_refresh(self._share_height)
+
+    def _share_height(self) -> None:
+        """Commands get only what is left, unless they have the focus: they stay after the write."""
+        room = self.size.height - _FRAME_LINES - self._note.outer_size.height
+        needs = {pane: pane.children[0].outer_size.height + _BORDER for pane in self._panes}
+        heights = dict.fromkeys(self._panes, _MIN_PANE_HEIGHT)
+        for _ in range(room - sum(heights.values())):
+            short = [pane for pane in self._panes if heights[pane] < needs[pane]]
+            first = [pane for pane in short if pane.id != "write-commands" or pane.has_focus]
+            if short:
+                heights[min(first or short, key=heights.__getitem__)] += 1
+        for pane, height in heights.items():
+            pane.styles.height = height
+            keys = "↑↓" if pane.has_focus else "Tab"
+            pane.border_subtitle = f"{keys} {needs[pane] - height} more" * (height < needs[pane])
+
+    def action_export(self) -> None:
+        """Write a full export to another path instead."""
+        if self._offers_export:
+            self.dismiss("elsewhere")
+
+    def action_copy(self) -> None:
+        """Copy the next block of commands."""
+        if count := len(self._blocks):
+            position, self._copied = self._copied % count, self._copied + 1
+            copy_block(self.app, self._blocks[position], name_block(position, count))
+
+
+def _build_pane(name: str, title: str, text: Content) -> VerticalScroll:
+    pane = VerticalScroll(Static(text), id=f"write-{name}", classes="pane")
+    pane.border_title = title
+    return pane
+
+
+def _render(blocks: Sequence[CommandBlock]) -> Iterator[Content]:
+    for block in blocks:
+        yield from (Content.styled(line, MUTED) for line in block.prose)
+        if block.text:
+            yield Content(block.text)
