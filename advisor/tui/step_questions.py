@@ -51,16 +51,6 @@ def map_severity_by_decision(findings: Sequence[Finding]) -> dict[str, Severity]
     }
 
 
-def group_findings_by_step(findings: Sequence[Finding]) -> dict[Step, list[Finding]]:
-    """Group the findings about the design by the step that asks for their field."""
-    by_step: dict[Step, list[Finding]] = {}
-    for finding in findings:
-        if not finding.about_file:
-            step = decisions.find_step_for_path(finding.path) if finding.path else Step.REVIEW
-            by_step.setdefault(step, []).append(finding)
-    return by_step
-
-
 def list_main_answers(design: Design, pool: str | None) -> dict[Step, list[str]]:
     """Return the answers that shape the architecture, by step. Each must be clear by itself."""
     group = get_selected_node_group(design, pool)

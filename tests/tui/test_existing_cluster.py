@@ -99,7 +99,7 @@ async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
         assert "What it takes" in await wait_for_problems(pilot)
         await pilot.press("enter", "enter", "1")
         assert app.work.is_saved
-        assert re.search(r"Network +✖1", await until(pilot, lambda text: "Network" in text))
+        assert re.search(r"Network +!1", await until(pilot, lambda text: "Network" in text))
         await pilot.press("2")
         await wait_for_problems(pilot)
         await pilot.press("enter", "e", "w")

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from enum import Enum
 from typing import Final, NamedTuple
-
-from textual.content import Content
 
 from advisor import decisions
 from advisor.actions.problems import Problem, ProblemKind
@@ -19,21 +16,12 @@ from advisor.model.text import printable
 from advisor.report.layout.text import format_count
 from advisor.report.problems import format_price, name_fix, name_problem
 from advisor.report.wording.repairs import describe_unapplied
-from advisor.rules import Finding, Severity
+from advisor.rules import Finding
 from advisor.tui.field_lookup import find_finding_field, locate_question
-from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
+from advisor.tui.problem_marks import PROBLEM_SYMBOLS
+from advisor.tui.theme import MUTED, SUCCESS, WAIVED
 from advisor.update_behavior import UpdateBehavior
 
-_SYMBOLS: Final = {
-    ProblemKind.BLOCKER: ("✖", ERROR),
-    ProblemKind.OUTAGE: ("!", ERROR),
-    ProblemKind.ERROR: SEVERITY_SYMBOLS[Severity.ERROR],
-    ProblemKind.WARNING: SEVERITY_SYMBOLS[Severity.WARNING],
-    ProblemKind.ADVICE: SEVERITY_SYMBOLS[Severity.ADVICE],
-    ProblemKind.ACCEPTED_OUTAGE: SEVERITY_SYMBOLS[Severity.ADVICE],
-    ProblemKind.SAVING: ("$", SUCCESS),
-    ProblemKind.WAIVED: (WAIVED, MUTED),
-}
 _FOLD_ID: Final = "not-evaluated"
 
 
@@ -123,7 +111,7 @@ def _build_row(problem: Problem, design: Design) -> ProblemRow:
         fix, action = f"Choose: {_name_question(path, design)}", RowAction.QUESTION
     return ProblemRow(
         problem.id,
-        _SYMBOLS[problem.kind],
+        PROBLEM_SYMBOLS[problem.kind],
         name_problem(problem),
         fix or "See the instructions",
         format_price(problem) if problem.kind is not ProblemKind.WAIVED else "",
@@ -191,10 +179,3 @@ def _iter_missing_value_rows(
             path=path if is_asked else "",
             unevaluated=tuple(findings),
         )
-
-
-def render_problem_counts(problems: Iterable[Problem]) -> Content:
-    """Render the number of problems by symbol, worst first, without savings and waivers."""
-    counts = Counter(_SYMBOLS[p.kind] for p in problems if p.kind < ProblemKind.SAVING)
-    parts = (Content.styled(f"{glyph}{count}", style) for (glyph, style), count in counts.items())
-    return Content(" ").join(parts)

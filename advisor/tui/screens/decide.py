@@ -17,13 +17,17 @@ from advisor.tui.decision.state import Previews
 from advisor.tui.navigation import DECIDE, NavigationState
 from advisor.tui.node_groups import POOLS, PoolAction, get_selected_node_group
 from advisor.tui.previews import OptionPreviewer
+from advisor.tui.problem_marks import (
+    ProblemMark,
+    group_marks_by_step,
+    list_problem_marks,
+)
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.screens.answering import AnswerController
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import (
     STEP_TITLES,
     build_step_questions,
-    group_findings_by_step,
     list_main_answers,
     list_route_steps,
     map_severity_by_decision,
@@ -69,6 +73,7 @@ class DecideView(Vertical):
         self.work, self.look = work, look
         self._opening = opening
         self.pane = QuestionPane()
+        self._marked: tuple[Evaluation, list[ProblemMark]] | None = None
         self.rail = Rail()
         self.picture = PreviewPicture(work.quick_evaluation)
         self.answers = AnswerController(self.pane, work, look)
@@ -109,6 +114,14 @@ class DecideView(Vertical):
 
     # --- drawing ---------------------------------------------------------------------------------
 
+    @property
+    def marks(self) -> list[ProblemMark]:
+        """The open problems, ranked once for each evaluation."""
+        evaluation = self.work.quick_evaluation
+        if self._marked is None or self._marked[0] is not evaluation:
+            self._marked = evaluation, list_problem_marks(evaluation)
+        return self._marked[1]
+
     def draw(self, active: str | None = None) -> None:
         """Draw the steps and the current step's questions, with the one with key ``active``."""
         design, look = self.work.design, self.look
@@ -116,7 +129,7 @@ class DecideView(Vertical):
             look.step,
             list_route_steps(design, look.sight),
             frozenset(look.visited),
-            group_findings_by_step(self.work.quick_evaluation.findings.fired),
+            group_marks_by_step(self.marks),
         )
         self._step_bar.show(progress)
         self.rail.show(progress, partial(list_main_answers, design, look.sight.pool))

@@ -24,6 +24,7 @@ from advisor.tui import messages
 from advisor.tui.file_watch import FileWatch
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
+from advisor.tui.problem_marks import render_problem_counts
 from advisor.tui.screens.decide import DecideView
 from advisor.tui.screens.view_switcher import ViewSwitcher
 from advisor.tui.small_terminal import (
@@ -34,7 +35,6 @@ from advisor.tui.step_questions import (
     QuestionFilter,
     list_route_steps,
 )
-from advisor.tui.theme import render_finding_counts
 from advisor.tui.timers import call_after
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.frame import (
@@ -287,11 +287,9 @@ class DesignScreen(WizardScreen[None]):
             about = describe_platform(design)
         name = self.work.origin or design.name
         self.query_one(TitleBar).show(name, self.work.save_status, about, self.work.alert)
-        counts = render_finding_counts(self.shown.findings.fired)
+        counts = render_problem_counts(self._decide.marks)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):
-            from advisor.tui.problems.rows import render_problem_counts  # not for the first paint
-
             counts = render_problem_counts(self._counted.problems)
         self.query_one(ViewBar).show(self.look.view, {_PROBLEMS: counts})
         self._decide.summary_bar.show(self.shown, self.look.change)
@@ -389,6 +387,7 @@ class DesignScreen(WizardScreen[None]):
                 self.views.select_row, _EXPORT, f"tool-{self.work.design.provisioner.tool}"
             )
             return
+        (path,) = self.work.translate_changes({path: None})
         found = locate_question(path, self.work.design, self.look.sight.pool)
         if found is None:
             self.action_edit(path)

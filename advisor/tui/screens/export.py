@@ -220,7 +220,7 @@ class ExportView(RowPage):
             steps = outcome.steps
             title = "Next commands" + f", explained in {outcome.guide}" * bool(outcome.guide)
             text = "\n".join(format_steps(steps, _wrap_as_comment, indent=""))
-            source = Source(title, text, "bash") if steps else None
+            source = Source(title, text, "shell") if steps else None
         can_write = export.is_edit or export.ready is not None
         action: tuple[str, Callable[[], object]] | None
         action = ("write", self.action_write) if can_write else None
@@ -257,7 +257,7 @@ class ExportView(RowPage):
                     *block.prose, "k8s-advisor deploys nothing. Run these commands yourself."
                 ),
                 action=("copy", partial(copy_block, self.app, block.text, name)),
-                source=partial(Source, "Commands", block.text, "bash"),
+                source=partial(Source, "Commands", block.text, "shell"),
             )
 
     def _build_finish_row(self, write_row: PageRow) -> PageRow | None:
@@ -508,7 +508,7 @@ class ExportView(RowPage):
         """Generate the report in the background, because it takes about half a second."""
         from advisor.report.record import markdown
 
-        review, evaluation = self._review, self._work.session.evaluation
+        review, evaluation = self._review, self._work.evaluation
         if review.record is not None:
             return Source("Report", markdown(review.record), "markdown")
 
@@ -527,7 +527,7 @@ class ExportView(RowPage):
 
     @in_background(exclusive=True, group="dialog")
     async def _write_report(self, page: str) -> None:
-        record = self._review.record or self._build_record(self._work.session.evaluation)
+        record = self._review.record or self._build_record(self._work.evaluation)
         name, store = self._work.design.name, self._opening.store
         if outcome := await export_writing.write_report(self.app, record, page, name, store):
             self.notify("\n".join((outcome.status, *outcome.notes)), markup=False)

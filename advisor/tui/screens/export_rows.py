@@ -20,7 +20,7 @@ from advisor.report.problems import name_problem
 from advisor.report.wording.departures import describe_extra_cost, title_departure
 from advisor.report.wording.scenarios import describe_unprotected
 from advisor.tui.decision.consequences import list_consequences
-from advisor.tui.problems.rows import render_problem_counts
+from advisor.tui.problem_marks import render_problem_counts
 from advisor.tui.theme import (
     CHOSEN,
     ERROR,

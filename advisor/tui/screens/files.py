@@ -64,7 +64,9 @@ async def confirm_close(app: App[Any], work: OpenDesign | None) -> bool:
         DialogChoice("discard", "d", "Discard changes"),
         CANCEL,
     )
-    answer = await app.push_screen_wait(Ask("This design has unsaved changes.", "", answers))
+    text = "Save keeps them in a design. To write them to your files, cancel and press w."
+    question = Ask("This design has unsaved changes.", text if work.cluster else "", answers)
+    answer = await app.push_screen_wait(question)
     if answer == "save":
         return await save(app, work)
     if answer == "discard":

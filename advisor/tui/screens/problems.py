@@ -332,8 +332,7 @@ class ProblemsView(Vertical):
     def action_question(self) -> None:
         """Open the question that decides the highlighted row."""
         if (row := self.current) and row.path:
-            (path,) = self._work.translate_changes({row.path: None})
-            self.post_message(messages.JumpWanted(path))
+            self.post_message(messages.JumpWanted(row.path))
 
     @in_background(exclusive=True, group="dialog")
     async def action_waive(self) -> None:

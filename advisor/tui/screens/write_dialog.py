@@ -22,7 +22,7 @@ from advisor.tui.theme import MUTED, WARNING
 
 _MIN_PANE_HEIGHT: Final = 3
 _BORDER: Final = 2
-_FRAME_LINES: Final = 6
+_FRAME_LINES: Final = 4
 """The dialog's border, title and keys."""
 
 
@@ -41,7 +41,9 @@ class WriteDialog(Dialog[str]):
     def __init__(self, write_back: WriteBack, notice: str, *, offers_export: bool) -> None:
         """``notice`` says why the question is asked again."""
         names = ", ".join(printable(edit.file.name, 200) for edit in write_back.edits)
-        blocks = split_blocks(list_rollout_steps(write_back.effects))
+        effects = write_back.effects
+        steps = (*effects.rollout.notes, *effects.rollout.steps)
+        blocks = split_blocks(steps if effects.rollout.commands else list_rollout_steps(effects))
         self._blocks = [block.text for block in blocks if block.text]
         keys = ["Enter: write", "Tab: next pane", *["y: copy"] * bool(self._blocks)]
         keys += [*["e: export elsewhere"] * offers_export, "Esc: cancel"]

@@ -13,8 +13,8 @@ from textual.scroll_view import ScrollView
 from textual.strip import Strip
 from textual.visual import Visual
 
-_PROSE: Final = ("markdown", "text")
-"""Languages that wrap long lines. Others scroll horizontally."""
+_WRAPPED: Final = ("markdown", "text", "shell")
+"""Languages that wrap long lines, as commands do. Others scroll horizontally."""
 
 
 class SourceView(ScrollView, can_focus=True):
@@ -34,7 +34,7 @@ class SourceView(ScrollView, can_focus=True):
         self._text, self._language = text, language
         self._break_lines()
         code = (at for at, line in enumerate(self._lines) if line and not line.startswith("#"))
-        self._first_line = 0 if language in _PROSE else next(code, 0)
+        self._first_line = 0 if language in _WRAPPED else next(code, 0)
         self._scroll_to_first_line()
 
     def _scroll_to_first_line(self) -> None:
@@ -45,14 +45,19 @@ class SourceView(ScrollView, can_focus=True):
 
     def on_resize(self) -> None:
         """Rewrap prose for the new width, and finish a pending scroll."""
-        if self._language in _PROSE:
+        if self._language in _WRAPPED:
             self._break_lines()
         self._scroll_to_first_line()
 
     def _break_lines(self) -> None:
         lines, width = self._text.expandtabs().splitlines(), self.scrollable_content_region.width
-        if self._language in _PROSE and width > 0:
-            lines = [part for line in lines for part in textwrap.wrap(line, width) or [""]]
+        if self._language in _WRAPPED and width > 0:
+            lines = [
+                part
+                for line in lines
+                for part in textwrap.wrap(line, width, break_on_hyphens=self._language != "shell")
+                or [""]
+            ]
         self._lines, self._highlighted = lines, []
         self.virtual_size = Size(max(map(cell_len, lines), default=0), len(lines))
         self.refresh()

@@ -13,8 +13,8 @@ from textual.widgets import OptionList
 from textual.widgets.option_list import Option
 
 from advisor.decisions import STEPS, Step, StepInfo
-from advisor.rules import Finding
 from advisor.tui.messages import StepChosen
+from advisor.tui.problem_marks import ProblemMark, render_problem_counts
 from advisor.tui.step_questions import STEP_TITLES
 from advisor.tui.summary import align_right
 from advisor.tui.theme import (
@@ -23,7 +23,6 @@ from advisor.tui.theme import (
     FAINT,
     MUTED,
     SUCCESS,
-    render_finding_counts,
 )
 
 AnswerLister = Callable[[], Mapping[Step, Sequence[str]]]
@@ -36,7 +35,7 @@ class StepProgress(NamedTuple):
     route: Sequence[Step] = ()
     """The steps that Enter leads through."""
     visited: frozenset[Step] = frozenset()
-    findings: Mapping[Step, Sequence[Finding]] = {}
+    marks: Mapping[Step, Sequence[ProblemMark]] = {}
 
 
 class StepBar(Widget):
@@ -75,7 +74,7 @@ class StepBar(Widget):
 
 
 def _render_step_label(info: StepInfo, progress: StepProgress) -> Content:
-    count = render_finding_counts(progress.findings.get(info.step, ())).split(" ")[0]
+    count = render_problem_counts(progress.marks.get(info.step, ())).split(" ")[0]
     if info.step == progress.current:
         title = Content.styled(f"{CURSOR} {STEP_TITLES[info.step]}", "bold $text-primary")
     elif info.step in progress.visited:
@@ -168,5 +167,5 @@ def _render_step_line(info: StepInfo, progress: StepProgress, width: int) -> Con
         mark, style = (" ", ""), FAINT
     else:
         mark, style = (DONE, SUCCESS) if info.step in progress.visited else ("·", FAINT), ""
-    count = render_finding_counts(progress.findings.get(info.step, ()))
+    count = render_problem_counts(progress.marks.get(info.step, ()))
     return align_right(Content.assemble(mark, " ", (STEP_TITLES[info.step], style)), count, width)

@@ -1,0 +1,76 @@
+"""The symbols of problems, which Problems, its tab and the steps of Design share."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+from textual.content import Content
+
+from advisor import decisions
+from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
+from advisor.decisions import Step
+from advisor.rules import Severity
+from advisor.scenarios.outcomes import API, EGRESS, INGRESS
+from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
+
+if TYPE_CHECKING:
+    from advisor.actions.problems import Problem
+    from advisor.evaluate import Evaluation
+
+PROBLEM_SYMBOLS: Final = {
+    ProblemKind.BLOCKER: ("✖", ERROR),
+    ProblemKind.OUTAGE: ("!", ERROR),
+    ProblemKind.ERROR: SEVERITY_SYMBOLS[Severity.ERROR],
+    ProblemKind.WARNING: SEVERITY_SYMBOLS[Severity.WARNING],
+    ProblemKind.ADVICE: SEVERITY_SYMBOLS[Severity.ADVICE],
+    ProblemKind.ACCEPTED_OUTAGE: SEVERITY_SYMBOLS[Severity.ADVICE],
+    ProblemKind.SAVING: ("$", SUCCESS),
+    ProblemKind.WAIVED: (WAIVED, MUTED),
+}
+_SECTIONS: Final = {API: "control_plane", EGRESS: "network", INGRESS: "load_balancing"}
+"""Where a function of the cluster is decided. The others depend on the nodes."""
+
+
+class ProblemMark(NamedTuple):
+    """How bad an open problem is, and the design field that decides it, if there is one."""
+
+    kind: ProblemKind
+    path: str
+
+
+def list_problem_marks(evaluation: Evaluation) -> list[ProblemMark]:
+    """Return a mark for each open problem, worst first."""
+    return [
+        ProblemMark(problem.kind, _find_field(problem, evaluation))
+        for problem in rank_problems(evaluation, evaluation.findings)
+        if problem.is_open
+    ]
+
+
+def _find_field(problem: RankedProblem, evaluation: Evaluation) -> str:
+    for finding in problem.findings:
+        if finding.path and not finding.about_file:
+            return finding.path
+    if not problem.failures:
+        return ""
+    failure = problem.failures[0]
+    states = evaluation.scenarios.assess([failure.component]).states
+    failed = next((state.name for state in states if state.impact.cause == failure.cause), "")
+    return _SECTIONS.get(failed, "nodes")
+
+
+def group_marks_by_step(marks: Iterable[ProblemMark]) -> dict[Step, list[ProblemMark]]:
+    """Group marks by the step that asks for their field. Those without one belong to Review."""
+    by_step: dict[Step, list[ProblemMark]] = {}
+    for mark in marks:
+        by_step.setdefault(decisions.find_step_for_path(mark.path), []).append(mark)
+    return by_step
+
+
+def render_problem_counts(problems: Iterable[Problem | ProblemMark]) -> Content:
+    """Render the number of problems by symbol, worst first, without savings and waivers."""
+    counts = Counter(PROBLEM_SYMBOLS[p.kind] for p in problems if p.kind < ProblemKind.SAVING)
+    parts = (Content.styled(f"{glyph}{count}", style) for (glyph, style), count in counts.items())
+    return Content(" ").join(parts)
