@@ -176,7 +176,7 @@ def test_the_environment_enables_production_rules(run: Run) -> None:
     assert "NET-021" in check("--environment", "production")
     assert "NET-021" in check("--profile", "production")
     assert "NET-021" not in check("--profile", "production", "--environment", "development")
-    diff = run("advise", "shop.yaml", "--warnings", "--environment", "production").out
+    diff = run("advise", "shop.yaml", "--rule", "NET-021", "--environment", "production").out
     assert "+    gateway: HighlyAvailable" in diff
     assert tuple(Environment) == ENVIRONMENTS
 

@@ -30,6 +30,7 @@ from advisor.formats.base import FieldEdit
 from advisor.formats.exporting.folder import is_set_in_target_files
 from advisor.formats.input_files import Role
 from advisor.formats.reader_context import slugify_name
+from advisor.formats.registry import bundled_formats
 from advisor.formats.writing import coverage_of
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.changes import apply_changes
@@ -321,7 +322,15 @@ def _keep_written_changes(fix: Repair, edit: VerifiedEdit) -> Repair:
             else edit.changes_field(change.path) or is_assumed(assumed, change.path)
         )
     )
-    return replace(fix, changes=changes or fix.changes).classify(edit.transition)
+    fix = replace(fix, changes=changes or fix.changes).classify(edit.transition)
+    if edit.before.imported is None or edit.before.imported.source in bundled_formats():
+        return fix
+    # The table of update behaviors does not know the tool of a plug-in.
+    stated = (
+        c._replace(how=places[c.path].behavior or c.how) if c.path in places else c
+        for c in fix.changes
+    )
+    return replace(fix, changes=tuple(stated))
 
 
 def keep_confirmed_effects(fix: Repair, edit: VerifiedEdit) -> Repair:
