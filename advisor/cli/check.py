@@ -171,11 +171,9 @@ def _check_cached(
 ) -> int:
     from advisor.cli.cached_results import CachedCommand
 
-    summarize = None if variant == "json" else partial(_summarize, variant=variant, common=common)
-    render = partial(_render, variant=variant, common=common)
-    command = CachedCommand(
-        f"check {variant}", render, common, use_cache=use_cache, summarize=summarize
-    )
+    summarize = None if variant == "json" else partial(_summarize, common=common)
+    render = partial(_render, common=common)
+    command = CachedCommand("check", render, common, use_cache=use_cache, summarize=summarize)
     results = command.print_results(designs, variant)
     if command.has_unreadable_input:
         return ExitCode.USAGE
@@ -183,11 +181,14 @@ def _check_cached(
     return ExitCode.FINDINGS if fails else ExitCode.OK
 
 
-def _render(cluster: api.Cluster, variant: str, common: CommonOptions) -> dict[str, str]:
-    """Render one variant, as a cache entry that serves any --fail-on."""
+def _render(cluster: api.Cluster, common: CommonOptions) -> dict[str, str]:
+    """Render every variant, so that one cache entry serves any --format, -v and --fail-on."""
+    from advisor.report.check.result import check_data
+
     result = api.check(cluster)
     return {
-        variant: _render_result(result, variant, common),
+        **_render_result(result, common),
+        "json": json_line(check_data(result) | scheduling_data(cluster) | input_data(cluster)),
         "fails_at": " ".join(filter(result.fails, SEVERITIES)),
         "fail_on": cluster.context.settings.fail_on,
     }
@@ -197,30 +198,27 @@ def _summarize(
     whole: ResolvedInput,
     clusters: Sequence[api.Cluster],
     failures: Sequence[UnreadableCluster],
-    variant: str,
     common: CommonOptions,
 ) -> dict[str, str]:
     """Like ``_render``, for all clusters of an input."""
     checked = _CheckedInput(whole, [api.check(cluster) for cluster in clusters], failures)
     failing = (level for level in SEVERITIES if any(r.fails(level) for r in checked.results))
     return {
-        variant: _render_several(checked, variant, common),
+        **_render_several(checked, common),
         "fails_at": " ".join(failing),
         "fail_on": clusters[0].context.settings.fail_on,
     }
 
 
 def _render_several(
-    checked: _CheckedInput, variant: str, common: CommonOptions, note: str = ""
-) -> str:
+    checked: _CheckedInput, common: CommonOptions, note: str = ""
+) -> dict[str, str]:
     from advisor.report.check.details import format_coverage_details, format_finding_details
     from advisor.report.summary.many_clusters import summarize_checks
     from advisor.report.summary.overview import format_unread_details
 
     screen, options = detect_screen(), [*common.list_value_options(), *common.list_rule_options()]
     text, listed = summarize_checks(*checked, screen, options)
-    if variant == "text":
-        return text + note
     details = list(format_finding_details(listed, screen))
     details.append(
         format_unread_details(checked.whole, [r.cluster for r in checked.results], screen)
@@ -228,31 +226,24 @@ def _render_several(
     for result in checked.results:
         details.append(format_cluster_sources(result.cluster))
         details += format_coverage_details(result.cluster, screen)
-    return append_details(text + note, details, screen)
+    return {"text": text + note, "verbose": append_details(text + note, details, screen)}
 
 
 def _render_result(
-    result: api.CheckResult, variant: str, common: CommonOptions, note: str = ""
-) -> str:
-    cluster, screen = result.cluster, detect_screen()
-    if variant == "json":
-        from advisor.report.check.result import check_data
-
-        return json_line(check_data(result) | scheduling_data(cluster) | input_data(cluster))
-    from advisor.report.summary.check import summarize_check
-
-    text, listed = summarize_check(result, screen, common.list_rule_options())
-    if variant == "text":
-        return text + note
+    result: api.CheckResult, common: CommonOptions, note: str = ""
+) -> dict[str, str]:
     from advisor.report.check.details import format_coverage_details, format_finding_details
+    from advisor.report.summary.check import summarize_check
     from advisor.report.wording.gaps import format_minor_gaps
 
+    cluster, screen = result.cluster, detect_screen()
+    text, listed = summarize_check(result, screen, common.list_rule_options())
     details = (
         *format_finding_details(listed, screen),
         format_minor_gaps(cluster.design, screen),
         *format_coverage_details(cluster, screen),
     )
-    return append_details(text + note, details, screen)
+    return {"text": text + note, "verbose": append_details(text + note, details, screen)}
 
 
 def _check_each(
@@ -338,9 +329,9 @@ def _print_with_baseline(
             )
             note = "\n".join(["", *lines, ""])
         if checked.results[1:] or checked.failures:
-            texts.append(_render_several(checked, variant, common, note))
+            texts.append(_render_several(checked, common, note)[variant])
         else:
-            texts.append(_render_result(checked.results[0], variant, common, note))
+            texts.append(_render_result(checked.results[0], common, note)[variant])
     print_report("\n".join(texts))
 
 

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from advisor.rules import Finding
 
 _MAX_TEXT_LENGTH: Final = 1_000
+_UNCLIPPED_TITLE_LENGTH: Final = 160
+"""A row shows a message of this length whole, so the text below it gives the reason instead."""
 _FIX_NAMES: Final = {
     ("security.ssh_cidrs", "none"): "Close the SSH port",
     ("etcd.clusters", "main, events"): "Add an etcd cluster for events",
@@ -122,7 +124,8 @@ def _format_change(usd: Decimal) -> str:
 def describe_causes(problem: Problem) -> Iterator[str]:
     """Yield a sentence for each finding of a problem, and one for each of its failures."""
     for finding in problem.findings:
-        yield printable(finding.message, _MAX_TEXT_LENGTH)
+        is_in_row = finding.message == name_problem(problem)[:_UNCLIPPED_TITLE_LENGTH]
+        yield printable(finding.why if is_in_row else finding.message, _MAX_TEXT_LENGTH)
     for position, outage in enumerate(problem.outages):
         if problem.failure and problem.findings and not position and not outage.is_required:
             continue  # the title and the finding have said it

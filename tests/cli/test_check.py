@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -27,11 +28,11 @@ def _widest(text: str) -> int:
 
 
 @pytest.mark.slow
-def test_findings_stand_under_their_severity_and_fit_80_columns(run: Run) -> None:
+def test_findings_have_their_severity_and_fit_80_columns(run: Run) -> None:
     done = run("check", "-v", "2016-true-ha", *DAY)
     assert done.code == ExitCode.FINDINGS
-    headings = [line for line in done.out.splitlines() if line in ("Errors", "Warnings", "Advice")]
-    assert headings == ["Errors", "Warnings", "Advice"]
+    tags = re.findall(r"(?m)^(ERROR|RISK|WARN|INFO) ", done.out)
+    assert list(dict.fromkeys(tags)) == ["ERROR", "RISK", "WARN", "INFO"]
     assert _widest(done.out) <= 80
     told = run("check", "-v", "2016-true-ha", *DAY).out
     assert _widest("\n".join(line for line in told.splitlines() if "https://" not in line)) <= 80
@@ -124,8 +125,8 @@ def test_files_are_told_apart_by_their_path(run: Run, tmp_path: Path) -> None:
         for line in run("check", "a.yaml", "b.yaml", "--format", "json").out.splitlines()
     ]
     assert sources == ["a.yaml", "b.yaml"]
-    assert "prod (a.yaml)" in run("check", "-v", "a.yaml").out
-    assert run("compare", "-v", "a.yaml", "b.yaml").out.startswith("a.yaml, b.yaml; evaluated")
+    assert run("check", "-v", "a.yaml").out.startswith("a.yaml: ")
+    assert "Compared with a.yaml, b.yaml" in run("compare", "-v", "a.yaml", "b.yaml").out
 
 
 @pytest.mark.slow(except_first=True)

@@ -122,7 +122,7 @@ def test_a_known_finding_on_another_node_group_is_new(run: Run) -> None:
     write({"shop.yaml": EKSCTL + group})
     done = run("compare", "--base", "HEAD", "shop.yaml", "--fail-on", "warning")
     assert done.code == 1
-    assert "Nodes allow IMDSv1 (batch)" in done.out
+    assert 'session token. This change concerns "batch".' in " ".join(done.out.split())
     assert 'Node group "batch": absent -> added' in done.out
     assert run("compare", "--base", "HEAD", "shop.yaml", "--fail-on", "never").code == 0
 

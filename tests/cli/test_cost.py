@@ -97,7 +97,7 @@ def test_the_day_extended_support_begins_is_in_the_answer(run: Run) -> None:
     old += "provisioner:\n  tool: eksctl\nkubernetes:\n  version: '1.34'\n"
     Path("old.yaml").write_text(old, encoding="utf-8")
     shown = " ".join(run("cost", "-v", "old.yaml", *DAY).out.split())
-    assert "This design costs $365.00/month more from 2026-12-02" in shown
+    assert "From 2026-12-02, EKS extended support adds $365/month" in shown
 
 
 @pytest.mark.slow

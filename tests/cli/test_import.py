@@ -47,7 +47,7 @@ def test_import_saves_a_design_and_reports(run: Run, home: Path, cluster: Path) 
     cluster.write_text(CLUSTER.replace("ha-kops", "shop-prod"))
     done = run("import", "-v", "cluster.yaml")
     assert done.code == 0
-    assert done.out.startswith("Imported cluster.yaml (kops): ")
+    assert done.out.startswith('Imported "shop-prod" from cluster.yaml (kops)')
     line = line_of(cluster, "- name: eu-central-1a")
     assert f"line {line + 1:<5} placement.zones = " in done.out
     assert "Not set (using the kops default)" in done.out
@@ -88,7 +88,7 @@ def test_where_the_design_goes(run: Run, home: Path, tmp_path: Path, cluster: Pa
     assert (tmp_path / design.origin.file).read_text() == CLUSTER
     done = run("import", "-v", "cluster.yaml", "-o", "-")
     assert read_design(done.out, "x").name == "ha-kops"
-    assert done.err.startswith("Imported cluster.yaml (kops)")
+    assert done.err.startswith('Imported "ha-kops" from cluster.yaml (kops)')
     done = run("import", "cluster.yaml", "-o", "-", "--format", "json")
     assert done.code == ExitCode.USAGE, "the report is JSON on stdout, and the design no part of it"
     assert not done.out
@@ -121,7 +121,7 @@ def test_standard_input(run: Run, home: Path) -> None:
     del home
     done = run("import", "-v", "-", "-o", "-", stdin=CLUSTER)
     assert read_design(done.out, "x").name == "ha-kops"
-    assert done.err.startswith("Imported standard input (kops)")
+    assert done.err.startswith('Imported "ha-kops" from standard input (kops)')
 
 
 @pytest.fixture
@@ -152,7 +152,7 @@ def test_a_folder_is_checked_file_by_file(run: Run, home: Path, folder: Path) ->
     group = next(each for each in folder.iterdir() if "maxSize: 5" in each.read_text())
     group.write_text(group.read_text().replace("maxSize: 5", "maxsize: 5"))
     line = line_of(group, "maxsize")
-    assert f"File: kops/{group.name}:{line}" in run("check", "-v", "kops").out
+    assert f"kops/{group.name}:{line}" in run("check", "-v", "kops").out
     told = run("check", "kops", "--format", "github").out
     assert f"file=kops/{group.name},line={line}," in told
     assert "file=kops/cluster.yaml,line=" in told
@@ -164,11 +164,12 @@ def test_a_folder_is_checked_file_by_file(run: Run, home: Path, folder: Path) ->
         if (each := location.get("physicalLocation"))
     }
     assert (f"kops/{group.name}", line) in places
+    assert all(rule["help"]["text"] for rule in report["runs"][0]["tool"]["driver"]["rules"])
     junit = ElementTree.fromstring(run("check", "kops", "--format", "junit").out)
     assert f"at: kops/{group.name}:{line}" in "".join(junit.itertext())
     # What was found is remembered by content: a file of another name has other places.
     group.rename(folder / "renamed.yaml")
-    assert f"File: kops/renamed.yaml:{line}" in run("check", "-v", "kops").out
+    assert f"kops/renamed.yaml:{line}" in run("check", "-v", "kops").out
     assert not list((home / "designs").glob("*"))
 
 
@@ -233,8 +234,8 @@ def test_a_cluster_in_a_region_without_prices_is_evaluated(
     path.write_text(CLUSTER.replace("eu-central-1", "cn-north-1"))
     done = run("check", "-v", "far.yaml")
     assert done.code in (ExitCode.OK, ExitCode.FINDINGS)
-    assert "FILE-002  No price data for this region" in done.out
-    assert f"File: far.yaml:{line_of(path, 'zone: cn')}" in done.out
+    assert "FILE-002 No price data for this region" in done.out
+    assert f"far.yaml:{line_of(path, 'zone: cn')}" in done.out
     assert "no prices are available for Region" in run("cost", "-v", "far.yaml").out.replace(
         "\n", " "
     )
@@ -248,10 +249,10 @@ def test_a_cluster_in_a_region_without_prices_is_evaluated(
 def test_check_names_the_lines_of_the_file(run: Run, trouble: Path) -> None:
     done = run("check", "-v", "trouble.yaml")
     assert done.code == ExitCode.FINDINGS
-    assert "KOPS-002  Field is silently ignored by kops" in done.out
-    assert f"File: trouble.yaml:{line_of(trouble, 'maxsize')}" in done.out
+    assert "KOPS-002 Field is silently ignored by kops" in done.out
+    assert f"trouble.yaml:{line_of(trouble, 'maxsize')}" in done.out
     # The tool refuses it: our rule need not say so as well.
-    assert done.out.count(f"File: trouble.yaml:{line_of(trouble, 'weave')}") == 1
+    assert done.out.count(f"trouble.yaml:{line_of(trouble, 'weave')}") == 1
 
 
 def test_check_as_json(run: Run, trouble: Path) -> None:

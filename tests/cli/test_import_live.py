@@ -40,7 +40,7 @@ def test_a_cluster_becomes_a_design_that_can_be_evaluated(
     del server
     done = run(*LIVE, "-v")
     assert done.code == ExitCode.OK
-    assert done.out.startswith("Imported eks:shop in eu-central-1 (running cluster): ")
+    assert done.out.startswith('Imported "shop" from eks:shop in eu-central-1 (running cluster)')
     assert "could not be read" not in (done.out + done.err).lower()
     assert "Not set (using the EKS default)" in done.out
     assert "Not modeled (remains only in AWS)" in done.out

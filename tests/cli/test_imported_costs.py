@@ -38,7 +38,9 @@ def report(run, tmp_path):
 
 
 def total(text):
-    return Decimal(re.search(r"\$([0-9,.]+)/month", text)[1].replace(",", ""))
+    return Decimal(
+        re.search(r"Estimated cost: [a-z ]*\$([0-9,.]+)/month", text)[1].replace(",", "")
+    )
 
 
 @pytest.mark.parametrize(
@@ -148,12 +150,12 @@ def test_a_multi_az_group_replaces_its_only_node_in_another_az(report):
     )
     assert "instances of web, db in the remaining AZs: takes " in text
     assert "only tainted nodes remain" in text
-    assert re.search("Design changes that would help.* 2 nodes in web", text)
+    assert re.search("Would help:.* 2 nodes in web", text)
 
 
 def test_an_assumed_load_gives_no_capacity_verdict(report):
     text = report("whatif", "--fail", "zone:a", managedNodeGroups=[WEB, TAINTED])
-    assert "Workloads: Unknown" in text
+    assert "Workloads unknown" in text
     assert "To get a result, add --load MANIFESTS" in text
     assert not re.search("Down|Degraded", text)
 

@@ -88,7 +88,7 @@ def test_the_same_content_elsewhere_is_called_by_its_own_name(
 ) -> None:
     run("check", "-v", "a.yaml")
     shutil.copy(file, tmp_path / "b.yaml")
-    assert "prod (b.yaml)" in run("check", "-v", "b.yaml").out
+    assert run("check", "-v", "b.yaml").out.startswith("b.yaml: ")
 
 
 @pytest.mark.slow

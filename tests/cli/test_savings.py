@@ -109,7 +109,6 @@ def test_every_view_of_a_comparison_has_the_assumed_part_of_each_total(run, conf
     assert re.search(row, run("compare", *files).out)
     text = run("compare", *files, "--format", "markdown").out.replace("\\", "")
     assert f"assumed usage: cluster.yaml ${large:.0f}, small.yaml ${small:.0f}." in text
-    row = rf"Of which assumed usage +\${large:.2f} +\${small:.2f}"
     assert re.search(row, run("compare", *files, "-v").out)
 
 

@@ -33,7 +33,7 @@ def test_the_plan_of_a_kops_cluster(run: Run, files: Path) -> None:
             "using 2 kops releases (1.33.2, 1.37.0)"
         ),
         "Kubernetes 1.30 has had no upstream patches since 2025-07-15 (17 months)",
-        "44 hours of work. Migrating to a new cluster takes an estimated 40 hours",
+        "44 hours of work, against 40 for a new cluster",
         "clusterAutoscaler.image",
         "kops reconcile cluster --name web.example.com",
         "this rolling update installs 3.5.35.",

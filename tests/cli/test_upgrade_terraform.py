@@ -86,7 +86,7 @@ def test_module_groups_that_are_behind_catch_up_first(run, plan):
     data = plan(MODULE)
     text = " ".join(run("upgrade", "-v", ".", "--to", "1.35").out.split())
     assert "The nodes are replaced 2 times, and those that are behind once more." in text
-    assert "--in-place # edit the file for the intermediate stop on 1.33" in text
+    assert "Edit the files for the intermediate stop on 1.33" in text
     stop, first, _ = data["steps"]
     assert stop["stop"]
     assert '+    pinned = { cluster_version = "1.33", ami_release_version = null }' in stop["diff"]

@@ -31,7 +31,7 @@ def test_check_shows_what_is_waived_and_what_no_longer_is(run: Run) -> None:
     shown = " ".join(run("check", "-v", "d.yaml", *AT).out.split())
     assert "Waived until 2027-03-01 by Ann: moves in spring" in shown
     assert "Waiver expired on 2026-03-01. Granted by Bob: behind the firewall" in shown
-    assert "These waivers match no finding and can be removed: STO-099." in shown
+    assert "Unused waivers: STO-099." in shown
 
 
 def test_and_says_it_to_programs(run: Run) -> None:

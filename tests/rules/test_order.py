@@ -144,7 +144,7 @@ def test_finding_from_a_subnet_tag_says_so_and_is_no_error(load) -> None:
     finding = list_findings(load(TAGGED))["IAM-004"]
     assert (finding.severity, finding.refused_by) == (Severity.WARNING, ())
     assert "only inferred: subnets have the karpenter.sh/discovery tag" in finding.message
-    assert describe_problem(finding).endswith("if the cluster runs Karpenter")
+    assert "That the cluster runs Karpenter is only inferred" in describe_problem(finding)
 
 
 def test_findings_that_hold_without_the_inference_are_unchanged(load) -> None:

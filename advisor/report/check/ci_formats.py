@@ -94,8 +94,8 @@ def _build_sarif_rule(finding: Finding, rule: Rule | None) -> dict[str, Any]:
         rule = load_checks().get(finding.rule) or describe_finding(finding)
     return {
         "id": rule.id,
-        "shortDescription": {"text": sanitize_to_one_line(rule.title)},
-        "fullDescription": {"text": sanitize_to_one_line(rule.why)},
+        "shortDescription": {"text": sanitize_to_one_line(rule.title) or rule.id},
+        "fullDescription": {"text": sanitize_to_one_line(rule.why) or rule.id},
         "help": {"text": help_text(rule), "markdown": help_markdown(rule)},
         "defaultConfiguration": {"level": _LEVELS[rule.severity]},
         "properties": {

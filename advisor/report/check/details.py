@@ -46,6 +46,7 @@ def format_coverage_details(cluster: Cluster, screen: Screen) -> Iterator[list[s
                 f"Not checked, because these values cannot be determined from the file: {values}."
             )
     yield from format_skipped_rules(cluster.evaluation.findings, screen)
+    yield screen.wrap(f"Evaluated as of {cluster.evaluation.today}.", Style.DIM)
 
 
 def format_skipped_rules(findings: Findings, screen: Screen) -> Iterator[list[str]]:

@@ -289,14 +289,14 @@ def _describe_vpc_endpoint_savings(case: EndpointSavings) -> str:
     gb = format_plain_number(case.gb_month)
     if case.gateway:
         return (
-            f"A gateway VPC endpoint for {case.service} is free. It would remove an estimated "
+            f"A gateway VPC endpoint for {case.service} is free. It would remove an assumed "
             f"{gb} GB/month of NAT traffic and save {format_usd(case.saved_usd)}/month."
         )
     amount = f"{format_usd(abs(case.saved_usd))}/month"
     result = f"save {amount}" if case.saved_usd > 0 else f"cost {amount} more than NAT"
     return (
         f"An interface VPC endpoint for {case.service} breaks even at "
-        f"{format_plain_number(case.break_even_gb)} GB/month. At an estimated {gb} GB/month, "
+        f"{format_plain_number(case.break_even_gb)} GB/month. At an assumed {gb} GB/month, "
         f"it would {result}."
     )
 

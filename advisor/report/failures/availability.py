@@ -108,7 +108,7 @@ def _format_scenarios(results: ScenarioResults, screen: Screen) -> list[str]:
     """List the scenarios that are not survived. The estimate leaves several of them out."""
     failing = [result for result in results if not result.survived]
     rows = [(name_failure(result.scenario), describe_result(result)) for result in failing]
-    title = "Failure scenarios that are not survived" + ("" if failing else ": none")
+    title = "Failure scenarios that are not survived, or unknown" + ("" if failing else ": none")
     return screen.wrap(title, Style.BOLD) + _format_rows(rows, screen, "  ")
 
 

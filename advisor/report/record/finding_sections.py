@@ -20,7 +20,7 @@ from advisor.report.wording.outages import OUTAGE_RISK, describe_outage, suggest
 from advisor.rules import Finding, RuleBook, select_findings_with_questions
 from advisor.session import Session
 
-_MAX_WORST_PROBLEMS: Final = 4
+_MAX_WORST_PROBLEMS: Final = 3
 
 
 def build_worst_problems(problems: Sequence[RankedProblem]) -> Iterator[Block]:
@@ -34,10 +34,7 @@ def build_worst_problems(problems: Sequence[RankedProblem]) -> Iterator[Block]:
         else:
             rows.append((_label_finding(problem.findings[0]), problem.findings[0].message))
     if rows:
-        title = (
-            f"Worst {len(rows)} of {len(problems)} problems" if problems[len(rows) :] else "Problem"
-        )
-        yield TableBlock(("Severity", title), tuple(rows), code=(1,))
+        yield TableBlock(("Worst problems", "What was found"), tuple(rows), code=(1,))
 
 
 def build_findings(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any, Final
 
 from advisor.actions.compare.revision_diff import ClusterChange, FieldChange
@@ -17,7 +18,7 @@ from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list, join_sentences
 from advisor.report.layout.screen import Row, Screen, Style, clip_text, join_blocks
-from advisor.report.layout.text import capitalize_first, format_count
+from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison import build_outcome_rows, summarize_compared_gaps
 from advisor.report.summary.comparison_table import build_scenario_row
 from advisor.report.summary.findings import describe_problem, format_finding, format_location
@@ -64,7 +65,9 @@ def _summarize_change(change: ClusterChange, screen: Screen) -> str:
         blocks.append(screen.format_table(*_build_figures(change)))
     later = []
     for title, findings in _list_former_findings(change):
-        items = [f"{each.rule} {describe_problem(each)}" for each in findings]
+        items = [
+            f"{each.rule} {describe_problem(_name_changed_part(change, each))}" for each in findings
+        ]
         if len(findings) >= _MAX_ITEMS:  # they need no action
             items = [", ".join(dict.fromkeys(finding.rule for finding in findings))]
         later.append(format_list(title, items, screen))
@@ -85,7 +88,7 @@ def _format_new_findings(change: ClusterChange, screen: Screen, height: int) -> 
     hidden: list[str] = []
     for finding in change.new_findings:
         location = _locate_finding(change, finding)
-        entry = format_finding(finding, screen, location)
+        entry = format_finding(_name_changed_part(change, finding), screen, location)
         fits = not hidden and len(lines) + len(entry) <= max(height, _MIN_FINDING_LINES)
         if fits or finding.severity is Severity.ERROR:
             lines += entry
@@ -95,6 +98,15 @@ def _format_new_findings(change: ClusterChange, screen: Screen, height: int) -> 
         more = f"Add -v for {len(hidden)} more: {', '.join(dict.fromkeys(hidden))}."
         lines += screen.wrap(more, Style.DIM, indent="  ")
     return screen.wrap("New findings", Style.BOLD) + lines if lines else []
+
+
+def _name_changed_part(change: ClusterChange, finding: Finding) -> Finding:
+    """A message names every affected item, although only some may be new or resolved."""
+    is_whole = any(finding in side.findings for side in (change.before, change.after) if side)
+    if is_whole or not finding.elements:
+        return finding
+    names = join_words([f'"{name}"' for name in finding.elements])
+    return replace(finding, message=f"{finding.message} This change concerns {names}.")
 
 
 def _abbreviate(items: Sequence[str]) -> Sequence[str]:
@@ -142,13 +154,16 @@ def iter_change_details(changes: Sequence[ClusterChange], screen: Screen) -> Ite
 def _iter_omitted_parts(change: ClusterChange, screen: Screen) -> Iterator[list[str]]:
     summary = _summarize_change(change, screen)
     entries = (
-        "\n".join(format_finding(f, screen, _locate_finding(change, f)))
+        "\n".join(format_finding(_name_changed_part(change, f), screen, _locate_finding(change, f)))
         for f in change.new_findings
     )
     if omitted := omit_repeats(entries, summary):
         yield screen.wrap("More new findings", Style.BOLD) + omitted
     for title, findings in _list_former_findings(change):
-        items = [f"{finding.rule} {describe_problem(finding)}" for finding in findings]
+        items = [
+            f"{finding.rule} {describe_problem(_name_changed_part(change, finding))}"
+            for finding in findings
+        ]
         yield format_list(title, omit_repeats(items, summary), screen)
     yield format_list(_NETWORK_HEADING, omit_repeats(_describe_network(change), summary), screen)
     yield format_list(_OTHER_HEADING, omit_repeats(_describe_fields(change)[1], summary), screen)
@@ -408,7 +423,9 @@ def _build_comment_blocks(change: ClusterChange, limit: int | None) -> list[list
         blocks += [["**New findings**"], format_markdown_table(header, rows)]
         blocks.append(_note_omitted(len(change.new_findings) - len(rows)))
     for title, findings in _list_former_findings(change):
-        items = [f"{each.rule} {describe_problem(each)}" for each in findings]
+        items = [
+            f"{each.rule} {describe_problem(_name_changed_part(change, each))}" for each in findings
+        ]
         blocks += _build_bullet_blocks(title, items, limit)
     blocks += _build_bullet_blocks(_NETWORK_HEADING, _describe_network(change), limit)
     blocks += _build_bullet_blocks(_OTHER_HEADING, others, limit)
