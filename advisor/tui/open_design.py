@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from advisor.actions.editing.cluster_files import ClusterFiles
     from advisor.actions.editing.design_source import DesignSource
     from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.request import ExportRequest
     from advisor.actions.opened.cluster import OpenedCluster
     from advisor.actions.opened.reading import Reading
     from advisor.catalog import Catalog
@@ -350,6 +351,13 @@ class OpenDesign:
         """Read the files of ``source`` from disk. Raises ``AdvisorError``."""
         evaluate = self.session.evaluate
         return source.read_files(self.design, self._catalog, evaluate, self._environment)
+
+    def build_export_request(self) -> ExportRequest:
+        """Return what decides how an export of the design reaches a path."""
+        from advisor.actions.export.request import ExportRequest
+
+        services = self._catalog, self.session.evaluate, self._environment, self._store
+        return ExportRequest(self.design, self.source, self._design_file, *services)
 
     def preview_write_back(self, design: Design) -> WriteBack | None:
         """Return the edits of ``files`` for ``design``; None without files. Raises on failure."""

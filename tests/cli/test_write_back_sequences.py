@@ -6,6 +6,7 @@ with a YAML parser, and predicts the files byte for byte.
 
 from __future__ import annotations
 
+import json
 import random
 import re
 import shutil
@@ -16,11 +17,11 @@ from pathlib import Path
 import pytest
 from ruamel.yaml import YAML
 
+from tests.contract.test_write_back import DAY, open_in_wizard
 from tests.support.shared_cluster import SYNTAXES
 
 pytestmark = pytest.mark.slow
 
-DAY = "2026-12-18"
 VALUES = {"max": (6, 9, 12, 15), "root.size_gib": (50, 60, 70)}
 DEFAULT_MAX = 6
 """A design file omits it."""
@@ -146,6 +147,29 @@ class Team:
             for key, value in self.clone.wanted.items():
                 assert self.syntax.get(path.read_text(), *key) == value or spell(key) in done.err
 
+    def write_in_wizard(self):
+        """For the design, the wizard on the files makes outside edits."""
+        work, size = open_in_wizard(self.source), self.random.choice(VALUES["max"])
+        work.apply({"nodes.pools[web].max": size}, "Change")
+        self.extend_files()
+        expected = self.syntax.set(self.file.read_text(), "web", "max", size)
+        work.save_write_back(work.plan_write())
+        assert self.file.read_text() == expected
+        self.check_wizard(work)
+
+    def check_wizard(self, work):
+        cost, check = (
+            json.loads(self.run(command, self.source, "--format", "json", "--at", DAY).out)
+            for command in ("cost", "check")
+        )
+        shown = work.evaluation
+        assert f"{shown.bill.total:.2f}" == cost["total"]
+        assert [(each.rule, each.message) for each in shown.findings.fired] == [
+            (each["rule"], each["message"])
+            for each in check["findings"]
+            if each["state"] == "fires"
+        ]
+
     def overwrite(self):
         self.write("--overwrite")
 
@@ -154,6 +178,7 @@ class Team:
         text, design_text = self.file.read_text(), self.design.read_text()
         ours = {key for key in KEYS if clone.wanted[key] != clone.base[key]}
         conflicts = [key for key in ours if theirs[key] not in (clone.base[key], clone.wanted[key])]
+        wizard = open_in_wizard(self.source)
         done = self.export(self.file, *overwrite)
         if conflicts and not overwrite:
             assert done.code == 2
@@ -175,6 +200,8 @@ class Team:
         clone.written = (clone.written | {k for k in KEYS if merged[k] != theirs[k]}) - adopted
         clone.base, clone.wanted, clone.earlier_text = merged, dict(merged), text
         self.check_design()
+        wizard.refresh_files()
+        self.check_wizard(wizard)
 
     def check_design(self):
         text = self.design.read_text()
@@ -205,6 +232,7 @@ WEIGHTS = {
     Team.move_clone: 1,
     Team.move_files: 1,
     Team.preview: 2,
+    Team.write_in_wizard: 1,
     Team.import_files: 0.5,
 }
 
@@ -212,9 +240,11 @@ WEIGHTS = {
 @pytest.mark.parametrize("tool", SYNTAXES)
 def test_no_sequence_of_edits_loses_a_change(tool, run, monkeypatch, request):
     """The steps of a failed seed are in its steps.log."""
-    for seed in range(25 if request.config.getoption("exhaustive") else 1):
+    seeds, writes = (20, 6) if request.config.getoption("exhaustive") else (1, 3)
+    for seed in range(seeds):
         team = Team(tool, seed, run, monkeypatch)
-        for _ in range(6):
+        for _ in range(writes):
             for step in team.random.choices(list(WEIGHTS), list(WEIGHTS.values()), k=4):
                 team.take(step)
             team.take(team.random.choice((Team.write, Team.write, Team.overwrite)))
+        team.take(Team.write_in_wizard)

@@ -83,3 +83,27 @@ async def test_a_full_export_never_replaces_the_source_file(wizard):
         await pilot.press("ctrl+u", *"shop.yaml", "enter")
         await until(pilot, lambda screen: "the cluster's own file" in screen)
     assert Path("shop.yaml").read_text() == EKSCTL + "# ours\n"
+
+
+async def test_another_path_is_edited_or_questioned_by_its_content(wizard):
+    Path("shop.yaml").write_text(EKSCTL)
+    Path("copy.yaml").write_text(EKSCTL + "# ours\n")
+    Path("other.yaml").write_text(other := EKSCTL.replace("shop", "billing"))
+    app = open_cluster(wizard, "shop.yaml")
+    async with app.run_test(size=WIDE) as pilot:
+        await settled(pilot)
+        app.work.apply({"nodes.pools[web].max": 9}, "More nodes")
+        for name, question, key in (
+            ("other.yaml", 'It defines the cluster "billing"', "escape"),
+            ("copy.yaml", "Write this change to copy.yaml?", "a"),
+        ):
+            await pilot.press("w")
+            await until(pilot, lambda screen: "Write this change to shop.yaml?" in screen)
+            await pilot.press("e")
+            await until(pilot, lambda screen: "Enter a file name" in screen)
+            await pilot.press("ctrl+u", *name, "enter")
+            await until(pilot, lambda screen, text=question: text in screen)
+            await pilot.press(key)
+            await settled(pilot)
+    assert (Path("shop.yaml").read_text(), Path("other.yaml").read_text()) == (EKSCTL, other)
+    assert Path("copy.yaml").read_text() == EKSCTL.replace("maxSize: 6", "maxSize: 9") + "# ours\n"

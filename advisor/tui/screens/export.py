@@ -463,7 +463,7 @@ class ExportView(RowPage):
     @in_background(exclusive=True, group="dialog")
     async def action_write(self) -> None:
         """Ask for the cluster's name if it has none yet, and write the files."""
-        app, work, opening = self.app, self._work, self._opening
+        app, work = self.app, self._work
         if not await self._ask_for_name():
             return
         self.show()
@@ -471,10 +471,9 @@ class ExportView(RowPage):
         if export.is_edit:
             from advisor.tui.screens.write_back import write_to_source  # a new design needs none
 
-            outcome = await write_to_source(app, work, opening, export.ready)
+            outcome = await write_to_source(app, work, export.ready)
         elif export.ready is not None:
-            name = work.design.name
-            outcome = await export_writing.write_export(app, export.ready, name, opening.store)
+            outcome = await export_writing.write_export(app, export.ready, work)
         self._show_outcome(outcome)
 
     def _show_outcome(self, outcome: export_writing.WriteOutcome | None) -> None:
@@ -528,8 +527,7 @@ class ExportView(RowPage):
     @in_background(exclusive=True, group="dialog")
     async def _write_report(self, page: str) -> None:
         record = self._review.record or self._build_record(self._work.evaluation)
-        name, store = self._work.design.name, self._opening.store
-        if outcome := await export_writing.write_report(self.app, record, page, name, store):
+        if outcome := await export_writing.write_report(self.app, record, page, self._work):
             self.notify("\n".join((outcome.status, *outcome.notes)), markup=False)
 
 

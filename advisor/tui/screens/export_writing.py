@@ -13,17 +13,25 @@ from advisor.actions.export.design import (
     is_directory_output,
     rename_main_file_in_commands,
 )
+from advisor.actions.export.file import (
+    OccupiedDestinationError,
+    check_destination,
+    plan_export_write_back,
+    reject_outdated_names,
+    write_export_file,
+)
 from advisor.actions.export.folder import FolderUpdate, NewClusterError, update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.result import Command
+from advisor.inputs.overlap import list_input_files
 from advisor.report.changes.export_changes import describe_changes, list_apply_steps
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
-from advisor.store.user_files import replace_file
+from advisor.store.user_files import describe_copy, reject_input, replace_file
 from advisor.tui.screens.dialogs import (
     CANCEL,
     Ask,
@@ -37,9 +45,12 @@ from advisor.tui.screens.files import send_to_browser
 if TYPE_CHECKING:
     from textual.app import App
 
+    from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.request import ExportRequest
     from advisor.formats.writing import Export
     from advisor.report.record.contents import DecisionRecord
-    from advisor.store.designs import DesignStore
+    from advisor.store.designs import DesignStore, SavedDesignFile
+    from advisor.tui.open_design import OpenDesign
 
 
 class WriteOutcome(NamedTuple):
@@ -54,14 +65,14 @@ class WriteOutcome(NamedTuple):
 
 
 async def write_export(
-    app: App[Any], ready: ExportResult, name: str, store: DesignStore, *, source: Path | None = None
+    app: App[Any], ready: ExportResult, work: OpenDesign, *, source: Path | None = None
 ) -> WriteOutcome | None:
     """Prompt for a path and write the export. Return None if nothing was written.
 
     ``source`` is the file of an existing cluster. It is never replaced by an export, and the
     cluster gets no commands, because they would create it.
     """
-    export = ready.export
+    export, name = ready.export, work.design.name
     if not await accepts_errors(app, ready):
         return None
     suggested, ending = f"{name}-{export.target}", Path(export.file).suffix or ".yaml"
@@ -81,25 +92,30 @@ async def write_export(
     )
     if path is None:
         return None
-    return await write_export_to(app, export, path, store, is_deployed=source is not None)
+    return await write_export_to(app, export, path, work, is_deployed=source is not None)
 
 
 async def write_export_to(
-    app: App[Any], export: Export, path: Path, store: DesignStore, *, is_deployed: bool
+    app: App[Any], export: Export, path: Path, work: OpenDesign, *, is_deployed: bool
 ) -> WriteOutcome | None:
     """Write the export to a file or a folder. Return None if nothing was written."""
-    folder = is_directory_output(str(path))
+    folder, request = is_directory_output(str(path)), work.build_export_request()
     notes: list[str] = []
     steps: tuple[str, ...] = ()
     try:
+        if write_back := plan_export_write_back(request, export.target, path):
+            if write_back.source.is_copy:
+                reject_outdated_names(request, export, path)
+            return await _edit_same_cluster(app, work, write_back, request.store)
+        if not await _accepts_destination(app, request, export, path, is_folder=folder):
+            return None
         if folder:
             if (update := await _write_folder(app, export, path)) is None:
                 return None
             export, steps = update.export, list_apply_steps(update)
             notes += (*describe_changes(update), *describe_existing_files(path, update.written))
-        else:
-            text = rename_main_file_in_commands(export, path.name).text
-            notes += _replace_file(path, text, store)
+        elif copy := write_export_file(request, export, path):
+            notes.append(describe_copy(copy))
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
@@ -111,10 +127,55 @@ async def write_export_to(
     return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide)
 
 
-def _replace_file(path: Path, text: str, store: DesignStore) -> list[str]:
-    """Write a file, and return a note about the copy of its old content if there is one."""
-    copy = replace_file(path, text, store)
-    return [] if copy is None else [f"Its previous content is in {format_path(copy)}"]
+async def _edit_same_cluster(
+    app: App[Any], work: OpenDesign, write_back: WriteBack, store: DesignStore
+) -> WriteOutcome | None:
+    from advisor.actions.editing.file_edits import save_file_edits
+    from advisor.actions.editing.saving import SavedWriteBack
+    from advisor.report.changes.design_update import describe_design_update, describe_no_edits
+    from advisor.report.changes.write_back import list_write_warnings
+    from advisor.tui.screens.write_dialog import WriteDialog
+
+    notes = list_write_warnings(write_back)
+    saved: list[SavedDesignFile] = []
+    # An opened cluster stays with the files that were opened.
+    updates_design = bool(write_back.edits) and not (work.cluster or write_back.source.is_copy)
+    if write_back.edits:
+        notice = "This path already defines the cluster, so only your changes are made there."
+        if (
+            await app.push_screen_wait(WriteDialog(write_back, notice, offers_export=False))
+            != "apply"
+        ):
+            return None
+        saved = (
+            work.save_write_back(write_back)
+            if updates_design
+            else save_file_edits(write_back.edits, store)
+        )
+    if not updates_design:
+        notes += describe_design_update(write_back, SavedWriteBack(saved))
+    names = ", ".join(str(file.path.absolute()) for file in saved)
+    return WriteOutcome(
+        f"✓ Written: {names}" if saved else describe_no_edits(write_back), tuple(notes)
+    )
+
+
+async def _accepts_destination(
+    app: App[Any], request: ExportRequest, export: Export, path: Path, *, is_folder: bool
+) -> bool:
+    try:
+        check_destination(request, export, path, is_folder=is_folder)
+    except OccupiedDestinationError as conflict:
+        text = f"{conflict.reason}\n\nA copy is kept of each file that is replaced."
+        answers = (CANCEL, DialogChoice("replace", "r", "Replace"))
+        question = Ask(f"Write a full export to {format_path(path)}?", text, answers)
+        return await app.push_screen_wait(question) == "replace"
+    return await _accepts_existing_file(app, path)
+
+
+async def _accepts_existing_file(app: App[Any], path: Path) -> bool:
+    kept = "Replacing keeps a copy of what you wrote in it."
+    return not path.is_file() or await confirm(app, f"{path} already exists.", kept, "Replace")
 
 
 async def _write_folder(app: App[Any], export: Export, path: Path) -> FolderUpdate | None:
@@ -142,25 +203,30 @@ async def _write_folder(app: App[Any], export: Export, path: Path) -> FolderUpda
 
 
 async def write_report(
-    app: App[Any], record: DecisionRecord, page: str, name: str, store: DesignStore
+    app: App[Any], record: DecisionRecord, page: str, work: OpenDesign
 ) -> WriteOutcome | None:
     """Prompt for a path and write the report. Return None if nothing was written."""
     from advisor.report.record import html, markdown
 
     text = html(record) if page == "html" else markdown(record)
-    suggested = f"{name}.{'html' if page == 'html' else 'md'}"
+    suggested = f"{work.design.name}.{'html' if page == 'html' else 'md'}"
     if app.is_web:
         send_to_browser(app, suggested, text.encode())
         return WriteOutcome(f"Sent to your browser: {suggested}")
     path = await _prompt_for_output_path(app, "Write the report", "Enter a file name.", suggested)
     if path is None:
         return None
+    request = work.build_export_request()
+    inputs = list_input_files(work.files.input) if work.files else ()
     try:
-        notes = _replace_file(path, text, store)
+        reject_input(path, filter(None, (request.design_file, *inputs)))
+        if not await _accepts_existing_file(app, path):
+            return None
+        copy = replace_file(path, text, request.store)
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write the report", problem)
         return None
-    return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes))
+    return WriteOutcome(f"✓ Written: {path.absolute()}", (describe_copy(copy),) if copy else ())
 
 
 def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[str, ...]:
@@ -179,17 +245,11 @@ def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[st
 async def _prompt_for_output_path(
     app: App[Any], title: str, text: str, suggested: str, source: Path | None = None
 ) -> Path | None:
-    """Prompt for an output path and confirm before overwriting. Return None if cancelled."""
+    """Prompt for an output path. Return None if cancelled."""
     answer = await app.push_screen_wait(
         AskLine(title, text, suggested, partial(check_output_path, source=source))
     )
-    if answer is None:
-        return None
-    path = Path(answer).expanduser()
-    kept = "Replacing keeps a copy of what you wrote in it."
-    if path.is_file() and not await confirm(app, f"{path} already exists.", kept, "Replace"):
-        return None
-    return path
+    return None if answer is None else Path(answer).expanduser()
 
 
 async def accepts_errors(app: App[Any], ready: ExportResult) -> bool:

@@ -30,26 +30,21 @@ if TYPE_CHECKING:
 
     from advisor.actions.editing.design_source import DesignSource
     from advisor.actions.export.design import ExportResult
-    from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
 
 async def write_to_source(
-    app: App[Any], work: OpenDesign, opening: WizardContext, ready: ExportResult | None
+    app: App[Any], work: OpenDesign, ready: ExportResult | None
 ) -> WriteOutcome | None:
     """Apply the design's changes to its own files, as they are now. Return None if cancelled.
 
     ``ready`` is the export that may be written elsewhere instead, if the format merges exports.
     """
-    source, name = work.source, work.design.name
+    source = work.source
     assert source is not None, "the design was imported"
     try:
         if app.is_web:
-            return (
-                await write_export(app, ready, name, opening.store)
-                if ready
-                else _send_diff(app, work)
-            )
+            return await write_export(app, ready, work) if ready else _send_diff(app, work)
         if not (work.cluster or source.is_located):
             if (path := await _ask_for_source(app, work, may_be_new=ready is not None)) is None:
                 return None
@@ -57,10 +52,8 @@ async def write_to_source(
             if ready and not (path.exists() and _defines_cluster(work, source)):
                 if not await accepts_errors(app, ready):
                     return None
-                return await write_export_to(
-                    app, ready.export, path, opening.store, is_deployed=True
-                )
-        return await _confirm_and_write(app, work, source, opening, offers_export=bool(ready))
+                return await write_export_to(app, ready.export, path, work, is_deployed=True)
+        return await _confirm_and_write(app, work, source, offers_export=bool(ready))
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write your changes", problem)
         return None
@@ -96,7 +89,6 @@ async def _confirm_and_write(
     app: App[Any],
     work: OpenDesign,
     source: DesignSource,
-    opening: WizardContext,
     *,
     offers_export: bool,
 ) -> WriteOutcome | None:
@@ -110,7 +102,7 @@ async def _confirm_and_write(
         )
         if answer == "elsewhere" and (ready := build_export_preview(work, source.format).ready):
             own = write_back.edit.before.input.path
-            return await write_export(app, ready, work.design.name, opening.store, source=own)
+            return await write_export(app, ready, work, source=own)
         if answer != "apply":
             break
         notes = tuple(list_write_warnings(write_back))
