@@ -39,6 +39,7 @@ from advisor.update_behavior import (
     AUTH_MODE_MIGRATION_REASON,
     FieldUpdate,
     UpdateBehavior,
+    classify_field,
     skips_auth_mode_migration,
 )
 
@@ -492,18 +493,21 @@ def _drop_unneeded_field_changes(
     A rule's fix is written for every design that can trigger the rule. Changes that prevent an
     error or a new warning are kept.
     """
-    kept = tuple(made)
-    serious_rules = _find_requested_error_or_warning_rules(
-        apply_fix_changes(design, kept), wanted, evaluator
-    )
+    kept, fixed = tuple(made), apply_fix_changes(design, made)
+    serious_rules = _find_requested_error_or_warning_rules(fixed, wanted, evaluator)
     to_resolve = _find_requested_or_error_rules(design, wanted, evaluator)
     serious_rules |= _find_requested_error_or_warning_rules(design, wanted, evaluator) - to_resolve
+
+    def deploys(changes: Sequence[FixFieldChange]) -> bool:
+        return any(classify_field(design, fixed, change.path) for change in changes)
 
     def without(i: int, changes: Sequence[FixFieldChange]) -> tuple[Repair, ...] | None:
         left = tuple(each for each in kept[i].changes if each not in changes)
         smaller = (*kept[:i], replace(kept[i], changes=left), *kept[i + 1 :])
         enough = (
             left
+            # A field that only describes the cluster can clear a finding, but changes nothing.
+            and (deploys(left) or not deploys(changes))
             and _find_requested_error_or_warning_rules(
                 apply_fix_changes(design, smaller), wanted, evaluator
             )
