@@ -9,11 +9,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from advisor import presets
 from advisor.actions.export.design import is_rejected_by_tool
@@ -28,7 +30,7 @@ from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.rules import RuleBook
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
-from tests.support.go_oracles import KOPS_MODFILES, select_kops_release
+from tests.support.go_oracles import KOPS_MODFILES, locate_kops_source, select_kops_release
 from tests.support.kops_rendering import list_addon_objects, list_policy_actions
 from tests.support.oracles import Verdict
 
@@ -264,3 +266,26 @@ def test_kops_has_a_role_for_each_addon_that_counts_as_granted(clusters) -> None
             if addon.name in deployment.granted and not has_role:
                 missing.add((name, addon.name))
     assert missing == set()
+
+
+@pytest.mark.skipif(not FULL, reason="runs in make conformance-full")
+def test_pinning_the_running_ami_changes_no_launch_template(tmp_path: Path) -> None:
+    channel = locate_kops_source(select_kops_release()) / "channels/stable"
+    (image,) = re.findall(r"099720109477/\S+noble-24.04-amd64\S+", channel.read_text())
+    floating = export("kops", presets.load("ha-kops"), bundled())
+    text = floating.text.replace("\n  machineType:", f"\n  image: {image}\n  machineType:")
+    assert text != floating.text
+    exports = {"floating": floating, "pinned": replace(floating, text=text)}
+    assert all(verdict.accepted for verdict in oracles.kops(exports, tmp_path).values())
+
+    def read_launch_settings(name: str) -> list[object]:
+        folder = tmp_path / "files" / name
+        files = sorted(folder.glob("data/*nodeupconfig*"))
+        configs = [yaml.safe_load(re.sub(r"/test\d+/", "/", file.read_text())) for file in files]
+        images = re.findall(r"image_id .*", (folder / "kubernetes.tf").read_text())
+        assert len(configs) == len(images) > 0
+        # Each run creates its own keys and temporary folder.
+        keys = {"CAs": None, "KeypairIDs": None, "APIServerConfig": None}
+        return [*images, *(config | keys for config in configs)]
+
+    assert read_launch_settings("pinned") == read_launch_settings("floating")

@@ -73,7 +73,7 @@ class OpenTofu:
     ) -> subprocess.CompletedProcess[str]:
         """Run one command in a root module. With ``check``, it must succeed."""
         done = subprocess.run(
-            [self._program, command, "-no-color", *arguments],
+            [self._program, *command.split(), "-no-color", *arguments],
             cwd=root,
             env=self._environment,
             input=stdin,

@@ -55,7 +55,7 @@ from advisor.formats.exporting.live_counts import (
 )
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
-    POD_ADDRESS_FIELDS,
+    changes_pod_addresses,
     replace_older_nodes,
     track_pod_addresses,
 )
@@ -189,7 +189,7 @@ def _apply_edit(edit: EditedFiles, before: Documents, after: Documents) -> Itera
         if kind == "Cluster":
             yield from (_WAIT, describe_cluster(name, after))
     yield from remove_replaced_groups(before, after, transition.catalog, options)
-    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+    if changes_pod_addresses(transition):
         yield from _replace_all_nodes(after, options, WORKLOAD_KUBECTL)
 
 

@@ -48,12 +48,12 @@ from advisor.formats.exporting.live_counts import (
     KEEPS_LIVE_COUNTS,
     SCALE_IN_WARNING,
     changes_count,
-    is_autoscaled,
+    has_live_count,
 )
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
     MANAGED_GROUP_ORDER,
-    POD_ADDRESS_FIELDS,
+    changes_pod_addresses,
     replace_node,
     replace_older_nodes,
     terminate_instance,
@@ -143,7 +143,7 @@ def _apply_edit(edit: EditedFiles, before: Tree, after: Tree) -> Iterator[str]:
     old, new = ({**each, "Resources": evaluate_resources(each)} for each in (before, after))
     if _get_launch_settings(old) != _get_launch_settings(new):
         yield from _replace_instances(transition.after, after, stack.options)
-    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+    if changes_pod_addresses(transition):
         yield from replace_older_nodes(KEEPS_POD_ADDRESSES, stack.options)
 
 
@@ -188,7 +188,7 @@ def _choose_parameters(
     """Return the values of the design, and the groups that get their current size instead."""
     parameters = exported.list_design_parameters()
     values = {name: str(each.value["Default"]) for name, each in parameters.items()}
-    pools = [pool for pool in design.nodes.pools if is_autoscaled(pool, design)]
+    pools = [pool for pool in design.nodes.pools if has_live_count(pool, design)]
     kept = {
         f"nodes.pools[{p.name}].desired" for p in pools if not changes_count(history.previous, p)
     }

@@ -19,7 +19,7 @@ SCALE_IN_WARNING: Final = (
 )
 
 
-def is_autoscaled(pool: NodePool, design: Design) -> bool:
+def has_live_count(pool: NodePool, design: Design) -> bool:
     """Return whether Cluster Autoscaler decides the size of a node group."""
     return uses_cluster_autoscaler(design) and not uses_auto_mode(design) and pool.min < pool.max
 

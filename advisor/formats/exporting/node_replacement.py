@@ -5,15 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.changes.transition import Transition
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.model.design import Design
 from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.reserved_enis import uses_eni_configs
 
 NODE: Final = '"${NODE:?set NODE to the node name}"'
 DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
-POD_ADDRESS_FIELDS: Final = ("network.prefix_delegation", "network.custom_networking")
-KEEPS_POD_ADDRESSES: Final = "A node keeps the pod subnet and the pod limit that it started with."
+_NETWORK_FIELDS: Final = (
+    "network.cni",
+    "network.custom_networking",
+    "network.node_subnets",
+    "network.prefix_delegation",
+    "network.security_groups_for_pods",
+)
+KEEPS_POD_ADDRESSES: Final = "A node keeps the subnets and the pod limit that it started with."
 MANAGED_GROUP_ORDER: Final = (
     "EKS updates a managed node group by adding new nodes and then draining the old ones. A group "
     "that is replaced or removed loses its nodes within minutes, even if PodDisruptionBudgets "
@@ -24,10 +32,22 @@ MANAGED_GROUP_ORDER: Final = (
 
 def track_pod_addresses(design: Design, history: History) -> bool:
     """Return whether nodes of an earlier export assign pod addresses in another way."""
-    changes = [history.track_field(design, path) for path in POD_ADDRESS_FIELDS]
-    if cidrs := [subnet.cidr for subnet in list_pod_subnets(design)]:
+    changes = [history.track_field(design, path) for path in _NETWORK_FIELDS]
+    if uses_eni_configs(design):
+        cidrs = [subnet.cidr for subnet in list_pod_subnets(design)]
         changes.append(history.track("ENIConfigs", "all", cidrs))
     return any(changes) or bool(history.list_retired("ENIConfigs"))
+
+
+def changes_pod_addresses(transition: Transition) -> bool:
+    """Return whether an edit changes a network setting that only new nodes take on."""
+    fields = (*_NETWORK_FIELDS, "network.pod_subnets", "network.pod_vpc_cidr")
+    return any(
+        update.path in fields
+        and update.behavior.replaces_nodes
+        and not update.behavior.is_never_applied
+        for update in transition.updates
+    )
 
 
 def terminate_instance(instance: str, options: str) -> Command:

@@ -22,7 +22,7 @@ from advisor.formats.exporting.live_counts import (
 )
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
-    POD_ADDRESS_FIELDS,
+    changes_pod_addresses,
     track_pod_addresses,
 )
 from advisor.formats.exporting.result import Command
@@ -125,7 +125,7 @@ def _apply_edit(
         region=edit.region,
         catalog=transition.catalog,
     )
-    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+    if changes_pod_addresses(transition):
         yield from _replace_all_nodes(cluster)
     yield cluster.validate()
 

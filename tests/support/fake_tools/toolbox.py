@@ -127,6 +127,8 @@ def _build_provisioner(name: str) -> Tool:
         if call.arguments[0] == "version":
             version = call.settings.get(f"FAKE_{name.upper()}_VERSION", _CURRENT_VERSIONS[name])
             return _VERSION_OUTPUTS[name].format(version) + "\n"
+        if call.arguments[:2] == ["toolbox", "template"]:
+            return "099720109477/ubuntu-noble\n"
         return "looked-up" if call.arguments[0] == "output" else ""
 
     return answer

@@ -40,7 +40,6 @@ from advisor.formats.exporting.bundle_model.description import (
 from advisor.formats.exporting.comments import Documents
 from advisor.formats.exporting.draft import (
     ExportDraft,
-    uses_cluster_autoscaler,
 )
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.design import Design
@@ -134,16 +133,6 @@ def order_companion_files(draft: ExportDraft, parts: Mapping[str, Documents]) ->
         manifests_after={"karpenter": draft.file("karpenter")} if "karpenter" in parts else {},
         ami_lookups=list_ami_release_lookups(parts.get("karpenter", ())),
     )
-
-
-def describe_node_group_replacement(design: Design) -> list[str]:
-    """Return the note about the size of a replaced node group, if an autoscaler can change it."""
-    note = (
-        "Another instance type or AMI type replaces a managed node group. The new group starts at "
-        "its desired size, so first set that to the number of nodes that it has now."
-    )
-    is_scaled = uses_cluster_autoscaler(design) and not uses_auto_mode(design)
-    return [note] if is_scaled and filter_pools_by_form(design, ComputeForm.MANAGED) else []
 
 
 def describe_self_managed_upgrades(design: Design) -> list[str]:

@@ -12,7 +12,6 @@ from typing import Any, Final
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.features import needs_network_addons, uses_existing_vpc
 from advisor.formats.exporting.draft import has_private_nodes
-from advisor.formats.exporting.history import History
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import PodSubnet
 from advisor.model.vocabulary import SubnetRole
@@ -153,14 +152,3 @@ def describe_vpc_additions(design: Design, location: str) -> list[str]:
         "in the security groups of existing VPC endpoints and databases."
     )
     return [additions, owner, routing, access]
-
-
-def describe_pod_subnet_change(design: Design, history: History) -> list[str]:
-    """Return the step for the nodes that an earlier export started with other ENIConfigs."""
-    cidrs = [subnet.cidr for subnet in list_pod_subnets(design)]
-    is_changed = uses_eni_configs(design) and history.track("ENIConfigs", "all", cidrs)
-    step = (
-        "A node keeps the pod subnet and the pod limit that it started with. Drain and terminate "
-        "each node that is older than the change of custom networking, one at a time."
-    )
-    return [step] if is_changed or history.list_retired("ENIConfigs") else []

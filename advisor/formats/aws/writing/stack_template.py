@@ -21,7 +21,7 @@ from advisor.formats.exporting.comments import (
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.file_header import SEE_FOLDER, Instructions, build_file_header
 from advisor.formats.exporting.header import list_remaining_notes
-from advisor.formats.exporting.live_counts import is_autoscaled
+from advisor.formats.exporting.live_counts import has_live_count
 from advisor.formats.exporting.result import Command, Export, Placeholder
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
@@ -282,7 +282,7 @@ def add_count_parameter(
 
     Returns the reference to it, or None if the group needs none or the quota leaves no room.
     """
-    if not is_autoscaled(pool, draft.design) or len(parameters) >= MAX_PARAMETERS // 3:
+    if not has_live_count(pool, draft.design) or len(parameters) >= MAX_PARAMETERS // 3:
         return None
     parameter = {
         "Type": "Number",

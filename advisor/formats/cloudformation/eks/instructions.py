@@ -9,7 +9,6 @@ from advisor.formats.aws.writing.api_access import describe_disconnection, descr
 from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.in_cluster import (
     describe_eks_deployment,
-    describe_node_group_replacement,
     describe_self_managed_upgrades,
 )
 from advisor.formats.aws.writing.installation import (
@@ -187,5 +186,4 @@ def _list_operating_notes(draft: ExportDraft, *, reasons: bool) -> Iterator[str]
         "A deployed stack keeps the value of each parameter that the deploy command leaves out. "
         f"A new {VERSION} upgrades the control plane first, then each managed node group."
     )
-    yield from describe_node_group_replacement(draft.design)
     yield from describe_self_managed_upgrades(draft.design)

@@ -24,7 +24,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
     MANAGED_GROUP_ORDER,
-    POD_ADDRESS_FIELDS,
+    changes_pod_addresses,
     replace_older_nodes,
     track_pod_addresses,
 )
@@ -63,7 +63,9 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
         *scaling,
         Command(variables + root.plan_command(_PLAN_FILE)),
         pipe_on_success(root.command(f"show -json {_PLAN_FILE}"), "k8s-advisor check -", "planned"),
-        describe_review(replaces_nodes=bool(list_node_group_pools(design))),
+        describe_review(
+            replaces_nodes=bool(list_node_group_pools(design)), may_reset_sizes=bool(variables)
+        ),
         Command(root.command(f"apply {_PLAN_FILE}")),
         *describe_api_host(design),
         Command(format_kubeconfig_command(design)),
@@ -99,7 +101,7 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     if root.is_terragrunt_unit:
         steps.append("Do the same in any other unit whose files were edited.")
     self_managed = filter_pools_by_form(transition.before, ComputeForm.SELF_MANAGED)
-    if not transition.fields.isdisjoint(POD_ADDRESS_FIELDS):
+    if changes_pod_addresses(transition):
         steps += replace_older_nodes(KEEPS_POD_ADDRESSES, options)
     elif any(group.replaces_nodes and group.old in self_managed for group in transition.groups):
         steps += replace_older_nodes(_KEEPS_INSTANCES, options)

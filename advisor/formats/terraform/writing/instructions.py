@@ -11,7 +11,6 @@ from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.in_cluster import (
     describe_eks_deployment,
-    describe_node_group_replacement,
     describe_self_managed_upgrades,
 )
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
@@ -91,7 +90,6 @@ def _list_operating_notes(draft: ExportDraft) -> Iterator[str]:
         "upgraded first, then the managed node groups in all AZs at once. Use -parallelism=1 to "
         "upgrade one node group at a time."
     )
-    yield from describe_node_group_replacement(design)
     yield from describe_self_managed_upgrades(design)
     if uses_cluster_autoscaler(design) and not uses_auto_mode(design):
         yield (
