@@ -139,7 +139,7 @@ def test_the_bill_adds_up_as_printed(run: Run, design: str) -> None:
     assert f"${float(document['total']):,.2f}/month" in shown
     printed = [
         float(words[0].lstrip("$").replace(",", ""))
-        for line in shown.splitlines()
+        for line in shown.partition("\nDetails\n")[2].splitlines()
         if line.startswith("  ") and (words := line.split())[0].startswith("$")
     ]
     assert sum(printed) == pytest.approx(float(document["total"]), abs=0.01)

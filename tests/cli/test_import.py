@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
@@ -234,7 +235,7 @@ def test_a_cluster_in_a_region_without_prices_is_evaluated(
     path.write_text(CLUSTER.replace("eu-central-1", "cn-north-1"))
     done = run("check", "-v", "far.yaml")
     assert done.code in (ExitCode.OK, ExitCode.FINDINGS)
-    assert "FILE-002 No price data for this region" in done.out
+    assert "WARN  FILE-002" in done.out
     assert f"far.yaml:{line_of(path, 'zone: cn')}" in done.out
     assert "no prices are available for Region" in run("cost", "-v", "far.yaml").out.replace(
         "\n", " "
@@ -249,7 +250,7 @@ def test_a_cluster_in_a_region_without_prices_is_evaluated(
 def test_check_names_the_lines_of_the_file(run: Run, trouble: Path) -> None:
     done = run("check", "-v", "trouble.yaml")
     assert done.code == ExitCode.FINDINGS
-    assert "KOPS-002 Field is silently ignored by kops" in done.out
+    assert re.search(r"ERROR KOPS-002 .*maxsize", done.out)
     assert f"trouble.yaml:{line_of(trouble, 'maxsize')}" in done.out
     # The tool refuses it: our rule need not say so as well.
     assert done.out.count(f"trouble.yaml:{line_of(trouble, 'weave')}") == 1

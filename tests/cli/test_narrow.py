@@ -25,7 +25,7 @@ COMMANDS = (
     "designs presets",
 )
 
-COMMAND_STARTS = ("`", "k8s-advisor ", "kubectl ")
+COMMAND_STARTS = ("`", "k8s-advisor ", "kubectl ", "kops create ")
 """A command that is too long for the terminal gets its own line, and is not wrapped."""
 
 

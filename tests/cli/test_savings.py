@@ -105,10 +105,10 @@ def test_every_view_of_a_comparison_has_the_assumed_part_of_each_total(run, conf
     for key in ("monthly_usd_stated", "monthly_usd_assumed"):
         assert [total[key] for total in totals] == [cost[key] for cost in costs]
     large, small = (float(cost["monthly_usd_assumed"]) for cost in costs)
-    row = rf"of which assumed usage +\${large:.0f} +\${small:.0f}\n"
+    row = rf"of which assumed usage +\${large:.0f} +\${small:.2f}\n"
     assert re.search(row, run("compare", *files).out)
     text = run("compare", *files, "--format", "markdown").out.replace("\\", "")
-    assert f"assumed usage: cluster.yaml ${large:.0f}, small.yaml ${small:.0f}." in text
+    assert f"assumed usage: cluster.yaml ${large:.0f}, small.yaml ${small:.2f}." in text
     assert re.search(row, run("compare", *files, "-v").out)
 
 

@@ -52,6 +52,7 @@ def rules(catalog: Catalog, tmp_path: Path) -> RuleBook:
         "!design.etcd.backup.enabled",
         id="ETCD-901",
         title="No backup of etcd",
+        message="No backup of etcd is taken.",
         severity="error",
         fix={"etcd.backup.enabled": True},
         refused_by=[{"tool": "kops", "from": "1.36"}],
