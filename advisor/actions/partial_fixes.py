@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from advisor.changes import Loss
 from advisor.model.design import Design
-from advisor.session import DesignEvaluator
+
+if TYPE_CHECKING:  # `check` needs no session, which loads the recommender
+    from advisor.session import DesignEvaluator
 
 NODE_GROUP_PATH: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")
 

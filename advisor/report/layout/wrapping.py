@@ -17,9 +17,10 @@ _UNBREAKABLE_SPACE: Final = "\0"
 
 def wrap_paragraph(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     """Wrap ``text`` to ``width`` columns. ``first`` starts the first line, ``rest`` the others."""
-    folded, commands = re.subn(
-        _COMMAND, lambda match: match[0].replace(" ", _UNBREAKABLE_SPACE), " ".join(text.split())
-    )
+    text = " ".join(text.split())
+    if text and len(first + text) <= width:  # most text fits, and textwrap is slow
+        return [first + text.replace(_UNBREAKABLE_SPACE, " ")]
+    folded, commands = re.subn(_COMMAND, lambda m: m[0].replace(" ", _UNBREAKABLE_SPACE), text)
     lines = textwrap.wrap(
         folded,
         width,
