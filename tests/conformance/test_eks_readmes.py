@@ -75,10 +75,12 @@ class Operator:
 
     def follow(self, text: str) -> None:
         """Run each block, and connect or disconnect the VPC where the text says so."""
+        previous = ""
         for prose, commands in re.findall(r"(.*?)```sh\n(.*?)```", text, re.DOTALL):
             if change := re.findall(r"(Connect|Remove) your", prose):
                 self.account.is_connected = change[-1] == "Connect"
-            run = self.run(commands)
+            preview = f"{previous.rstrip()} &&\n" if "change set in the same shell" in prose else ""
+            run, previous = self.run(preview + commands), commands
             assert run.code == 0, f"{commands}\n{run.output}"
 
 

@@ -114,13 +114,13 @@ class FakeEksAccount(FakeAws):
 
     # CloudFormation
 
-    def cloudformation_deploy(self, command: AwsCommand, call: Call) -> None:
+    def cloudformation_deploy(self, command: AwsCommand, call: Call) -> str | None:
         """Create a stack. With ``FAKE_QUOTA``, its node groups fail and it is rolled back."""
         name = command.get("stack-name")
         if name in self.failed_stacks:
             fail(command, "ValidationError", f"Stack {name} is rolled back and can not be updated.")
         is_new = name not in self.stacks
-        super().cloudformation_deploy(command, call)
+        output = super().cloudformation_deploy(command, call)
         template = Template(self.stacks[name].template)
         reason = self._find_missing_dependency(template)
         if is_new and not reason and template.of("EKS::Cluster"):
@@ -129,6 +129,7 @@ class FakeEksAccount(FakeAws):
             self._delete_resources(name)
             self.failed_stacks[name] = reason
             raise ToolError(f"Failed to create/update the stack. {reason}", 255)
+        return output
 
     def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
         response = super().cloudformation_describe_stacks(command, call)
