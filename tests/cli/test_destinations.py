@@ -215,3 +215,15 @@ def test_one_file_does_not_bring_back_replaced_node_groups(run):
     done = run("export", "eksctl", "shop", "-o", "out/shop.yaml", "--overwrite")
     assert (done.code, Path("out/shop.yaml").read_text()) == (2, text)
     assert "-o out/" in done.err
+
+
+@pytest.mark.parametrize("tool", ["eksctl", "terraform"])
+def test_a_preview_is_not_taken_for_files_that_have_moved(run, monkeypatch, tool):
+    design = create(f"designs/{DESIGN}", "")
+    file = import_cluster(run, tool, "-o", str(design))
+    preview, text = create(f"out/preview{file.suffix}", ""), design.read_text()
+    shutil.move("a", "b")
+    for home in ("first", "second"):
+        monkeypatch.setenv("K8S_ADVISOR_HOME", home)
+        assert run("export", tool, str(design), "-o", str(preview)).code == 0
+    assert design.read_text() == text

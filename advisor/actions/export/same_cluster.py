@@ -137,17 +137,32 @@ def _relate(
     if not source.is_located:
         if path.is_dir() and holds_export(path):
             return None
-        is_renamed = source.location is not None and _get_path(source).name != location.name
-        may_be_preview = is_renamed and files.text != source.text
-        if may_be_preview and _is_edited_import(request, source, files):
-            return Relation.COPY
-        return Relation.OWN
+        return (
+            Relation.OWN if _has_moved_to(request, source, location, files, path) else Relation.COPY
+        )
     if _is_clone(request, source, location, path):
         # A design inside a clone keeps describing the files of that clone.
         return Relation.COPY if _lies_with_files(request, source) else Relation.CLONE
     if source.text is not None:
         return None if _is_edited_import(request, source, files) else Relation.COPY
     return None if _is_generated(path) and not _has_twin(source, location, path) else Relation.COPY
+
+
+def _has_moved_to(
+    request: ExportRequest, source: DesignSource, location: Path, files: ClusterFiles, path: Path
+) -> bool:
+    """Tell the missing files from a preview that was written with another data folder."""
+    design_file = request.design_file
+    if design_file is None or design_file.parent == request.store.folder:
+        return True  # this data folder knows all of its previews
+    if source.location is None or _get_path(source).name == location.name:
+        return True
+    folder = design_file.absolute().parent
+    top = DiskAccess().find_repository_top(folder) or folder
+    is_near = location.resolve().is_relative_to(top.resolve())
+    if source.text is None or location.is_dir():
+        return is_near or not _is_generated(path)
+    return is_near and (files.text == source.text or not _is_edited_import(request, source, files))
 
 
 def _is_clone(request: ExportRequest, source: DesignSource, location: Path, path: Path) -> bool:
