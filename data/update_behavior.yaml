@@ -71,6 +71,11 @@ rows:
     when: [not changes-pod-subnets]
     how: nothing
     source: design
+  - fields: [network.prefix_delegation, network.custom_networking,
+             network.security_groups_for_pods, network.pod_vpc_cidr, network.pod_subnets]
+    when: [not vpc-cni]
+    how: nothing
+    source: design
 
   # Fields that are fixed when a cluster is created
   - fields: [name, provisioner.tool, placement.region, placement.outpost, control_plane.managed,
@@ -251,6 +256,10 @@ rows:
     when: [not lowers]
     how: in place
     source: capa
+  - fields: [control_plane.count, etcd.members, etcd.backup.enabled, etcd.backup.interval_minutes]
+    tools: [cloudformation]  # all instances have these in their user data
+    how: new nodes
+    source: auto-scaling
   - fields: *control-plane-flags
     when: [not eks]
     how: rolls
@@ -265,8 +274,9 @@ rows:
     tools: [kops]
     how: rolls
     source: kops-nodeup
-  - fields: [etcd.backup.enabled, etcd.backup.interval_minutes]
+  - fields: [network.kube_proxy]
     tools: [cloudformation]
+    when: [not eks]
     how: rolls
     source: auto-scaling
   - fields: [network.kube_proxy, security.bastion]
@@ -288,6 +298,11 @@ rows:
              network.cilium_identity, network.network_policy_agent, network.prefix_delegation,
              network.custom_networking, security.image_registry]
     tools: [kops]
+    how: new nodes
+    source: kops-addons
+  - fields: [load_balancing.ingress]
+    tools: [kops]
+    when: [switches-cilium-gateway]
     how: new nodes
     source: kops-addons
   - fields: [security.ssh_cidrs]

@@ -9,6 +9,7 @@ from typing import Final
 
 from pydantic import BaseModel
 
+from advisor.addons.capacity import uses_karpenter
 from advisor.catalog import Catalog, InstanceType
 from advisor.changes.edit_facts import EditFacts
 from advisor.model.assumed_fields import is_assumed
@@ -166,6 +167,10 @@ class Transition:
             elif update.path == "kubernetes.version":
                 if new is not None and new.kubernetes_version is None:
                     yield UpdateBehavior.ROLLS
+            elif update.path == "autoscaling.engine":
+                is_switched = uses_karpenter(self.before) != uses_karpenter(self.after)
+                if is_switched and old.kind == PoolKind.KARPENTER:
+                    yield UpdateBehavior.NEW_GROUP
             elif update.replaces_workers and not (update.path == "placement.zones" and old.zones):
                 yield classify_node_replacement(self.before, old)
         is_replaced_by_edit = old.name in (*self.edit.replaced_groups, *self.edit.deleted_first)

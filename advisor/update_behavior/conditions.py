@@ -211,6 +211,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "imported": lambda change: is_imported(change.before),
     "external-etcd": lambda change: change.before.etcd.topology == EtcdTopology.DEDICATED,
     "keeps-etcd-volumes": lambda change: change.tool not in TOOLS_THAT_REPLACE_MEMBERS,
+    "vpc-cni": lambda change: change.after.network.cni == Cni.AMAZON_VPC,
     "eksctl-vpc": _has_eksctl_vpc,
     "unmanaged-vpc": _has_unmanaged_vpc,
     # The field's node group
@@ -229,6 +230,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "removes-items": lambda change: not set(change.old or ()) <= set(change.new or ()),
     "downgrades": lambda change: parse_major_minor(change.new) < parse_major_minor(change.old),
     "from-kubenet": lambda change: change.old == Cni.KUBENET,
+    "switches-cilium-gateway": lambda change: "gateway-api-cilium" in (change.old, change.new),
     "reverts-auth-mode": lambda change: (
         _AUTH_MODES.index(change.new) < _AUTH_MODES.index(change.old)
     ),

@@ -15,6 +15,7 @@ from advisor.decisions.short_path import is_on_short_path
 from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.formats.coverage import patterns
+from advisor.formats.exporting.node_replacement import KEEPS_POD_ADDRESSES
 from advisor.model import paths
 from advisor.update_behavior import UpdateBehavior, get_update_behavior
 from advisor.update_behavior.conditions import CONDITIONS
@@ -47,9 +48,7 @@ ALWAYS_EDITED = (
     "network.prefix_delegation", "network.nat.mode", "etcd.quota_gib",
 )  # fmt: skip
 SAMPLE_SIZE = 10
-REPLACING_STEP = re.compile(
-    r"eksctl delete nodegroup|k8s-advisor upgrade --to|kubectl drain|delete nodeclaim"
-)
+REPLACING_STEP = re.compile(f"eksctl delete nodegroup|upgrade --to|{KEEPS_POD_ADDRESSES}")
 
 
 def test_every_field_has_a_row_and_every_row_names_real_fields():
@@ -109,6 +108,12 @@ def find_wrong_warnings(first, second, settings):
         yield f"announces {changes.replaced_groups}, but nodes are replaced for {causes}"
     if target == "eksctl" and bool(new_group) > ("delete nodegroup" in added_steps):
         yield f"no command applies {new_group}"
+    if (
+        "Cluster.etcdClusters" in settings
+        and not changes.fields[0].path.startswith(("etcd.volume", "control_plane"))
+        and "--force --yes" not in added_steps
+    ):
+        yield "no command restarts etcd"
     restarts = select_settings(settings, tool_verdicts.NEW_CONTROL_PLANE.get(target))
     if restarts and not any(update.replaces_control_plane for update in changes.updates):
         yield f"{restarts} replaces the control plane unannounced"

@@ -43,6 +43,10 @@ def load_design(tool):
         ("eksctl", "network.node_subnets", "public", "private", NEW_CLUSTER, NEW_CLUSTER),
         ("kops", "network.node_subnets", "public", "private", NEW_CLUSTER, NEW_CLUSTER),
         ("kops", "network.cni", "calico", "cilium", NEW_CLUSTER, NEW_CLUSTER),
+        ("eksctl", "network.nat.mode", "single", "per-zone", NEW_CLUSTER, NEW_CLUSTER),
+        ("terraform", "network.nat.mode", "single", "per-zone", IN_PLACE, IN_PLACE),
+        ("kubeadm", "network.nat.mode", "single", "per-zone", MANUAL, MANUAL),
+        ("kops", "etcd.volume.size_gib", 20, 40, IN_PLACE, NEW_CLUSTER),
         ("terraform", "network.vpc_cidr", "10.0.0.0/16", "10.1.0.0/16", NEW_CLUSTER, NEW_CLUSTER),
     ],
 )
@@ -78,3 +82,9 @@ def test_kops_settings_name_design_fields():
         paths.get(design, path)
         for value in setting.values:
             assert paths.get_plain(paths.replace(design, {path: value}), path) == value
+
+
+def test_a_fixed_field_whose_value_was_not_read_is_unknown():
+    before = paths.replace(load_design("eksctl"), {"origin.assumed": ["network.vpc_cidr"]})
+    after = paths.replace(before, {"network.vpc_cidr": "10.1.0.0/16"})
+    assert get_update_behavior(before, after, "network.vpc_cidr") is UNKNOWN

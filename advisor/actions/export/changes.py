@@ -8,24 +8,22 @@ from dataclasses import dataclass, replace
 from typing import Any, Final, NamedTuple
 
 from advisor.actions.export.record import ExportRecord
+from advisor.actions.export.unwritten_fields import find_unwritten_fields
 from advisor.catalog import Catalog
 from advisor.changes import EditFacts, Loss, LossKind
 from advisor.changes.guards import build_transition, run_guards
-from advisor.changes.transition import Transition
 from advisor.errors import NotFoundError
-from advisor.formats.coverage import State
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import add_retirement, get_own_files, list_change_steps
 from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command, Detail, Export, ExportFile, Heading
-from advisor.formats.writing import coverage_of
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.store.output_folder import COPIES_FOLDER
-from advisor.update_behavior import FieldUpdate, UpdateBehavior
+from advisor.update_behavior import FieldUpdate
 
 NEW_CLUSTER_FILE: Final = ".k8s-advisor-new-cluster"
 """Lists the changes that need a new cluster. Only the user knows when the old one is gone."""
@@ -33,7 +31,6 @@ NEW_CLUSTER_FILE: Final = ".k8s-advisor-new-cluster"
 _NOT_DEPLOYED: Final = (
     "origin", "workload", "goals", "assumptions", "notes", "waivers", "title", "story", "sources",
 )  # fmt: skip
-_UNWRITTEN: Final = (State.INFORMS_ONLY, State.NOT_EXPRESSIBLE)
 _MAX_VALUE_LENGTH: Final = 80
 
 
@@ -186,7 +183,7 @@ def _compare(
     before = _set_tool(earlier.design.model_copy(update={"workload": workload}), export.target)
     after = _set_tool(design, export.target)
     transition = build_transition(before, after, catalog, None, running=True)
-    if unwritten := _find_unwritten_fields(transition, export):
+    if unwritten := find_unwritten_fields(transition, export):
         transition = replace(transition, edit=EditFacts(unwritten_fields=unwritten))
     fields = tuple(_list_field_changes(before, after))
     if fixed := transition.irreversible_fields or (plan.fixed_fields if plan else ()):
@@ -206,17 +203,6 @@ def _compare_field(before: Design, after: Design, path: str) -> FieldChange:
         return FieldChange(path, paths.get_plain(before, path), paths.get_plain(after, path))
     except NotFoundError:  # its node group was also renamed
         return FieldChange(path, paths.get_plain(before, path), "changed")
-
-
-def _find_unwritten_fields(transition: Transition, export: Export) -> tuple[str, ...]:
-    """Return the fields that would replace nodes, if either export had them."""
-    replacing = (UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP)
-    found = {update.path for update in transition.updates if update.behavior in replacing}
-    found &= {field.path for field in export.coverage if field.state in _UNWRITTEN}
-    if found:
-        earlier = coverage_of(export.target, transition.before, transition.catalog)
-        found &= {field.path for field in earlier if field.state in _UNWRITTEN}
-    return tuple(sorted(found))
 
 
 def _set_tool(design: Design, target: str) -> Design:

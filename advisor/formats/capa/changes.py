@@ -8,7 +8,6 @@ objects therefore get a new name when their settings change.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
 from typing import Any, Final
 
 from advisor.catalog import Catalog
@@ -18,10 +17,6 @@ from advisor.formats.aws.writing.eks_updates import (
     track_vpc_endpoints,
     update_cluster_settings,
     update_log_retention,
-)
-from advisor.formats.aws.writing.fixed_fields import (
-    find_fixed_control_plane_fields,
-    find_fixed_network_fields,
 )
 from advisor.formats.capa import instructions
 from advisor.formats.capa.deployment import AUTOSCALER, get_kubeconfig_file, get_secrets_key_alias
@@ -65,7 +60,6 @@ from advisor.formats.import_result import Place
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
-from advisor.model.design import Design
 from advisor.model.text import printable
 
 _MANAGED_POOL: Final = "AWSManagedMachinePool"
@@ -149,7 +143,6 @@ def plan_change(
     existing = f"kubectl get cluster {cluster} --ignore-not-found --output name"
     return ChangePlan(
         apply,
-        partial(_find_fixed_fields, after=design),
         clean_up,
         {name: apply_edits_to_text(files[name], edits)} if edits else {},
         CreationGuard("kubectl apply -f", f'cluster=$({existing}) && [ -z "$cluster" ]'),
@@ -364,9 +357,3 @@ def _find_references(value: Any, place: Place) -> Iterator[tuple[Place, tuple[st
             yield place, (str(value["kind"]), str(value["name"]))
         for key, child in value.items():
             yield from _find_references(child, (*place, key))
-
-
-def _find_fixed_fields(before: Design, after: Design) -> Iterator[str]:
-    yield from find_fixed_network_fields(before, after)
-    if not is_eks(after):
-        yield from find_fixed_control_plane_fields(before, after, removes_members=True)

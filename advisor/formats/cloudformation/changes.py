@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import partial
 from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
@@ -19,10 +18,6 @@ from advisor.formats.aws.writing.change_sets import (
     look_up_stack,
     require_values,
     select_resources,
-)
-from advisor.formats.aws.writing.fixed_fields import (
-    find_fixed_control_plane_fields,
-    find_fixed_network_fields,
 )
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
 from advisor.formats.aws.writing.stack_template import (
@@ -110,7 +105,6 @@ def plan_change(
     )
     return ChangePlan(
         steps,
-        partial(_find_fixed_fields, after=design),
         clean_up=list(old_nodes) if track_pod_addresses(design, history) else [],
         files={name: keep_logical_ids(files[name], template, history, INGRESS_RULE)}
         if template
@@ -242,9 +236,3 @@ def _replace_instances(design: Design, template: Mapping[str, Any], options: str
     )
     yield from replace_node(options)
     yield "Repeat that until no such node is left."
-
-
-def _find_fixed_fields(before: Design, after: Design) -> Iterator[str]:
-    yield from find_fixed_network_fields(before, after)
-    if not after.control_plane.managed:
-        yield from find_fixed_control_plane_fields(before, after, removes_members=False)

@@ -3,25 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import partial
-from typing import Final
 
-from advisor.addons.capacity import uses_auto_mode, uses_karpenter
 from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
 from advisor.formats.aws.writing.eks_updates import (
     format_cluster_lookup,
     format_eks_command,
     track_vpc_endpoints,
 )
-from advisor.formats.aws.writing.fixed_fields import (
-    find_fixed_network_fields,
-    find_fixed_pod_subnet_fields,
-    list_changed,
-)
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, VPC_ENDPOINT, keep_logical_ids
 from advisor.formats.eksctl import instructions
-from advisor.formats.eksctl.cluster import build_cluster_config
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.earlier_records import (
     translate_record,
@@ -35,25 +26,13 @@ from advisor.formats.eksctl.planner import (
 )
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.change_plan import ChangePlan, CreationGuard, parse_file
-from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Command
-from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
 from advisor.model.design import Design
 from advisor.plan.eksctl_network import has_vpc_in_network_stack, needs_network_stack
-
-_NETWORK_FIELDS: Final = (
-    "network.nat.mode", "network.nat.gateway_id", "network.node_subnets", "network.subnets",
-    "network.endpoints", "control_plane.endpoint.public", "control_plane.endpoint.public_cidrs",
-    "control_plane.logs", "network.pod_vpc_cidr", "network.pod_subnets", "network.subnet_layout",
-    "network.endpoints_exist",
-)  # fmt: skip
-_KEYS_READ_AT_CREATION: Final = (
-    ("vpc", "nat"), ("vpc", "subnets"), ("vpc", "controlPlaneSubnetIDs"), ("privateCluster",),
-)  # fmt: skip
-"""These shape the cluster's stack, to which eksctl can only append (pkg/cfn/manager/cluster.go)."""
 
 
 def plan_change(
@@ -88,7 +67,6 @@ def plan_change(
     connect = Command(format_kubeconfig_command(draft.design))
     return ChangePlan(
         [*steps.notes, *steps.access, connect, *added, *steps.updates],
-        partial(_find_fixed_fields, draft, moves_vpc=moves_vpc),
         [*deleted, *steps.removals],
         renamed,
         guard=_guard_network_stack(draft.design),
@@ -103,33 +81,6 @@ def _guard_network_stack(design: Design) -> CreationGuard | None:
     query = ("--query", f"contains(clusters, '{design.name}')", "--output", "json")
     exists = format_eks_command(design, "list-clusters", *query)
     return CreationGuard(NETWORK_STACK_FILE, f'[ "$({exists})" = false ]')
-
-
-def _find_fixed_fields(
-    draft: EksctlExportContext, before: Design, *, moves_vpc: bool
-) -> Iterator[str]:
-    after = draft.design
-    old, new = (
-        strip_comments(build_cluster_config(EksctlExportContext(each, draft.catalog, draft.eksctl)))
-        for each in (before, after)
-    )
-    if any(get_nested(old, *keys) != get_nested(new, *keys) for keys in _KEYS_READ_AT_CREATION):
-        yield from list_changed(before, after, _NETWORK_FIELDS)[:1] or ["network.subnets"]
-    elif moves_vpc:
-        yield "network.subnet_layout"
-    elif has_vpc_in_network_stack(after):
-        yield from find_fixed_network_fields(before, after)
-    else:
-        yield from find_fixed_pod_subnet_fields(before, after)
-    # eksctl installs Karpenter, with its IAM roles and its queue, only with the cluster.
-    gains_karpenter = uses_karpenter(after) and not uses_karpenter(before)
-    queue = ("karpenter", "withSpotInterruptionQueue")
-    if gains_karpenter or uses_auto_mode(before) != uses_auto_mode(after):
-        yield from list_changed(before, after, ["autoscaling.engine"]) or ["nodes.pools"]
-    elif get_nested(new, *queue) and not get_nested(old, *queue):
-        yield "autoscaling.interruption"
-    # "eksctl update addon" neither creates nor removes the default associations of an add-on.
-    yield from list_changed(before, after, ["identity.pod_identity"])
 
 
 def _choose_names(state: ClusterState, history: History) -> Iterator[DocumentEdit]:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from advisor.formats.exporting.history import History
-from advisor.model.design import Design
 
 
 class CreationGuard(NamedTuple):
@@ -38,8 +37,6 @@ class ChangePlan:
 
     apply: Sequence[str]
     """The steps before the add-ons are installed."""
-    find_fixed_fields: Callable[[Design], Iterable[str]]
-    """Given the earlier design, yields the changed fields that this target cannot apply."""
     clean_up: Sequence[str] = ()
     """The steps that remove what was replaced, once its successor runs."""
     files: Mapping[str, str] = field(default_factory=dict)

@@ -11,6 +11,7 @@ from advisor.formats.exporting.result import Command
 from advisor.model.design import Design
 from advisor.plan.pod_subnets import list_pod_subnets
 from advisor.plan.reserved_enis import uses_eni_configs
+from advisor.update_behavior import classify_field
 
 NODE: Final = '"${NODE:?set NODE to the node name}"'
 DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
@@ -32,7 +33,8 @@ MANAGED_GROUP_ORDER: Final = (
 
 def track_pod_addresses(design: Design, history: History) -> bool:
     """Return whether nodes of an earlier export assign pod addresses in another way."""
-    changes = [history.track_field(design, path) for path in _NETWORK_FIELDS]
+    changed = [path for path in _NETWORK_FIELDS if history.track_field(design, path)]
+    changes = [classify_field(design, design, path) is not None for path in changed]
     if uses_eni_configs(design):
         cidrs = [subnet.cidr for subnet in list_pod_subnets(design)]
         changes.append(history.track("ENIConfigs", "all", cidrs))

@@ -3,14 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from typing import Final
 
 from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.fixed_fields import (
-    find_fixed_control_plane_fields,
-    find_fixed_network_fields,
-    list_changed,
-)
 from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
 from advisor.formats.exporting.conditional_commands import run_if_missing
@@ -48,6 +43,12 @@ from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 from advisor.versions import parse_major_minor
 
+_ETCD_MANIFEST_FIELDS: Final = (
+    "etcd.version", "etcd.quota_gib", "etcd.election_timeout_ms", "etcd.backup.interval_minutes",
+    "etcd.backup.retention_days",
+)  # fmt: skip
+"""A node's config has only the path of these manifests (1.37: nodemodel/nodeupconfigbuilder.go)."""
+
 
 def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: History) -> ChangePlan:
     """Return the steps that apply ``files`` to a running cluster."""
@@ -73,6 +74,7 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
         *([Command(f"./{INSTALL} gateway-api-crds")] if needs_crds else []),
         *_preview_and_apply(cluster, draft.kops),
     ]
+    etcd_changes = [history.track_field(design, path) for path in _ETCD_MANIFEST_FIELDS]
     clean_up = [
         *remove_instance_groups(
             cluster,
@@ -83,9 +85,10 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
             catalog=draft.catalog,
         ),
         *(_replace_all_nodes(cluster) if track_pod_addresses(design, history) else ()),
+        *(_restart_etcd(cluster) if any(etcd_changes) else ()),
         cluster.validate(),
     ]
-    return ChangePlan(apply, partial(_find_fixed_fields, after=design), clean_up)
+    return ChangePlan(apply, clean_up)
 
 
 def plan_rollout(edit: EditedFiles) -> Rollout:
@@ -127,6 +130,8 @@ def _apply_edit(
     )
     if changes_pod_addresses(transition):
         yield from _replace_all_nodes(cluster)
+    if not transition.fields.isdisjoint(_ETCD_MANIFEST_FIELDS):
+        yield from _restart_etcd(cluster)
     yield cluster.validate()
 
 
@@ -137,6 +142,16 @@ def _preview_and_apply(cluster: KopsCluster, release: str) -> list[str]:
 def _replace_all_nodes(cluster: KopsCluster) -> Iterator[str]:
     yield f"{KEEPS_POD_ADDRESSES} If any worker node is older than that change, replace them all:"
     yield cluster.run("rolling-update cluster", "--instance-group-roles node --force --yes")
+    yield "Then check the cluster:"
+
+
+def _restart_etcd(cluster: KopsCluster) -> Iterator[str]:
+    yield (
+        "etcd keeps the settings that its node started with. If any control plane node is older "
+        "than their change, have kops replace them one at a time:"
+    )
+    # Unlike "control-plane", every release accepts this name of the role.
+    yield cluster.run("rolling-update cluster", "--instance-group-roles master --force --yes")
     yield "Then check the cluster:"
 
 
@@ -158,10 +173,3 @@ def _describe_kept_nodes(before: Design | None, after: Design) -> Iterator[str]:
                 f'If the preview has no new AMI for node group "{pool.name}", run ./{PIN_SCRIPT} '
                 "--refresh before you apply it."
             )
-
-
-def _find_fixed_fields(before: Design, after: Design) -> Iterator[str]:
-    yield from find_fixed_network_fields(before, after)
-    yield from find_fixed_control_plane_fields(before, after, removes_members=False)
-    # In another state store, kops would create a second set of CAs for the same instances.
-    yield from list_changed(before, after, ["provisioner.state_store"])

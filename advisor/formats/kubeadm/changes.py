@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from functools import partial
 from pathlib import PurePath
 from typing import Final
 
 from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.fixed_fields import find_fixed_control_plane_fields
 from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
 from advisor.formats.exporting.history import History
@@ -56,8 +54,7 @@ def plan_change(draft: KubeadmDraft, files: Mapping[str, str], history: History)
         f"{KEEPS_POD_ADDRESSES} Join new worker nodes as in step 2.",
         *_remove_node("each worker node that is older than that change"),
     ]
-    fixed = partial(find_fixed_control_plane_fields, after=design, removes_members=True)
-    return ChangePlan(steps, fixed, old_nodes if track_pod_addresses(design, history) else [])
+    return ChangePlan(steps, old_nodes if track_pod_addresses(design, history) else [])
 
 
 def plan_rollout(edit: EditedFiles) -> Rollout:

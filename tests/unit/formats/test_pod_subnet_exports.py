@@ -11,8 +11,8 @@ import yaml
 from advisor import api, presets
 from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
+from advisor.changes.transition import Transition
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.fixed_fields import find_fixed_pod_subnet_fields
 from advisor.formats.coverage import State
 from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.history import History
@@ -164,6 +164,10 @@ def test_unusable_pod_subnets_are_rejected(target, subnet, message):
         export_changed("node-groups", target, {"network.pod_subnets": listed})
 
 
+def list_fixed_fields(before, after):
+    return list(Transition(before, after, bundled(), is_running=True).irreversible_fields)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("target", TARGETS)
 def test_a_running_cluster_can_gain_pod_subnets_but_not_lose_them(target):
@@ -172,7 +176,7 @@ def test_a_running_cluster_can_gain_pod_subnets_but_not_lose_them(target):
         first.plan_change(get_own_files(first), history)
         second = export_case(later, target)
         change = second.plan_change(get_own_files(second), History(history.entries))
-        return change, list(change.find_fixed_fields(first.design))
+        return change, list_fixed_fields(first.design, second.design)
 
     change, fixed = plan("existing-vpc", "additions")
     assert (fixed, change.apply[0]) == ([], "Apply step 1b first:")
@@ -183,7 +187,7 @@ def test_a_running_cluster_can_gain_pod_subnets_but_not_lose_them(target):
 def test_reordered_zones_cannot_swap_pod_subnets_in_use():
     before = build_design("additions", "terraform")
     after = replace(before, {"placement.zones": ZONES[::-1]})
-    assert list(find_fixed_pod_subnet_fields(before, after)) == ["placement.zones"]
+    assert list_fixed_fields(before, after) == ["placement.zones"]
 
 
 def test_a_stored_eksctl_design_keeps_the_subnets_of_eksctl():

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Any, Final
 
 from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
-from advisor.formats.aws.writing.fixed_fields import find_fixed_network_fields
 from advisor.formats.aws.writing.installation import format_kubeconfig_command
 from advisor.formats.aws.writing.resource_selection import (
     filter_pools_by_form,
@@ -77,7 +75,6 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
     guard = CreationGuard(" apply plan", is_new)
     return ChangePlan(
         steps,
-        partial(find_fixed_network_fields, after=design),
         old_nodes if track_pod_addresses(design, history) else [],
         guard=guard,
     )
