@@ -505,3 +505,22 @@ def test_changed_network_resources_are_named(run: Run, file: str, text: str, res
     output = run("compare", "--base", "HEAD", file).out
     assert f"{resource}: changed" in output
     assert "no change" not in output
+
+
+TWO_ZONES = """\
+apiVersion: eksctl.io/v1alpha5
+kind: ClusterConfig
+metadata: {name: depot, region: eu-central-1, version: "1.35"}
+availabilityZones: [eu-central-1a, eu-central-1b]
+managedNodeGroups:
+  - {name: web, instanceType: m6i.large, desiredCapacity: 4, privateNetworking: true}
+"""
+
+
+def test_a_finding_that_the_running_cluster_keeps_is_not_resolved(run: Run) -> None:
+    commit({"shop.yaml": TWO_ZONES})
+    write({"shop.yaml": TWO_ZONES + "vpc: {nat: {gateway: HighlyAvailable}}\n"})
+    result = compare(run, "shop.yaml", "--environment", "production")
+    assert [change["how"] for change in result["changes"]] == ["needs a new cluster"]
+    assert [finding["rule"] for finding in result["unapplied_findings"]] == ["NET-021"]
+    assert result["resolved_findings"] == []

@@ -299,3 +299,16 @@ def test_a_cluster_that_falls_with_the_zone_is_not_cut(run: Run) -> None:
     text = run("whatif", "2016-single-master", "--fail", "zone:a", "--drill").out
     assert "would not survive the failure" in text
     assert "aws fis" not in text
+
+
+def test_an_existing_cluster_gets_nodes_in_the_azs_that_it_has(run, tmp_path):
+    config = tmp_path / "depot.yaml"
+    config.write_text(
+        "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"
+        'metadata: {name: depot, region: eu-central-1, version: "1.35"}\n'
+        "availabilityZones: [eu-central-1a, eu-central-1b]\nmanagedNodeGroups:\n"
+        "  - {name: web, desiredCapacity: 4, availabilityZones: [eu-central-1b]}\n"
+    )
+    output = run("whatif", str(config), "--format", "json").out
+    assert "nodes in two AZs" in output
+    assert "new cluster" not in output

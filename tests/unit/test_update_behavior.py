@@ -85,6 +85,8 @@ def test_kops_settings_name_design_fields():
 
 
 def test_a_fixed_field_whose_value_was_not_read_is_unknown():
-    before = paths.replace(load_design("eksctl"), {"origin.assumed": ["network.vpc_cidr"]})
+    before = paths.replace(
+        load_design("eksctl"), {"origin.assumed": {"network.vpc_cidr": "not read"}}
+    )
     after = paths.replace(before, {"network.vpc_cidr": "10.1.0.0/16"})
     assert get_update_behavior(before, after, "network.vpc_cidr") is UNKNOWN
