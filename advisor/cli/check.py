@@ -213,7 +213,7 @@ def _summarize(
 def _render_several(
     checked: _CheckedInput, common: CommonOptions, note: str = ""
 ) -> dict[str, str]:
-    from advisor.report.check.details import format_coverage_details, format_finding_details
+    from advisor.report.summary.check_details import format_coverage_details, format_finding_details
     from advisor.report.summary.many_clusters import summarize_checks
     from advisor.report.summary.overview import format_unread_details
 
@@ -232,8 +232,8 @@ def _render_several(
 def _render_result(
     result: api.CheckResult, common: CommonOptions, note: str = ""
 ) -> dict[str, str]:
-    from advisor.report.check.details import format_coverage_details, format_finding_details
     from advisor.report.summary.check import summarize_check
+    from advisor.report.summary.check_details import format_coverage_details, format_finding_details
     from advisor.report.wording.gaps import format_minor_gaps
 
     cluster, screen = result.cluster, detect_screen()

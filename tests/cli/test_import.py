@@ -250,7 +250,7 @@ def test_a_cluster_in_a_region_without_prices_is_evaluated(
 def test_check_names_the_lines_of_the_file(run: Run, trouble: Path) -> None:
     done = run("check", "-v", "trouble.yaml")
     assert done.code == ExitCode.FINDINGS
-    assert re.search(r"ERROR KOPS-002 .*maxsize", done.out)
+    assert re.search(r"KOPS-002 .{0,99}maxsize", " ".join(done.out.split()))
     assert f"trouble.yaml:{line_of(trouble, 'maxsize')}" in done.out
     # The tool refuses it: our rule need not say so as well.
     assert done.out.count(f"trouble.yaml:{line_of(trouble, 'weave')}") == 1

@@ -1,9 +1,9 @@
 """The details of findings and imports, without the command that prints them."""
 
 from advisor.formats.import_result import ImportResult
-from advisor.report.check.details import format_finding_details, format_skipped_rules
 from advisor.report.import_report import format_import_details
 from advisor.report.layout.screen import Screen, join_blocks
+from advisor.report.summary.check_details import format_finding_details, format_skipped_rules
 from advisor.report.summary.finding_list import FindingList, ListedFinding
 from advisor.rules import Findings
 

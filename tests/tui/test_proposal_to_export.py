@@ -22,7 +22,7 @@ async def test_the_cheapest_proposal_in_zurich(
         return " ".join(capsys.readouterr().out.split())
 
     proposed = run("propose --pods 200 --budget 5000 --region eu-central-2 --save p -v")
-    row = re.search(r"Cheapest\D*([\d,]+\.\d\d) .*? (\d+) x (\w+\.\w+)", proposed)
+    row = re.search(r"on each platform:\D*([\d,]+\.\d\d) .*? (\d+) x (\w+\.\w+)", proposed)
     total, nodes, instance_type = row.groups()
 
     cost = json.loads(run("cost p-cheapest --format json"))

@@ -87,7 +87,7 @@ def summarize_availability(evaluation: Evaluation, screen: Screen, environment: 
 
 
 def format_downtime_details(evaluation: Evaluation, screen: Screen) -> Iterator[list[str]]:
-    """Yield the ranges, the causes that the summary omits, the team's own work and the SLAs."""
+    """Yield the ranges, the causes that the summary omits, operational overhead and the SLAs."""
     yield format_minor_gaps(evaluation.design, screen)
     yield format_assumed_values(evaluation.design, screen=screen)[1:]
     yield screen.wrap(
