@@ -91,6 +91,14 @@ def evaluate(
     return Evaluation(design, today, plan, costs, availability, findings, scenarios)
 
 
+def evaluate_scenarios(
+    design: Design, catalog: Catalog, parameters: Parameters | None = None
+) -> ScenarioResults:
+    """Return the ``scenarios`` of ``evaluate``, without the time that the other parts take."""
+    launched = apply_launched_counts(design, catalog)
+    return ScenarioResults(launched, catalog, parameters or Parameters.bundled())
+
+
 def check_design_transition(before: Design, after: Evaluation, rules: RuleBook) -> Findings:
     """Run the transition rules on the change from ``before`` to the design of ``after``.
 

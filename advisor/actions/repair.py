@@ -117,6 +117,9 @@ class UnfixedFinding(NamedTuple):
 _MAX_COST_INCREASE_RATIO: Final = Decimal("0.1")
 """The maximum total cost increase from fixes that were not requested by rule ID."""
 
+_FREE_FIELDS: Final = (".imds.tokens", ".imds.hops", ".az_rebalance", ".root.encrypted", ".ssh")
+"""These cost nothing at any size of their node group, which saves two evaluations."""
+
 _ZONE_CAPACITY_RULE: Final = "AZ-006"
 _MAX_COMBINED_FIXES: Final = 3
 """The maximum number of fixes to combine when each one alone would cause an error."""
@@ -339,7 +342,7 @@ def build_repair(
     """Describe ``changes``, which were assessed from the design in ``session``, as a fix."""
     before, after = assessment.before.design, assessment.after.design
     effect = compute_effect(assessment.before, assessment.after)
-    if any(path.startswith("nodes.pools") for path in changes):
+    if any(path.startswith("nodes.pools") and not path.endswith(_FREE_FIELDS) for path in changes):
         old, new = (session.evaluate(scale_to_maximum(design)).bill for design in (before, after))
         effect = replace(effect, usd_at_maximum=new.total - old.total)
     listed = tuple(

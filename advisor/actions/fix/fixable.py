@@ -14,16 +14,18 @@ from advisor.actions.partial_fixes import (
     resolves_other_groups,
     select_other_groups,
 )
-from advisor.changes import EditFacts, assess, merge_edit_facts
+from advisor.changes import EditFacts, merge_edit_facts
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.transition import Transition
 from advisor.errors import AdvisorError
+from advisor.evaluate import evaluate_scenarios
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
 from advisor.rules import Finding, Severity
+from advisor.scenarios import list_regressions
 
 
 def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
@@ -133,8 +135,10 @@ def _find_blocked_groups(transition: Transition) -> set[str]:
 
 def _worsens_scenario(cluster: Cluster, after: Design) -> bool:
     context = cluster.context
-    assessment = assess(cluster.design_evaluation, context.evaluate(after), context.catalog)
-    return bool(assessment.worse_scenarios)
+    scenarios = evaluate_scenarios(
+        context.apply_environment(after), context.catalog, context.parameters
+    )
+    return bool(list_regressions(cluster.design_evaluation.scenarios, scenarios))
 
 
 def _read_edit_facts(cluster: Cluster, values: Mapping[str, Any]) -> EditFacts | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from typing import Any
 
 from advisor.formats.base import ManifestFormat
@@ -53,5 +54,6 @@ def _find_format(source: str) -> ManifestFormat | None:
     return found if isinstance(found, ManifestFormat) else None
 
 
+@lru_cache(maxsize=2)  # the text before and after one edit, which callers only read
 def _parse(text: str) -> Sequence[Tree]:
     return parse_documents(text, name="the file").documents
