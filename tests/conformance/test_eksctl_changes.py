@@ -1,6 +1,6 @@
 """The real eksctl, AWS CLI and kubectl run the README's blocks against an AWS mock on loopback.
 
-eksctl sleeps for about a minute while it creates a cluster, so each test has several at once.
+eksctl sleeps for 150 seconds while it creates a cluster, so all clusters are created at once.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
+from threading import Lock
 from typing import Any, NamedTuple
 
 import pytest
@@ -32,6 +33,7 @@ pytestmark = [
     pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl"),
 ]
 
+EXPORT_LOCK = Lock()
 REGION = "eu-central-1"
 WORKERS = {
     "name": "workers", "kind": "managed-node-group", "image_family": "al2023",
@@ -122,9 +124,10 @@ class Cluster:
         return self._run("Change the cluster", changes)
 
     def _run(self, heading: str, changes: dict[str, Any]) -> subprocess.CompletedProcess[str]:
-        design = answer_preset("eks-standard", BASE | changes | {"name": self._name})
-        export, folder = writing.export("eksctl", design, bundled()), self._home / "export"
-        update_export_directory(export, folder, bundled(), overwrite=True)
+        with EXPORT_LOCK:
+            design = answer_preset("eks-standard", BASE | changes | {"name": self._name})
+            export, folder = writing.export("eksctl", design, bundled()), self._home / "export"
+            update_export_directory(export, folder, bundled(), overwrite=True)
         config = folder / export.file
         config.write_text(remove_keys_after_0_215(config.read_text()))
         for script in folder.rglob("*.sh"):  # these need charts and running pods
@@ -133,7 +136,7 @@ class Cluster:
         (block,) = re.findall(r"(?s)```sh\n(.*?)```", section)
         home = dict.fromkeys(("HOME", "TMPDIR"), str(self._home))
         return subprocess.run(
-            ["bash", "-c", f"exec 2>&1\n{block}"],
+            ["bash", "-c", f"exec > >(tee ../output.log) 2>&1\n{block}"],
             cwd=folder,
             env=self._account.variables | home,
             stdout=subprocess.PIPE,
@@ -197,35 +200,32 @@ class Cluster:
 
 @pytest.fixture(scope="module")
 def clusters(account, request):
-    """Futures for the clusters of the selected edits: one before each, and one after."""
-    calls = (item.callspec for item in request.session.items if hasattr(item, "callspec"))
-    edits = [call.params["edit_name"] for call in calls if "edit_name" in call.params]
-    with ThreadPoolExecutor(6) as pool:
-        yield {
-            name: (
-                pool.submit(Cluster, account, f"a-{name}", {}),
-                pool.submit(Cluster, account, f"b-{name}", EDITS[name]),
-            )
-            for name in edits
-        }
+    """Futures for the clusters that the selected tests name in their parameters."""
+    items = (item for item in request.session.items if item.module is request.module)
+    names = [item.callspec.params["name"] for item in items]
+    wanted = {f"a-{name}": {} for name in names}
+    wanted |= {f"b-{name}": EDITS[name] for name in names if name in EDITS}
+    with ThreadPoolExecutor(len(wanted)) as pool:
+        yield {name: pool.submit(Cluster, account, name, edit) for name, edit in wanted.items()}
 
 
-@pytest.mark.parametrize("edit_name", EDITS)
-def test_a_changed_cluster_equals_a_new_one(clusters, edit_name):
-    changed, new = (future.result() for future in clusters[edit_name])
+@pytest.mark.parametrize("name", EDITS)
+def test_a_changed_cluster_equals_a_new_one(clusters, name):
+    changed, new = clusters[f"a-{name}"].result(), clusters[f"b-{name}"].result()
     assert changed.describe() != new.describe()
     groups = changed.list_groups().keys()
     for _ in range(2):  # the block is safe to repeat
-        done = changed.change(EDITS[edit_name])
+        done = changed.change(EDITS[name])
         assert done.returncode == 0, done.stdout
         assert changed.describe() == new.describe()
-    assert bool(groups - changed.list_groups().keys()) == (edit_name in REPLACES)
+    assert bool(groups - changed.list_groups().keys()) == (name in REPLACES)
 
 
-def test_a_rolled_back_group_costs_no_old_one(account):
+@pytest.mark.parametrize("name", ["rollback"])
+def test_a_rolled_back_group_costs_no_old_one(clusters, name):
     from tests.support.mock_eks_clusters import SOLD_OUT_TYPE
 
-    cluster = Cluster(account, "rollback", {})
+    cluster = clusters[f"a-{name}"].result()
     groups = cluster.list_groups()
     for message in ("failed to create nodegroups", "Cannot confirm that node group workers-"):
         done = cluster.change(edit_workers(instance_types=[SOLD_OUT_TYPE]))
@@ -237,8 +237,9 @@ def test_a_rolled_back_group_costs_no_old_one(account):
     assert {status for _, status in cluster.describe()["stacks"]} == {"CREATE_COMPLETE"}
 
 
-def test_an_autoscaled_group_keeps_its_capacity(account):
-    cluster = Cluster(account, "busy", {})
+@pytest.mark.parametrize("name", ["busy"])
+def test_an_autoscaled_group_keeps_its_capacity(clusters, name):
+    cluster = clusters[f"a-{name}"].result()
     cluster.autoscale("workers", 11)
     for settings, count in (
         ({"max": 18}, 11),
