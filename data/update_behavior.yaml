@@ -336,6 +336,12 @@ rows:
     how: new cluster
     takes: eksctl sets up Karpenter and Auto Mode only when it creates the cluster.
     source: eksctl-commands
+  - fields: [autoscaling.karpenter.version]
+    tools: [eksctl]
+    when: [imported]
+    how: manual
+    takes: eksctl installs Karpenter only with the cluster. Upgrade its CRDs and its Helm release.
+    source: eksctl-commands
   - fields: [autoscaling.interruption]
     tools: [eksctl]
     when: [adds-interruption-queue]

@@ -36,7 +36,7 @@ from tests.corpus.cases import TARGETS
 from tests.corpus.program import DAY
 from tests.support.fixable_inputs import list_exported_examples
 
-SAMPLE = ("NET-021", "NET-072", "NODE-013", "SEC-006")
+SAMPLE = ("NET-021", "NET-072", "NODE-007", "NODE-013", "SEC-006")
 REPLACEMENT = re.compile(r"Applying the edit (replaces|removes)|is replaced by")
 
 
