@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import Final, NamedTuple
 
-from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
+from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE, NETWORK_STACK_FILE
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
 from advisor.formats.aws.writing.stack_template import to_stack_name
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, get_addon_stack_name
@@ -14,8 +14,6 @@ from advisor.formats.bundle.key_stack import get_key_stack_name
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.history import History
-
-ENDPOINTS_FILE: Final = "aws/endpoints.yaml"
 
 _STACK: Final = "stack"
 

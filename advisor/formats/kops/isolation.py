@@ -11,9 +11,9 @@ from __future__ import annotations
 from typing import Any, Final
 
 from advisor.addons.cluster import get_mirror_prefix, lacks_internet_egress
+from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE
 from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref, to_logical_id
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
-from advisor.formats.bundle.stacks import ENDPOINTS_FILE
 from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_suffix
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
 from advisor.formats.exporting.comments import render_yaml_stream
