@@ -89,7 +89,7 @@ class Repair:
         return replace(self, changes=changes, skipped_groups=skipped) if changes else None
 
     def classify(self, transition: Transition) -> Repair:
-        """Return the fix with the way in which ``transition``, which includes it, applies it."""
+        """Return the fix with how ``transition``, which includes it, applies it."""
         if not transition.is_running:
             return self
         updates = [_classify_change(change, transition) for change in self.changes]

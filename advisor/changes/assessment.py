@@ -125,7 +125,7 @@ class Assessment:
 
     @property
     def has_drawbacks(self) -> bool:
-        """Whether anything was found, apart from the way in which the change is applied."""
+        """Whether anything was found, apart from how the change is applied."""
         return bool(
             self.losses
             or self.added_findings

@@ -360,6 +360,10 @@ class ManifestFormat(Format):
         """Return the node groups that run commands of the user when a node starts."""
         return []
 
+    def list_replaced_resources(self, before: Tree, after: Tree) -> list[str]:
+        """Return the names of the resources that the tool replaces to apply a document."""
+        return []
+
     def list_cluster_replacement_causes(self, before: str, after: str) -> list[str]:
         """Return the edited properties for which the tool would recreate the cluster."""
         return []

@@ -108,6 +108,11 @@ class CloudFormationFormat(ManifestFormat):
             if not overrides_parameters:
                 yield from update.describe_changed_defaults()
 
+    def list_replaced_resources(self, before: Tree, after: Tree) -> list[str]:
+        from advisor.formats.cloudformation.stack_update import StackUpdate
+
+        return StackUpdate(before, after).list_replaced_resources()
+
     def list_cluster_replacement_causes(self, before: str, after: str) -> list[str]:
         from advisor.formats.cloudformation.stack_update import list_stack_updates
         from advisor.formats.yaml.documents import parse_documents

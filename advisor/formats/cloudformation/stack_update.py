@@ -30,6 +30,10 @@ class StackUpdate:
         self._before, self._after = before, after
         self._old, self._new = evaluate_resources(before), evaluate_resources(after)
 
+    def list_replaced_resources(self) -> list[str]:
+        """Return the logical IDs of the resources that CloudFormation replaces."""
+        return [name for name in self._old if self.list_replacement_causes(name)]
+
     def list_cluster_replacement_causes(self) -> list[str]:
         """Return the changed properties for which CloudFormation replaces the EKS cluster."""
         clusters = (name for name, each in self._old.items() if each.get("Type") == EKS_CLUSTER)

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+from advisor.formats.editing.risks import list_replaced_resources
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import (
     get_nested,
@@ -136,10 +137,8 @@ def _list_eksctl_groups(
 def _find_cloudformation_replacements(
     before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
 ) -> Iterator[NodeGroupReplacement]:
-    from advisor.formats.cloudformation.stack_update import StackUpdate  # slow to import
-
     for number, (old, new) in enumerate(zip(before, after, strict=False)):
-        update = StackUpdate(dict(old), dict(new))  # it sees a change in a parameter too
+        replaced = list_replaced_resources("cloudformation", dict(old), dict(new))
         groups = {
             key: resource
             for key, resource in (new.get("Resources") or {}).items()
@@ -150,7 +149,7 @@ def _find_cloudformation_replacements(
             stood = _properties((old.get("Resources") or {}).get(key))
             now = _properties(group)
             name = now.get("NodegroupName")
-            if isinstance(name, str) and stood and update.list_replacement_causes(key):
+            if isinstance(name, str) and stood and key in replaced:
                 place = (number, "Resources", key, "Properties", "NodegroupName")
                 if stood.get("NodegroupName") == name:
                     family = _get_new_family(stood, now, "AmiType")

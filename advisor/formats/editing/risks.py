@@ -42,6 +42,12 @@ def list_cluster_replacement_causes(source: str, before: str, after: str) -> lis
     return found.list_cluster_replacement_causes(before, after) if found and before != after else []
 
 
+def list_replaced_resources(source: str, before: Tree, after: Tree) -> list[str]:
+    """Return the resources that the tool replaces, also for a change of a parameter."""
+    found = _find_format(source)
+    return found.list_replaced_resources(before, after) if found and before != after else []
+
+
 def list_groups_with_boot_commands(source: str, text: str) -> tuple[str, ...]:
     """Return the node groups that run the user's commands at boot, named as in a design."""
     found = _find_format(source)
