@@ -1,11 +1,28 @@
-"""Read the blocks of commands that k8s-advisor prints."""
+"""Read the blocks of commands that k8s-advisor prints, and paste them into a shell."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+import subprocess
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from shlex import quote
+from shutil import which
+from tempfile import mkdtemp
+from typing import NamedTuple
 
 from advisor.formats.exporting.command_blocks import format_block
+
+_INTERACTIVE = {"bash": ("--norc", "--noediting", "-i"), "zsh": ("--no-rcs", "--no-zle", "-i")}
+_PROGRAMS = (
+    "aws awk base64 basename cat clusterawsadm clusterctl cp curl cut date diff eksctl envsubst "
+    "grep head helm hostname install jq k8s-advisor kops kubeadm kubectl mkdir mktemp modprobe od "
+    "openssl patch rm sed seq sha256sum sleep sudo swapoff sysctl systemctl tail terraform tofu tr"
+)
+_USER_VARIABLES = "BUCKET FOLDER INSTANCE KOPS_STATE_STORE NODE STACK"
+_FILE_REDIRECTION = re.compile(r"([<>] ?)[\w-]*[./][\w./-]+")
+"""The blocks for nodes write to /etc."""
+_SHELL_ERROR = r".*(?:command not found|event not found|no matches found|(?:syntax|parse) error).*"
 
 
 def join_block(commands: Iterable[str]) -> str:
@@ -16,3 +33,66 @@ def join_block(commands: Iterable[str]) -> str:
 def read_blocks(markdown: str) -> list[str]:
     """Return the shell blocks of a page."""
     return re.findall(r"```sh\n(.*?)\n```", markdown, re.DOTALL)
+
+
+def read_terminal_blocks(text: str) -> list[str]:
+    """Return the paragraphs in which every line is indented."""
+    paragraphs = text.strip("\n").split("\n\n")
+    return [each for each in paragraphs if all(line[:2] == "  " for line in each.splitlines())]
+
+
+class Paste(NamedTuple):
+    """One paste of a block."""
+
+    block: str
+    calls: list[str]
+    code: int
+    failed: int | None
+    """The position of the call that was made to fail."""
+
+
+def paste_with_each_failure(
+    shell: str, blocks: Sequence[str], folder: Path, *, is_missing: bool = False
+) -> list[Paste]:
+    """Paste each block once for each call that can fail in it, and then without a failure."""
+    clean = _paste(shell, [Paste(block, [], 0, None) for block in blocks], folder, is_missing)
+    planned = [
+        paste._replace(failed=failed)
+        for paste in clean
+        for failed in (*range(len(paste.calls)), None)
+    ]
+    return _paste(shell, planned, folder, is_missing)
+
+
+def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool) -> list[Paste]:
+    folder = Path(mkdtemp(dir=folder))
+    lines = [f". {quote(str(Path(__file__).with_name('failing_tools.sh')))}"]
+    for number, (block, calls, _, failed) in enumerate(planned):
+        call = "" if failed is None else calls[failed]
+        count = calls[:failed].count(call) + 1
+        lines += [
+            f"LOG={number}.log FAILING={quote(call)} FAILING_NUMBER={count}",
+            _FILE_REDIRECTION.sub(r"\1/dev/null", block),
+            'echo $? >>"$LOG"',
+        ]
+    (folder / "typed").write_text("\n".join(lines) + "\n")
+    scripts = set(re.findall(r"[\w./-]*/[\w-]+\.sh", " ".join(paste.block for paste in planned)))
+    variables = dict.fromkeys(_USER_VARIABLES.split(), "value") | {
+        "PROGRAMS": " ".join((_PROGRAMS, *scripts)),
+        "IS_MISSING": "yes" * is_missing,
+        "GREP": which("grep"),
+        "HOME": str(folder),
+    }
+    with (folder / "typed").open() as typed:
+        done = subprocess.run(
+            [which(shell), *_INTERACTIVE[shell]],
+            stdin=typed, cwd=folder, env=variables, capture_output=True, text=True,
+            start_new_session=True, timeout=300, check=False,
+        )  # fmt: skip
+    assert not re.findall(_SHELL_ERROR, done.stderr)
+    results = []
+    for number, paste in enumerate(planned):
+        *calls, code = (folder / f"{number}.log").read_text().splitlines()
+        assert code.isdigit(), f"The shell was closed by:\n{paste.block}"
+        results.append(paste._replace(calls=calls, code=int(code)))
+    return results
