@@ -36,6 +36,8 @@ EDITS = (
 )
 FILTERS = r"(awk|base64|cut|diff|grep|jq|od|openssl pkey|sha256sum|tail|tr|k8s-advisor check)\b"
 """The rest of a pipe runs in any case. These only print."""
+CONDITIONS = "grep -qE .*InProgress"
+"""Its failure ends the polling, and the status is checked afterwards."""
 UNDO = {
     "eksctl create cluster": "eksctl utils update-cluster-vpc-config .*--public-access=false",
     "tofu (apply -target|destroy)": "rm unprotect_override.tf",
@@ -56,9 +58,15 @@ def find_faults(blocks, *, is_missing=False, shells=("bash", "zsh")):
 
 def check_paste(paste):
     if paste.failed is None:
-        yield from [f"Fails by itself after {paste.calls[-1:]}"] * bool(paste.code)
+        yield from [f"Fails by itself after {paste.calls[-1:]}: {paste.block[:300]}"] * bool(
+            paste.code
+        )
         return
     failed, *rest = paste.calls[paste.failed :]
+    if re.match(CONDITIONS, failed):
+        return
+    if failed.startswith("aws cloudformation wait change-set"):  # it looks up the reason
+        assert "describe-change-set" in rest.pop(0)
     rest = [call for call in rest if not re.match(FILTERS, call)]
     for cause, undo in UNDO.items():
         if re.match(cause, failed) and re.search(undo, paste.block):
@@ -124,6 +132,7 @@ def test_fix(run, preset, tool):
     file = write_main_file(tool, build_design(preset, tool, faults))
     done = run("fix", file)
     steps = (done.out + done.err).partition("to the cluster:")[2]
+    assert read_terminal_blocks(steps), steps
     assert not find_faults(read_terminal_blocks(steps))
 
 

@@ -16,6 +16,7 @@ stand_in() {
     done <"$LOG"
     if [ "$seen" = "$FAILING_NUMBER" ]; then
       echo 'An error occurred (ExpiredToken): The security token is expired' >&2
+      echo FAILED >>"$LOG"
       return 254
     fi
   fi
@@ -26,6 +27,7 @@ stand_in() {
       yes*'describe-cluster --name '*'--region eu-central-1')
       echo 'An error occurred (ResourceNotFoundException)' >&2 && return 254 ;;
     yes*describe-vpc-endpoints* | yes*list-pod-identity* | yes*encryptionConfig*) ;;
+    *'k8s-advisor check -' | *'grep etcd') [ -n "$input" ] ;;
     *'grep -q'*) printf '%s' "$input" | "$GREP" "${@:2}" ;;
     *describe-update* | *describe-instance-refreshes*) echo Successful ;;
     *deletionProtection*) echo True ;;

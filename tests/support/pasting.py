@@ -12,6 +12,7 @@ from tempfile import mkdtemp
 from typing import NamedTuple
 
 from advisor.formats.exporting.command_blocks import format_block
+from tests.conformance.sample_sizes import FULL
 
 _INTERACTIVE = {"bash": ("--norc", "--noediting", "-i"), "zsh": ("--no-rcs", "--no-zle", "-i")}
 _PROGRAMS = (
@@ -19,7 +20,6 @@ _PROGRAMS = (
     "grep head helm hostname install jq k8s-advisor kops kubeadm kubectl mkdir mktemp modprobe od "
     "openssl patch rm sed seq sha256sum sleep sudo swapoff sysctl systemctl tail terraform tofu tr"
 )
-_USER_VARIABLES = "BUCKET FOLDER INSTANCE KOPS_STATE_STORE NODE STACK"
 _FILE_REDIRECTION = re.compile(r"([<>] ?)[\w-]*[./][\w./-]+")
 """The blocks for nodes write to /etc."""
 _SHELL_ERROR = r".*(?:command not found|event not found|no matches found|(?:syntax|parse) error).*"
@@ -59,9 +59,15 @@ def paste_with_each_failure(
     planned = [
         paste._replace(failed=failed)
         for paste in clean
-        for failed in (*range(len(paste.calls)), None)
+        for failed in (*_choose_calls(paste.calls), None)
     ]
     return _paste(shell, planned, folder, is_missing)
+
+
+def _choose_calls(calls: Sequence[str]) -> list[int]:
+    """CI fails only the first of the calls that repeat for each add-on or node group."""
+    kinds = [call.split()[:3] for call in calls]
+    return [at for at, kind in enumerate(kinds) if FULL or kinds.index(kind) == at]
 
 
 def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool) -> list[Paste]:
@@ -72,12 +78,13 @@ def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool)
         count = calls[:failed].count(call) + 1
         lines += [
             f"LOG={number}.log FAILING={quote(call)} FAILING_NUMBER={count}",
-            _FILE_REDIRECTION.sub(r"\1/dev/null", block),
+            _FILE_REDIRECTION.sub(r"\1/dev/null", block).replace("$$-$RANDOM", "1"),
             'echo $? >>"$LOG"',
         ]
     (folder / "typed").write_text("\n".join(lines) + "\n")
     scripts = set(re.findall(r"[\w./-]*/[\w-]+\.sh", " ".join(paste.block for paste in planned)))
-    variables = dict.fromkeys(_USER_VARIABLES.split(), "value") | {
+    asked = re.findall(r"\$\{([A-Z]\w+):\?", " ".join({paste.block for paste in planned}))
+    variables = dict.fromkeys(asked, "value") | {
         "PROGRAMS": " ".join((_PROGRAMS, *scripts)),
         "IS_MISSING": "yes" * is_missing,
         "GREP": which("grep"),
@@ -92,7 +99,10 @@ def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool)
     assert not re.findall(_SHELL_ERROR, done.stderr)
     results = []
     for number, paste in enumerate(planned):
-        *calls, code = (folder / f"{number}.log").read_text().splitlines()
-        assert code.isdigit(), f"The shell was closed by:\n{paste.block}"
-        results.append(paste._replace(calls=calls, code=int(code)))
+        *calls, code = (folder / f"{number}.log").read_text().splitlines() or [""]
+        assert code.isdigit(), f"The shell was closed by:\n{paste.block}\n{done.stderr[-300:]}"
+        # A repeated paste can skip what the one before it completed.
+        failed = calls.index("FAILED") - 1 if "FAILED" in calls else None
+        calls = [call for call in calls if call != "FAILED"]
+        results.append(Paste(paste.block, calls, int(code), failed))
     return results

@@ -200,7 +200,7 @@ def _describe_successor(group: WorkerGroup, namespace: str) -> Successor:
 
 
 def _format_node_lookup(namespace: str) -> str:
-    return rf"""for group in $(echo "$1" | tr , ' '); do
+    return rf"""for group in $(echo "${{1//,/ }}"); do
     if [[ $group == machinepool/* ]]; then
       kubectl get "$group"{namespace} --ignore-not-found \
         --output 'jsonpath={{.status.nodeRefs[*].name}} ' || return

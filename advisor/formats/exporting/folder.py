@@ -78,6 +78,12 @@ def list_files_with_readme(export: Export) -> tuple[ExportFile, ...]:
     return (*files, ExportFile(README, _render_readme(export, files), "Deployment instructions"))
 
 
+def list_creation_steps(export: Export) -> tuple[str, ...]:
+    """Return the README's steps from its first command to its last, with the prose between them."""
+    places = [number for number, line in enumerate(export.header) if isinstance(line, Command)]
+    return export.header[places[0] : places[-1] + 1] if places else ()
+
+
 def _render_readme(export: Export, files: Sequence[ExportFile]) -> str:
     title, *lines = export.header or (f"Export for {export.target}",)
     return _join_blocks(

@@ -38,7 +38,7 @@ _WAIT_FOR_NODES: Final = r"""wait_for_nodes() {
   [ "$2" = 0 ] && return
   for attempt in $(seq 60); do
     listing=$(KUBECTL get nodes --selector "$1" --no-headers) || return
-    ready=$(echo "$listing" | awk '$2 == "Ready" { count++ } END { print count + 0 }')
+    ready=$(echo "$listing" | awk '$2 == "Ready" { count++ } END { print count + 0 }') || return
     echo "$ready of $2 nodes are Ready for $1 (check $attempt of 60)"
     [ "$ready" -ge "$2" ] && return
     sleep 15

@@ -298,7 +298,8 @@ def _build_zone_isolation_steps(
         "Verify recovery and clean up",
         "only the FIS template, which is deleted.",
         (
-            f"{_LIST_ACLS} | diff network-before.txt - && echo 'the network is as it was'",
+            f"{_LIST_ACLS} > network-after.txt",
+            "diff network-before.txt network-after.txt && echo 'the network is as it was'",
             "kubectl get nodes -L topology.kubernetes.io/zone",
             "kubectl get pods -A --field-selector=status.phase!=Running,status.phase!=Succeeded",
             'aws fis delete-experiment-template --id "$TEMPLATE"',

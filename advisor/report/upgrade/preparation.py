@@ -106,14 +106,17 @@ def _build_breaking_change_sections(result: UpgradeResult) -> Iterator[Section]:
             "Review before you upgrade",
             [describe_breaking_change((each,), result) for each in mind],
         )
+    # An interactive zsh would pass a comment to its command.
+    checks = [each.partition("   # ") for each in result.inspection_commands]
+    notes = [f"`{command}`: {note}." for command, _, note in checks if note]
     expected = (
         f"All nodes must run {minor_version(plan.start)} before step 1. Charts that this plan does "
         f"not name must support {plan.end} too. These commands are independent, and change nothing."
     )
     yield build_section(
         "Check the running cluster for issues that the file cannot show",
-        [expected],
-        code=["kubectl get nodes", "helm list -A", *result.inspection_commands],
+        [expected, *notes],
+        code=["kubectl get nodes", "helm list -A", *(check[0] for check in checks)],
     )
 
 

@@ -29,7 +29,7 @@ from advisor.model.design import Design
 
 _FIND_NAME: Final = r"""find_group_name() {
   addresses=$(tofu state list) || return
-  echo "$addresses" | grep -qxF "$1" || return 0
+  [[ $'\n'$addresses$'\n' == *$'\n'"$1"$'\n'* ]] || return 0
   attributes=$(tofu state show -no-color "$1") || return
   echo "$attributes" | sed -nE 's/^    (node_group_)?name *= "(.*)"$/\2/p'
 }"""
