@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
+from advisor.actions.opened.pending_edits import overlaps
+from advisor.actions.problems import ProblemFix
 from advisor.errors import AdvisorError
 from advisor.model.design import is_imported
 from advisor.session import apply_changes
 
 if TYPE_CHECKING:
-    from advisor.actions.problems import ProblemFix
     from advisor.tui.open_design import OpenDesign
 
 
@@ -77,3 +78,13 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
     if reason:
         return CheckedFix(diff, tuple(effects), f"{caveat}: {reason}.")
     return CheckedFix(diff, (*unwritten, *effects), "" if diff else f"{caveat}.")
+
+
+def find_applied_part(work: OpenDesign, fix: ProblemFix) -> ProblemFix | None:
+    """Return ``fix`` without what the tool never applies, if that alone resolves a finding."""
+    never = [update.path for update in fix.unapplied]
+    values = {path: value for path, value in fix.values.items() if not overlaps(path, never)}
+    if len(values) == len(fix.values):
+        return None
+    effect = work.session.what_if(work.translate_changes(values))
+    return ProblemFix(values, effect) if effect.clears and effect.errors <= 0 else None

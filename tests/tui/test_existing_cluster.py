@@ -18,7 +18,7 @@ from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.table import ProblemTable
 from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL
-from tests.support.screen import until, wait_for_problems
+from tests.support.screen import settled, until, wait_for_problems
 from tests.tui.conftest import TODAY
 
 pytestmark = pytest.mark.slow
@@ -51,6 +51,7 @@ def list_problems(opening, design, *, with_savings=False):
 
 
 async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
+    Path("shop.yaml").write_text(original := ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
     app = AdvisorApp(prepare())
     async with app.run_test(size=(120, 40)) as pilot:
         assert "What is shop used for?" in await until(pilot, lambda text: "used for" in text)
@@ -62,7 +63,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         assert app.screen.views.problems.list.rows[-2].symbol[0] == "$", "savings come last"
         await pilot.press("enter", "w")
         await until(pilot, lambda text: "Write this change to shop.yaml?" in text)
-        assert Path("shop.yaml").read_text() == ONE_AZ
+        assert Path("shop.yaml").read_text() == original
         await pilot.press("a")
         text = await until(pilot, lambda text: "shop  written" in text and "open problems" in text)
         assert app.work.is_saved, "the files hold everything, so quitting asks nothing"
@@ -93,13 +94,14 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
 
 
 async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
-    Path("shop.yaml").write_text(EKSCTL + "vpc: {nat: {gateway: Single}}\n")
     app = AdvisorApp(prepare(environment="production"))
     async with app.run_test(size=(120, 40)) as pilot:
         assert "What it takes" in await wait_for_problems(pilot)
-        await pilot.press("enter", "enter", "1")
+        await pilot.press("enter", "enter")
         assert app.work.is_saved
-        assert re.search(r"Network +!1", await until(pilot, lambda text: "Network" in text))
+        await pilot.press("enter", "p", "1")  # the nodes can be spread, but the NAT gateway stays
+        assert app.work.design.network.nat.mode == "single"
+        assert re.search(r"Network +!1", await settled(pilot))
         await pilot.press("2")
         await wait_for_problems(pilot)
         await pilot.press("enter", "e", "w")

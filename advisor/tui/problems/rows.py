@@ -20,7 +20,6 @@ from advisor.rules import Finding
 from advisor.tui.field_lookup import find_finding_field, locate_question
 from advisor.tui.problem_marks import PROBLEM_SYMBOLS
 from advisor.tui.theme import MUTED, SUCCESS, WAIVED
-from advisor.update_behavior import UpdateBehavior
 
 _FOLD_ID: Final = "not-evaluated"
 
@@ -99,8 +98,7 @@ def _build_row(problem: Problem, design: Design) -> ProblemRow:
     elif problem.kind is ProblemKind.WAIVED:
         fix = "Waived in the baseline file"
     elif unapplied:
-        is_fixed = any(update.behavior is UpdateBehavior.NEW_CLUSTER for update in unapplied)
-        fix, action = f"{'New cluster' if is_fixed else 'Manual'}: {fix}", RowAction.INSTRUCT
+        action = RowAction.INSTRUCT
     elif problem.fix is not None:
         action = RowAction.FIX
     elif problem.is_pending:

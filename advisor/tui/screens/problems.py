@@ -24,7 +24,7 @@ from advisor.tui import messages
 from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.diffs import render_diff
-from advisor.tui.file_fixes import CheckedFix, check_fix_in_file
+from advisor.tui.file_fixes import CheckedFix, check_fix_in_file, find_applied_part
 from advisor.tui.problems.details import (
     render_background,
     render_change,
@@ -303,13 +303,19 @@ class ProblemsView(Vertical):
             "Make the edit if the cluster does not exist yet, or to record a change that you made "
             "manually. Otherwise the problem leaves this list, and the cluster keeps it."
         )
+        answers = [CANCEL, DialogChoice("edit", "e", "Make the edit anyway")]
+        if part := find_applied_part(self._work, fix):
+            answers.insert(1, DialogChoice("part", "p", "Make only the part that the tool applies"))
         question = Ask(
             "An edit alone does not fix the running cluster.",
             "\n\n".join((*row.instructions, caution)),
-            (CANCEL, DialogChoice("edit", "e", "Make the edit anyway")),
+            answers,
         )
-        if await self.app.push_screen_wait(question) == "edit":
+        answer = await self.app.push_screen_wait(question)
+        if answer == "edit":
             self._apply_fix(row, fix)
+        elif answer == "part" and part:
+            self._apply_fix(row._replace(id=f"part:{row.id}"), part)
 
     def _apply_fix(self, row: ProblemRow, fix: ProblemFix) -> None:
         checked = self._check_fix(row, fix)

@@ -93,7 +93,8 @@ async def _confirm_and_write(
     offers_export: bool,
 ) -> WriteOutcome | None:
     """Ask again for as long as the files change while the user reads the question."""
-    notice = ""
+    # Those commands read the files, and the next ones start from their result.
+    notice = "Run the commands of your last write before you write again." * bool(work.rollouts)
     while write_back := await _plan_write(app, work, source):
         answer = await app.push_screen_wait(
             WriteDialog(write_back, notice, offers_export=offers_export)

@@ -39,7 +39,7 @@ class WriteDialog(Dialog[str]):
     ]
 
     def __init__(self, write_back: WriteBack, notice: str, *, offers_export: bool) -> None:
-        """``notice`` says why the question is asked again."""
+        """``notice`` is shown below the panes."""
         names = ", ".join(printable(edit.file.name, 200) for edit in write_back.edits)
         effects = write_back.effects
         steps = (*effects.rollout.notes, *effects.rollout.steps)
@@ -51,8 +51,9 @@ class WriteDialog(Dialog[str]):
         self._notice, self._offers_export, self._copied = notice, offers_export, 0
         warnings = list_write_warnings(write_back)
         marked = (Content.assemble(("▲ ", WARNING), text) for text in warnings)
+        context = int(write_back.diff.count("\n") < self.app.size.height)
         texts = {
-            ("diff", "Changes"): render_diff(write_back.diff, context=1),
+            ("diff", "Changes"): render_diff(write_back.diff, context=context),
             ("warnings", f"Before you apply it ({len(warnings)})"): Content("\n").join(marked),
             ("commands", "Commands to run after writing"): Content("\n").join(_render(blocks)),
         }
@@ -72,13 +73,17 @@ class WriteDialog(Dialog[str]):
         self.call_after_refresh(self._share_height)
 
     def _share_height(self) -> None:
-        """Commands get only what is left, unless they have the focus: they stay after the write."""
+        """The commands get less unless they have the focus, because they stay after the write."""
         room = self.size.height - _FRAME_LINES - self._note.outer_size.height
         needs = {pane: pane.children[0].outer_size.height + _BORDER for pane in self._panes}
         heights = dict.fromkeys(self._panes, _MIN_PANE_HEIGHT)
         for _ in range(room - sum(heights.values())):
             short = [pane for pane in self._panes if heights[pane] < needs[pane]]
-            first = [pane for pane in short if pane.id != "write-commands" or pane.has_focus]
+            first = [
+                pane
+                for pane in short
+                if pane.id != "write-commands" or pane.has_focus or heights[pane] < room // 4
+            ]
             if short:
                 heights[min(first or short, key=heights.__getitem__)] += 1
         for pane, height in heights.items():
