@@ -190,3 +190,58 @@ def test_prefix_delegation_has_a_step_that_replaces_nodes(target):
     assert "terminate-instance" in " ".join(
         export_edits("eks-standard", target, toggled).change_steps
     )
+
+
+@pytest.mark.parametrize(
+    ("edits", "option"),
+    [
+        ([workers(name="apps")], '-target=aws_eks_node_group.apps["eu-central-1a"]'),
+        ([workers(name="apps")] * 2, '-target=aws_eks_node_group.apps["eu-central-1a"]'),
+        ([workers(group_per_zone=False)], '-exclude=aws_eks_node_group.workers["eu-central-1a"]'),
+        (
+            [workers(group_per_zone=False), {}],
+            '-target=aws_eks_node_group.workers["eu-central-1a"]',
+        ),
+    ],
+)
+def test_terraform_creates_a_group_with_another_address_first(edits, option):
+    export = export_edits("eks-standard", "terraform", *edits)
+    create, plan, apply = select_commands(export, "tofu apply", "tofu apply")
+    assert option in create
+    assert plan.endswith("tofu plan -out=plan")
+    assert apply == "tofu apply plan"
+
+
+def test_terraform_replaces_a_group_at_its_address_in_one_apply():
+    export = export_edits("eks-standard", "terraform", workers(instance_types=["m7i.2xlarge"]))
+    assert select_commands(export, "tofu apply", "tofu apply") == ["tofu apply plan"]
+
+
+@pytest.mark.parametrize("target", ["terraform", "cloudformation"])
+def test_group_that_goes_before_its_node_pool_exists_is_announced(target):
+    old = export_first("eks-standard", target).export.design.nodes.pools[0].model_dump(mode="json")
+    new = [old | {"name": "system"}, old | {"name": "apps", "kind": "karpenter"}]
+    both, moved = (
+        {"nodes.pools": p, "autoscaling.engine": "karpenter"} for p in ([old, *new], new)
+    )
+    warning = 'Stop if node group "workers" still runs pods'
+    assert warning in " ".join(export_edits("eks-standard", target, moved).change_steps)
+    assert warning not in " ".join(export_edits("eks-standard", target, both, moved).change_steps)
+
+
+def test_stack_update_says_that_a_renamed_group_loses_its_count():
+    export = export_edits("eks-standard", "cloudformation", workers(name="apps"))
+    assert 'replace "workers" start at the desired size' in " ".join(export.change_steps)
+
+
+def test_forced_roll_of_an_earlier_export_is_marked():
+    quota, note = {"etcd.quota_gib": 6}, "needs no rolling update with --force"
+    assert note not in " ".join(export_edits("ha-kops", "kops", quota).change_steps)
+    later = export_edits("ha-kops", "kops", quota, quota | workers(max=30))
+    assert note in " ".join(later.change_steps)
+
+
+def test_first_label_is_one_change():
+    record = export_first("ha-kops", "kops").record
+    changes = export_after(record, "ha-kops", "kops", workers(labels={"team": "red"})).changes
+    assert [change.path for change in changes.fields] == ["nodes.pools[workers].labels.team"]

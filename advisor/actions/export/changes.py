@@ -220,7 +220,8 @@ def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
         yield FieldChange(path, *(("present", "removed") if name in old else (None, "added")))
     deployed = before.model_copy(update={name: getattr(after, name) for name in _NOT_DEPLOYED})
     for change in map(FieldChange._make, paths.list_changed_fields(deployed, after)):
-        if not change.path.startswith(tuple(groups.values())):
+        is_empty_map = (change.old, change.new) in (({}, None), (None, {}))  # its keys are listed
+        if not is_empty_map and not change.path.startswith(tuple(groups.values())):
             yield change
 
 

@@ -43,12 +43,14 @@ from advisor.formats.exporting.live_counts import (
     KEEPS_LIVE_COUNTS,
     SCALE_IN_WARNING,
     changes_count,
+    describe_regrouped_counts,
     has_live_count,
 )
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
     MANAGED_GROUP_ORDER,
     changes_pod_addresses,
+    describe_move_to_node_pools,
     replace_node,
     replace_older_nodes,
     terminate_instance,
@@ -82,6 +84,8 @@ def plan_change(
     flags = format_template_flags(files.get(name, ""), template)
     lookups, overrides = keep_live_counts(stack, template, groups, values)
     steps = [
+        *describe_move_to_node_pools(design, history),
+        *describe_regrouped_counts(history.previous, design),
         *describe_template_bucket(flags, region),
         *([f"{KEEPS_LIVE_COUNTS} {SCALE_IN_WARNING}"] if lookups else []),
         *stack.begin_update(),
@@ -132,7 +136,8 @@ def _apply_edit(edit: EditedFiles, before: Tree, after: Tree) -> Iterator[str]:
             yield look_up_stack(name, stack.options)
     file = edit.format_path(path), edit.after[path]
     yield from preview_update(stack, before, after, find_changed_defaults(before, after), file)
-    yield describe_review(after if transition.replaces_nodes else {})
+    # A manual step can be the new name that lets CloudFormation replace a node group.
+    yield describe_review(after if transition.replaces_nodes or transition.unapplied else {})
     yield stack.execute()
     old, new = ({**each, "Resources": evaluate_resources(each)} for each in (before, after))
     if _get_launch_settings(old) != _get_launch_settings(new):

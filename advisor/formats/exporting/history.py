@@ -133,6 +133,14 @@ class History:
         """Set what the earlier exports had, where their release recorded it differently."""
         self._earlier |= {(entry.kind, entry.name): entry for entry in entries}
 
+    def add_latest(self, kind: str, names: Iterable[str]) -> None:
+        """Record resources that the latest earlier export had, if its release did not."""
+        for name in names:
+            entry = HistoryEntry(
+                kind, name, compute_digest(None), has_changed=False, is_current=True
+            )
+            self._earlier.setdefault((kind, name), entry)
+
     def add_retired(self, kind: str, name: str) -> None:
         """Record a resource that an earlier export had without recording it."""
         entry = HistoryEntry(kind, name, compute_digest(None), has_changed=True, is_current=False)

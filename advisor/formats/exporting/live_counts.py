@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Final
 
 from advisor.addons.capacity import uses_auto_mode
@@ -30,6 +31,19 @@ def changes_count(before: Design | None, pool: NodePool) -> bool:
         old.name == pool.name and min(max(old.desired, pool.min), pool.max) != pool.desired
         for old in before.nodes.pools
     )
+
+
+def describe_regrouped_counts(before: Design | None, after: Design) -> Iterator[str]:
+    """Warn of autoscaled groups that are renamed, split or merged, and so have no count to keep."""
+    if before is None:
+        return
+    old, new = ({(p.name, p.group_per_zone): p for p in d.nodes.pools} for d in (before, after))
+    for key, pool in old.items() if new.keys() - old.keys() else ():
+        if key not in new and has_live_count(pool, before) and uses_cluster_autoscaler(after):
+            yield (
+                f'The groups that replace "{pool.name}" start at the desired size of the design. '
+                "If it has more nodes now, first set that size to their number and export again."
+            )
 
 
 def format_clamp(variable: str, low: int | None, high: int | None) -> str:

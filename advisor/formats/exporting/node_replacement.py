@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.addons.capacity import uses_karpenter
 from advisor.changes.transition import Transition
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.model.design import Design
+from advisor.model.vocabulary import PoolKind
 from advisor.plan.pod_subnets import list_pod_subnets
 from advisor.plan.reserved_enis import uses_eni_configs
 from advisor.update_behavior import classify_field
 
 NODE: Final = '"${NODE:?set NODE to the node name}"'
 DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
+_FIXED_GROUP: Final = "designed node group"
+_NODE_POOL: Final = "designed NodePool"
 _NETWORK_FIELDS: Final = (
     "network.cni",
     "network.custom_networking",
@@ -50,6 +54,28 @@ def changes_pod_addresses(transition: Transition) -> bool:
         and not update.behavior.is_never_applied
         for update in transition.updates
     )
+
+
+def describe_move_to_node_pools(design: Design, history: History) -> Iterator[str]:
+    """Warn of a tool that deletes node groups before the add-ons' script applies new NodePools."""
+    for kind, is_node_pool in ((_FIXED_GROUP, False), (_NODE_POOL, True)):
+        if history.previous is not None:
+            history.add_latest(kind, _list_names(history.previous, is_node_pool=is_node_pool))
+        for name in _list_names(design, is_node_pool=is_node_pool):
+            history.track(kind, name)
+    successors = set(history.track_successors(_FIXED_GROUP, _NODE_POOL))
+    if successors.intersection(_list_names(design, is_node_pool=True)):
+        for name in history.list_retired(_FIXED_GROUP):
+            yield (
+                f'Stop if node group "{name}" still runs pods. These steps delete it before they '
+                "create the NodePools. First apply an export that has both, under different names, "
+                "and drain the old nodes."
+            )
+
+
+def _list_names(design: Design, *, is_node_pool: bool) -> list[str]:
+    kinds = [PoolKind.AUTO_MODE, *([PoolKind.KARPENTER] if uses_karpenter(design) else [])]
+    return [pool.name for pool in design.nodes.pools if (pool.kind in kinds) == is_node_pool]
 
 
 def terminate_instance(instance: str, options: str) -> Command:

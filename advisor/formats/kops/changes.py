@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
@@ -48,6 +49,9 @@ _ETCD_MANIFEST_FIELDS: Final = (
     "etcd.backup.retention_days",
 )  # fmt: skip
 """A node's config has only the path of these manifests (1.37: nodemodel/nodeupconfigbuilder.go)."""
+_OF_EARLIER_EXPORT: Final = (
+    "This change needs no rolling update with --force. Skip it if you ran it for an earlier export."
+)
 
 
 def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: History) -> ChangePlan:
@@ -75,6 +79,14 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
         *_preview_and_apply(cluster, draft.kops),
     ]
     etcd_changes = [history.track_field(design, path) for path in _ETCD_MANIFEST_FIELDS]
+    forced_rolls = [
+        *(_replace_all_nodes(cluster) if track_pod_addresses(design, history) else ()),
+        *(_restart_etcd(cluster) if any(etcd_changes) else ()),
+    ]
+    if forced_rolls and history.previous is not None:
+        latest = Transition(history.previous, design, draft.catalog, is_running=True)
+        if not list(_force_rolls(cluster, latest)):
+            forced_rolls.insert(0, _OF_EARLIER_EXPORT)
     clean_up = [
         *remove_instance_groups(
             cluster,
@@ -84,8 +96,7 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
             region=design.placement.region,
             catalog=draft.catalog,
         ),
-        *(_replace_all_nodes(cluster) if track_pod_addresses(design, history) else ()),
-        *(_restart_etcd(cluster) if any(etcd_changes) else ()),
+        *forced_rolls,
         cluster.validate(),
     ]
     return ChangePlan(apply, clean_up)
@@ -128,11 +139,15 @@ def _apply_edit(
         region=edit.region,
         catalog=transition.catalog,
     )
+    yield from _force_rolls(cluster, transition)
+    yield cluster.validate()
+
+
+def _force_rolls(cluster: KopsCluster, transition: Transition) -> Iterator[str]:
     if changes_pod_addresses(transition):
         yield from _replace_all_nodes(cluster)
     if not transition.fields.isdisjoint(_ETCD_MANIFEST_FIELDS):
         yield from _restart_etcd(cluster)
-    yield cluster.validate()
 
 
 def _preview_and_apply(cluster: KopsCluster, release: str) -> list[str]:

@@ -23,12 +23,14 @@ from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
     MANAGED_GROUP_ORDER,
     changes_pod_addresses,
+    describe_move_to_node_pools,
     replace_older_nodes,
     track_pod_addresses,
 )
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option
 from advisor.formats.terraform.root_commands import TerraformRoot
+from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.terraform.writing.node_counts import keep_live_counts
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
@@ -55,12 +57,15 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
     options = format_option("region", design.placement.region)
     scaling, variables = keep_live_counts(draft, history)
     old_nodes = list(replace_older_nodes(KEEPS_POD_ADDRESSES, options))
+    plan = Command(variables + root.plan_command(_PLAN_FILE))
     steps = [
+        *describe_move_to_node_pools(design, history),
         Command(f"rm -f {_PLAN_FILE}"),
         Command(root.command("init")),
         *scaling,
-        Command(variables + root.plan_command(_PLAN_FILE)),
+        plan,
         pipe_on_success(root.command(f"show -json {_PLAN_FILE}"), "k8s-advisor check -", "planned"),
+        *create_successors_first(draft, history, variables, plan),
         describe_review(
             replaces_nodes=bool(list_node_group_pools(design)), may_reset_sizes=bool(variables)
         ),

@@ -6,7 +6,6 @@ size (hashicorp/terraform-provider-aws#31613), and a replacement starts at the c
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from typing import Final
 
 from advisor.addons.capacity import uses_auto_mode
@@ -53,13 +52,23 @@ def keep_live_counts(draft: ExportDraft, history: History) -> tuple[list[str], s
             cluster = quote_shell_word(design.name) if is_managed else ""
             functions[is_managed] = define_resize_function(options, cluster=cluster)
             for index, group in enumerate(resource.parts):
-                commands += _resize(resource, group, history.previous, is_managed=is_managed)
+                address = format_address(design, resource, group)
+                commands.append(f"name=$({format_command('find_group_name', address)})")
+                commands.append(_resize(resource, group, history.previous, is_managed=is_managed))
                 commands += [_remember_size(resource, index)] * is_replaced
             variables += _format_size_variable(resource) * is_replaced
     if not commands or not uses_cluster_autoscaler(design) or uses_auto_mode(design):
         return [], ""
     why = f"Set the sizes that Terraform ignores. {KEEPS_LIVE_COUNTS} {SCALE_IN_WARNING}"
     return [why, Command(_FIND_NAME), *functions.values(), *map(Command, commands)], variables
+
+
+def format_address(design: Design, resource: NodeGroupResource, group: ExportedNodeGroup) -> str:
+    """Return the address of one node group in the state."""
+    is_managed = get_compute_form(resource.pool, design) == ComputeForm.MANAGED
+    kind = "aws_eks_node_group" if is_managed else "aws_autoscaling_group"
+    key = f'["{group.zones[0]}"]' if resource.is_per_zone else ""
+    return f"{kind}.{resource.name}{key}"
 
 
 def _track_replacement(draft: ExportDraft, resource: NodeGroupResource, history: History) -> bool:
@@ -75,9 +84,7 @@ def _resize(
     previous: Design | None,
     *,
     is_managed: bool,
-) -> Iterator[str]:
-    kind = "aws_eks_node_group" if is_managed else "aws_autoscaling_group"
-    key = f'["{group.zones[0]}"]' if resource.is_per_zone else ""
+) -> str:
     pool, sizes = resource.pool, f"{group.min} {group.max}"
     earlier = previous.nodes.pools if previous else ()
     # The user's variables may allow more nodes than the design, so only these edits scale in.
@@ -86,8 +93,7 @@ def _resize(
     elif any(old.name == pool.name and old.max > pool.max for old in earlier):
         sizes += f" {group.min} {group.max}"
     resize = f'{name_resize_function(is_managed=is_managed)} "$name" {sizes}'
-    yield f"name=$({format_command('find_group_name', f'{kind}.{resource.name}{key}')})"
-    yield f'if [ -n "$name" ]; then {resize}; else size={group.desired}; fi'
+    return f'if [ -n "$name" ]; then {resize}; else size={group.desired}; fi'
 
 
 def _name_size(resource: NodeGroupResource, index: int) -> str:
