@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from advisor.formats.editing.risks import list_edit_risks
+from advisor.formats.edit_risks import list_edit_risks
 from advisor.formats.yaml.merge import apply_edits, compute_three_way_edits
 from tests.cli.conftest import Run
 

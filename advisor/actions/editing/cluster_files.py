@@ -14,7 +14,7 @@ from advisor.changes import EditFacts
 from advisor.changes.edit_facts import InspectEdit
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.formats.editing.risks import list_groups_with_boot_commands
+from advisor.formats.edit_risks import list_groups_with_boot_commands
 from advisor.formats.import_result import ImportResult, with_file_findings
 from advisor.formats.importing.node_groups import EKS_DEFAULT_HOP_LIMIT
 from advisor.formats.input_files import InputFile, Role

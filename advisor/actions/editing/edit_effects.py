@@ -7,8 +7,8 @@ from typing import NamedTuple
 from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.changes.transition import Transition
+from advisor.formats.edit_risks import list_edit_risks
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
-from advisor.formats.editing.risks import list_edit_risks
 from advisor.formats.editing.rollout import Rollout
 from advisor.formats.registry import get_reader
 from advisor.rules import Finding

@@ -236,7 +236,7 @@ def _edit_original_file(
     generate: Callable[[Design], ExportResult],
 ) -> ExportResult:
     from advisor.actions.editing.rewrite import export_as_edit_of_original, open_original_file
-    from advisor.formats.editing.risks import list_edit_risks
+    from advisor.formats.edit_risks import list_edit_risks
 
     try:
         file = open_original_file(text, target, catalog)

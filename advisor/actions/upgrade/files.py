@@ -12,10 +12,10 @@ from advisor.actions.upgrade.removed_options import remove_options
 from advisor.actions.upgrade.source import UpgradeSource
 from advisor.catalog import Catalog
 from advisor.changes import Loss
+from advisor.formats.edit_risks import describe_edit_risks
 from advisor.formats.editing.node_group_replacement import (
     find_node_group_replacements,
 )
-from advisor.formats.editing.risks import describe_edit_risks
 from advisor.formats.importer import import_files
 from advisor.formats.input_files import InputFile
 from advisor.formats.kops.patch import list_unconvertible_docker_settings

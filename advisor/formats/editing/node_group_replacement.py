@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.editing.risks import list_replaced_resources
+from advisor.formats.edit_risks import list_replaced_resources
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import (
     get_nested,

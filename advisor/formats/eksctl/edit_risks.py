@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any, Final
 
 from advisor.formats.reader_context import list_nested_mappings
@@ -31,5 +31,3 @@ def find_groups_with_boot_commands(config: Any) -> Iterator[str]:
         for group in list_nested_mappings(config, key):
             if any(map(group.get, _BOOTSTRAP_FIELDS)):
                 yield str(group.get("name"))
-
-
