@@ -44,7 +44,7 @@ FIXED_WITHOUT_EKS = {
 FIXED_BY_TARGET = {
     "eksctl": {
         "network.nat.mode", "network.endpoints", "autoscaling.engine", "autoscaling.interruption",
-        "identity.pod_identity", "nodes.pools", "control_plane.endpoint.public",
+        "identity.pod_identity", "nodes.pools[workers].kind", "control_plane.endpoint.public",
     },
     "kops": {"provisioner.state_store"},
 }  # fmt: skip
@@ -79,10 +79,10 @@ EKSCTL_COMMANDS = {
     "vpc.publicAccessCIDRs": "update-cluster-vpc-config .*--public-access",
     "vpc.extraCIDRs": "(authorize|revoke)-security-group-ingress",
     "cloudWatch": "update-cluster-logging|retention-policy",
-    "managedNodeGroups": "eksctl (create|scale|delete) nodegroup",
+    "managedNodeGroups": "eksctl (create|scale|delete) nodegroup|update-nodegroup-config",
     "nodeGroups": "eksctl (create|scale|delete) nodegroup",
     "fargateProfiles": "eksctl (create|delete) fargateprofile",
-    "addons": "eksctl (update|delete) addon",
+    "addons": "eksctl (create|update|delete) addon",
     "addonsConfig": "eksctl (create|delete) addon",
     "iam.withOIDC": "associate-iam-oidc-provider|delete-open-id-connect-provider",
     "iam.podIdentityAssociations": "eksctl (create|delete) podidentityassociation",
