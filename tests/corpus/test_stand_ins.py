@@ -22,9 +22,12 @@ MANIFESTS = {file.stem: file for file in sorted(Path(__file__).parent.glob("mani
 SAMPLE = ("eksctl-by-hand", "cloudformation-by-hand", "kops-by-hand")
 MARK = re.compile(r"(?i)assumed|unknown|not set|not read|~|≥|at least|unpriced|\?$")
 SUM = re.compile(
-    r"Total \||Monthly cost: |Findings: |Recommendations: |To load prices|.*(By cost:|lower bound)"
+    r"Total \||Monthly cost: |Findings: |Recommendations: |To load prices"
+    r"|.*(By cost:|lower bound|total ranges)"
 )
 """What only adds up other statements."""
+SKIPPED_QUESTION = ("Other settings", "EBS CSI driver | Enabled")
+"""With volumes, this question has one option left, so the report omits its row."""
 FOOTNOTE = re.compile(r" \[\d+\]")
 
 pytestmark = pytest.mark.slow
@@ -63,7 +66,7 @@ def iter_unmarked_changes(design: Design, *, with_report: bool = False) -> Itera
         for place, text in before ^ after
         if "partly assumed" in text or (AMOUNT in text and MARK.search(text))
     }
-    for place, text in sorted(before ^ after):
+    for place, text in sorted((before - after - {SKIPPED_QUESTION}) | (after - before)):
         is_marked = place != "check" and MARK.search(text)
         if not (is_marked or SUM.match(text) or (place, get_subject(text)) in marked):
             yield f"{'+' if (place, text) in after else '-'} {place}: {text}"
