@@ -16,7 +16,6 @@ from advisor.model.text import printable
 from advisor.store.designs import SavedDesignFile
 
 if TYPE_CHECKING:
-    from advisor.actions.loading.load import Cluster
     from advisor.catalog import Catalog
     from advisor.evaluate import Evaluation
     from advisor.formats.deployments import Deployment
@@ -62,8 +61,6 @@ class LoadedDesign:
     """The other tool's files, as they were read."""
     location: SourceLocation | None = None
     """Where they are, if changes can be written back to them."""
-    cluster: Cluster | None = None
-    """What was loaded from them, with which they can be read again."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from textual.signal import Signal
 
 from advisor import presets
+from advisor.actions.loading.load import LoadedCluster
 from advisor.errors import AdvisorError, StorageError
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model.baseline import read_baseline
@@ -125,7 +126,7 @@ class OpenDesign:
         if source.imported is not None:
             from advisor.actions.opened.reading import Reading, record_origin
 
-            if source.cluster and source.location:
+            if isinstance(source, LoadedCluster) and source.location:
                 reading = Reading(source.cluster)
                 design = reading.preview(reading.design).design
             else:

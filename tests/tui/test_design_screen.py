@@ -62,7 +62,7 @@ async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
         text = screen_text(app)
         assert "not saved" in text
         assert f"${after.quantize(Decimal(1)):,}/month" in text
-        assert "Problems ▲1" in text
+        assert "Problems !1 ▲1" in text
 
 
 async def test_undo_and_redo(wizard: Wizard) -> None:

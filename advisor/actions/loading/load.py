@@ -292,7 +292,7 @@ class Cluster:
                 self.input.kind, self.design, self.input.saved, warnings=self.warnings
             )
         text = self.original_text().text if self.keeps_source else ""
-        return LoadedDesign(
+        return LoadedCluster(
             self.input.kind,
             self.design,
             None,
@@ -303,8 +303,15 @@ class Cluster:
             self.complete_findings,
             self.without_manifests.input,
             self.locate_source(),
-            self,
+            cluster=self,
         )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LoadedCluster(LoadedDesign):
+    """The design of another tool's files, with the cluster from which they can be read again."""
+
+    cluster: Cluster
 
 
 def load(
