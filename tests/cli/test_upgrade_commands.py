@@ -36,7 +36,7 @@ def values(tmp_path):
 
 
 def printed(text, program):
-    lines = (line.strip() for line in text.splitlines())
+    lines = (line.strip().removesuffix(" &&") for line in text.splitlines())
     return [
         shlex.split(each, comments=True)[1:] for each in lines if each.startswith(f"{program} ")
     ]

@@ -180,7 +180,7 @@ def test_install_does_not_wait_again_after_a_timeout(folder: ExportedFolder) -> 
 
 def test_install_runs_only_the_named_steps(folder: ExportedFolder) -> None:
     run = folder.run(INSTALL, "argo-cd")
-    assert (run.code, len(run.find("helm")), run.find("velero")) == (0, 1, [])
+    assert (run.code, len(run.find("helm upgrade")), run.find("velero")) == (0, 1, [])
     unknown = folder.run(INSTALL, "argo")
     assert (unknown.code, unknown.calls) == (1, [])
 

@@ -36,9 +36,8 @@ def read_blocks(markdown: str) -> list[str]:
 
 
 def read_terminal_blocks(text: str) -> list[str]:
-    """Return the paragraphs in which every line is indented."""
-    paragraphs = text.strip("\n").split("\n\n")
-    return [each for each in paragraphs if all(line[:2] == "  " for line in each.splitlines())]
+    """Return each run of indented lines that follows a blank line."""
+    return re.findall(r"\n\n(  .*(?:\n  .*)*)", text)
 
 
 class Paste(NamedTuple):

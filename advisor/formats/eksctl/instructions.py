@@ -491,7 +491,8 @@ def build_karpenter_access_command(draft: EksctlExportContext) -> Iterator[str]:
     """Yield the access entry of Karpenter's nodes. eksctl adds them only to aws-auth."""
     design, name = draft.design, quote_shell_word(draft.design.name)
     if uses_karpenter(design) and design.identity.eks_auth_mode == EksAuthMode.API:
-        account = "$(aws sts get-caller-identity --query Account --output text)"
+        region = quote_shell_word(design.placement.region)
+        account = f"$(aws sts get-caller-identity --region {region} --query Account --output text)"
         partition = get_aws_partition(design.placement.region)
         node_role = quote_shell_word(get_karpenter_node_role_name(design))
         role = f"arn:{partition}:iam::${{account}}:role/{node_role}"

@@ -287,7 +287,7 @@ def test_a_host_in_the_vpc_reaches_eksctls_endpoints_when_no_other_is_needed() -
     assert any("eks-private-endpoints.yaml" in line for line in commands("eks-private", changes))
     # The stack imports from eksctl's stack, which cannot be deleted before it.
     teardown = "\n".join(exported("eks-private", changes).teardown)
-    assert teardown.index("eks-private-endpoints") < teardown.index("eksctl delete cluster")
+    assert teardown.index("eks-private-endpoints") < teardown.index("eksctl delete cluster -f")
 
 
 def test_gateway_endpoint_of_a_cluster_that_is_not_private_is_a_command() -> None:
@@ -644,7 +644,7 @@ def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     text = export("eksctl", design, CATALOG).text
     assert "  # We upgrade every spring.\n  supportType: STANDARD\n" in text
     assert "    # Four carry the peak.\n    minSize: 2\n" in text
-    assert "#   goals.rto_minutes: Agreed with support.\n" in text.partition("apiVersion")[0]
+    assert text.endswith("#   goals.rto_minutes: Agreed with support.\n")
 
 
 def test_releases_written_for_are_those_that_files_are_evaluated_by() -> None:

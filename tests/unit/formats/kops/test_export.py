@@ -575,7 +575,7 @@ def test_header_has_no_date() -> None:
     assert "2026" not in header()
 
 
-def test_notes_stand_beside_their_lines_and_the_others_in_the_header() -> None:
+def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     notes = {
         "network.cni": "We know it\nfrom the other clusters.",
         "nodes.pools[0].min": "Five carry the peak.",
@@ -584,8 +584,7 @@ def test_notes_stand_beside_their_lines_and_the_others_in_the_header() -> None:
     text = export("kops", ha().model_copy(update={"notes": notes}), CATALOG).text
     assert "  # We know it from the other clusters.\n  networking:\n" in text
     assert "  # Five carry the peak.\n  minSize: 3\n" in text
-    above = text.partition("\napiVersion")[0] + "\n"
-    assert "#   goals.rto_minutes: Agreed with support.\n" in above
+    assert text.endswith("#   goals.rto_minutes: Agreed with support.\n")
 
 
 def test_managed_control_plane_is_refused() -> None:
