@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.changes import EditFacts
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
     from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic, ImportedField, ImportResult, Place
@@ -360,8 +361,10 @@ class ManifestFormat(Format):
         """Return the node groups that run commands of the user when a node starts."""
         return []
 
-    def list_replaced_resources(self, before: Tree, after: Tree) -> list[str]:
-        """Return the names of the resources that the tool replaces to apply a document."""
+    def find_node_group_replacements(
+        self, before: Sequence[Tree], after: Sequence[Tree]
+    ) -> list[NodeGroupReplacement]:
+        """Return the node groups that need a new name to take an edit."""
         return []
 
     def list_cluster_replacement_causes(self, before: str, after: str) -> list[str]:

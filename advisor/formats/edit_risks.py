@@ -7,6 +7,7 @@ from functools import lru_cache
 from typing import Any
 
 from advisor.formats.base import ManifestFormat
+from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.registry import bundled_formats
 from advisor.formats.yaml.documents import Tree, parse_documents
@@ -42,10 +43,12 @@ def list_cluster_replacement_causes(source: str, before: str, after: str) -> lis
     return found.list_cluster_replacement_causes(before, after) if found and before != after else []
 
 
-def list_replaced_resources(source: str, before: Tree, after: Tree) -> list[str]:
-    """Return the resources that the tool replaces, also for a change of a parameter."""
+def find_node_group_replacements(
+    source: str, before: Sequence[Tree], after: Sequence[Tree]
+) -> list[NodeGroupReplacement]:
+    """Return the node groups whose changes from ``before`` to ``after`` require a replacement."""
     found = _find_format(source)
-    return found.list_replaced_resources(before, after) if found and before != after else []
+    return found.find_node_group_replacements(before, after) if found else []
 
 
 def list_groups_with_boot_commands(source: str, text: str) -> tuple[str, ...]:

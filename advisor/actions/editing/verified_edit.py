@@ -18,11 +18,10 @@ from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.transition import Transition
 from advisor.errors import NotFoundError
 from advisor.formats.base import FieldEdit
-from advisor.formats.edit_risks import list_cluster_replacement_causes
+from advisor.formats.edit_risks import find_node_group_replacements, list_cluster_replacement_causes
 from advisor.formats.editing.node_group_replacement import (
     FORMATS_WITH_IMMUTABLE_GROUPS,
     NodeGroupReplacement,
-    find_node_group_replacements,
 )
 from advisor.formats.registry import get_reader
 from advisor.formats.yaml.documents import parse_documents

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
+from advisor.formats.edit_risks import find_node_group_replacements
 from advisor.actions.editing.cluster_files import encode_text
 from advisor.actions.editing.rewrite import OriginalFile
 from advisor.actions.upgrade.removed_options import remove_options
@@ -14,7 +15,6 @@ from advisor.catalog import Catalog
 from advisor.changes import Loss
 from advisor.formats.edit_risks import describe_edit_risks
 from advisor.formats.editing.node_group_replacement import (
-    find_node_group_replacements,
 )
 from advisor.formats.importer import import_files
 from advisor.formats.input_files import InputFile

@@ -14,6 +14,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
     from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
@@ -84,7 +85,14 @@ class CapaFormat(ManifestFormat):
     ) -> Iterable[str]:
         from advisor.formats.editing.node_group_replacement import describe_node_group_replacements
 
-        return describe_node_group_replacements(self.name, before, after)
+        return describe_node_group_replacements(self.find_node_group_replacements(before, after))
+
+    def find_node_group_replacements(
+        self, before: Sequence[Tree], after: Sequence[Tree]
+    ) -> list[NodeGroupReplacement]:
+        from advisor.formats.editing.node_group_replacement import find_capa_replacements
+
+        return list(find_capa_replacements(before, after))
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
         from advisor.formats.capa.changes import plan_rollout

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.changes import EditFacts
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
     from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic, ImportResult
@@ -108,10 +109,16 @@ class CloudFormationFormat(ManifestFormat):
             if not overrides_parameters:
                 yield from update.describe_changed_defaults()
 
-    def list_replaced_resources(self, before: Tree, after: Tree) -> list[str]:
+    def find_node_group_replacements(
+        self, before: Sequence[Tree], after: Sequence[Tree]
+    ) -> list[NodeGroupReplacement]:
         from advisor.formats.cloudformation.stack_update import StackUpdate
+        from advisor.formats.editing.node_group_replacement import find_cloudformation_replacements
 
-        return StackUpdate(before, after).list_replaced_resources()
+        def list_replaced(old: Tree, new: Tree) -> list[str]:
+            return StackUpdate(old, new).list_replaced_resources() if old != new else []
+
+        return list(find_cloudformation_replacements(before, after, list_replaced))
 
     def list_cluster_replacement_causes(self, before: str, after: str) -> list[str]:
         from advisor.formats.cloudformation.stack_update import list_stack_updates

@@ -15,6 +15,7 @@ from advisor.formats.base import (
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.formats.coverage import Coverage
+    from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
     from advisor.formats.editing.rollout import EditedFiles, Rollout
     from advisor.formats.exporting.result import Export
     from advisor.formats.import_result import Diagnostic
@@ -141,6 +142,13 @@ class EksctlFormat(ManifestFormat):
             catalog,
         )
 
+    def find_node_group_replacements(
+        self, before: Sequence[Tree], after: Sequence[Tree]
+    ) -> list[NodeGroupReplacement]:
+        from advisor.formats.editing.node_group_replacement import find_eksctl_replacements
+
+        return list(find_eksctl_replacements(before, after))
+
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
         from advisor.formats.eksctl.rollout import plan_rollout
 
@@ -152,7 +160,9 @@ class EksctlFormat(ManifestFormat):
         from advisor.formats.editing.node_group_replacement import describe_node_group_replacements
         from advisor.formats.eksctl.edit_risks import describe_config_risks
 
-        yield from describe_node_group_replacements(self.name, before, after)
+        yield from describe_node_group_replacements(
+            self.find_node_group_replacements(before, after)
+        )
         for old, new in zip(before, after, strict=False):
             yield from describe_config_risks(old, new)
 

@@ -8,11 +8,10 @@ one can then be drained and deleted.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
-from advisor.formats.edit_risks import list_replaced_resources
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import (
     get_nested,
@@ -20,6 +19,7 @@ from advisor.formats.reader_context import (
     list_nested_mappings,
     parse_addon_configuration,
 )
+from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.text import printable
 
@@ -62,24 +62,9 @@ class NodeGroupReplacement:
     edits: tuple[DocumentEdit, ...]
 
 
-def find_node_group_replacements(
-    source: str, before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
-) -> list[NodeGroupReplacement]:
-    """Return the node groups whose changes from ``before`` to ``after`` require a replacement."""
-    if source == "eksctl":
-        return list(_find_eksctl_replacements(before, after))
-    if source == "cloudformation":
-        return list(_find_cloudformation_replacements(before, after))
-    if source == "capa":
-        return list(_find_capa_replacements(before, after))
-    return []
-
-
-def describe_node_group_replacements(
-    source: str, before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
-) -> Iterator[str]:
+def describe_node_group_replacements(replaced: Iterable[NodeGroupReplacement]) -> Iterator[str]:
     """Yield an instruction for each node group that an edit changes but does not rename."""
-    for group in find_node_group_replacements(source, before, after):
+    for group in replaced:
         yield (
             f'Node group "{printable(group.old)}" cannot be updated in place. Rename it in the '
             "file, create the new group, and then delete the old one."
@@ -107,9 +92,10 @@ def select_eksctl_pod_network(configs: Iterable[Mapping[str, Any]]) -> dict[str,
     return {name: value for name, value in found.items() if value}
 
 
-def _find_eksctl_replacements(
+def find_eksctl_replacements(
     before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
 ) -> Iterator[NodeGroupReplacement]:
+    """Yield a replacement for each group with a changed setting that only a new one can have."""
     moves_pods = select_eksctl_pod_network(before) != select_eksctl_pod_network(after)
     earlier = {str(group["name"]): (key, group) for _, key, group in _list_eksctl_groups(before)}
     taken = {*earlier, *(str(group["name"]) for _, _, group in _list_eksctl_groups(after))}
@@ -134,11 +120,14 @@ def _list_eksctl_groups(
                     yield (number, key, position, "name"), key, group
 
 
-def _find_cloudformation_replacements(
-    before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
+def find_cloudformation_replacements(
+    before: Sequence[Mapping[str, Any]],
+    after: Sequence[Mapping[str, Any]],
+    list_replaced: Callable[[Tree, Tree], Sequence[str]],
 ) -> Iterator[NodeGroupReplacement]:
+    """Yield a replacement for each named group among the logical IDs of ``list_replaced``."""
     for number, (old, new) in enumerate(zip(before, after, strict=False)):
-        replaced = list_replaced_resources("cloudformation", dict(old), dict(new))
+        replaced = list_replaced(dict(old), dict(new))
         groups = {
             key: resource
             for key, resource in (new.get("Resources") or {}).items()
@@ -156,7 +145,7 @@ def _find_cloudformation_replacements(
                     yield _build_replacement(name, family, names, place)
 
 
-def _find_capa_replacements(
+def find_capa_replacements(
     before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
 ) -> Iterator[NodeGroupReplacement]:
     """Yield replacements that rename both the AWSManagedMachinePool and its MachinePool."""

@@ -16,7 +16,7 @@ from advisor.formats.aws.writing.change_sets import (
 )
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
 from advisor.formats.editing.node_group_replacement import (
-    find_node_group_replacements,
+    find_eksctl_replacements,
     select_eksctl_pod_network,
 )
 from advisor.formats.editing.rollout import EditedFiles, Rollout
@@ -42,7 +42,7 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     """Return the commands that take a cluster from the files before an edit to those after it."""
     old, new = _parse_files(edit.before), _parse_files(edit.after)
     # An export to the user's file renames no group. eksctl rejects the new name until it is there.
-    unrenamed = find_node_group_replacements("eksctl", list(old.values()), list(new.values()))
+    unrenamed = list(find_eksctl_replacements(list(old.values()), list(new.values())))
     renames = [each for group in unrenamed for each in group.edits]
     new = dict(zip(new, apply_edits(list(new.values()), renames), strict=True))
     transition, history = edit.transition, History()
