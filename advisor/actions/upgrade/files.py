@@ -6,16 +6,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from advisor.formats.edit_risks import find_node_group_replacements
 from advisor.actions.editing.cluster_files import encode_text
 from advisor.actions.editing.rewrite import OriginalFile
 from advisor.actions.upgrade.removed_options import remove_options
 from advisor.actions.upgrade.source import UpgradeSource
 from advisor.catalog import Catalog
 from advisor.changes import Loss
-from advisor.formats.edit_risks import describe_edit_risks
-from advisor.formats.editing.node_group_replacement import (
-)
+from advisor.formats.edit_risks import describe_edit_risks, find_node_group_replacements
 from advisor.formats.importer import import_files
 from advisor.formats.input_files import InputFile
 from advisor.formats.kops.patch import list_unconvertible_docker_settings
