@@ -170,7 +170,8 @@ def _qualify_briefly(known: Knowledge, instance_types: str) -> str:
 
 
 def _describe_node_group(pool: NodePool, group: ResourceGroup, design: Design) -> str:
-    kind, known = _NODE_GROUP_KINDS[pool.kind], partial(_get_pool_knowledge, design, pool)
+    known = partial(_get_pool_knowledge, design, pool)
+    kind = known("kind").qualify(_NODE_GROUP_KINDS[pool.kind], "kind unknown")
     if pool.kind == PoolKind.FARGATE:
         pods = format_count(group.count(ResourceKind.FARGATE_POD), "pod")
         return f"{kind}, {knowledge(design, 'workload.pods').qualify(pods)}"

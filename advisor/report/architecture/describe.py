@@ -19,7 +19,10 @@ from advisor.report.architecture.grouping import SERVICE_PREFIX, group_resources
 from advisor.report.architecture.model import Architecture, Part, Zone
 
 _SOFTWARE_FIELDS: Final = ("network.cni", "load_balancing.ingress", "autoscaling.engine")
-_FIELDS_BY_PART: Final = {
+_EGRESS_FIELDS: Final = ("network.ip_family", "network.node_subnets", "nodes.pools[].public_ip")
+_FIELDS_BY_PART: Final[dict[str, tuple[str, ...]]] = {
+    model.INTERNET: _EGRESS_FIELDS,
+    model.INTERNET_GATEWAY: _EGRESS_FIELDS,
     model.NAT: ("network.nat.mode", "network.node_subnets"),
     model.INTERFACE_ENDPOINTS: ("network.endpoints",),
     model.GATEWAY_ENDPOINTS: ("network.endpoints",),
@@ -76,7 +79,9 @@ def describe_architecture(
         vpc=network_parts.describe_vpc(design),
         zones=tuple(_describe_zone(zone, design) for zone in zones),
         subnets=tuple(network_parts.build_subnet_rows(design, plan, parts)),
-        parts=tuple(_mark_part(part, design) for part in parts),
+        parts=tuple(
+            _mark_part(part, design, has_ingress=model.INGRESS_BALANCER in groups) for part in parts
+        ),
         connections=tuple(connections),
         software=_list_software(evaluation.design),
         unseen=evaluation.bill.unseen,
@@ -89,8 +94,11 @@ def _describe_zone(name: str, design: Design) -> Zone:
     return Zone(name, f"AZ {name}")
 
 
-def _mark_part(part: Part, design: Design) -> Part:
-    if is_stand_in(design, *_FIELDS_BY_PART.get(part.key, ())):
+def _mark_part(part: Part, design: Design, *, has_ingress: bool) -> Part:
+    fields = _FIELDS_BY_PART.get(part.key, ())
+    if has_ingress and part.key in (model.INTERNET, model.INTERNET_GATEWAY, model.PRIVATE_NETWORK):
+        fields += ("load_balancing.scheme",)
+    if is_stand_in(design, *fields):
         return replace(part, title=mark_assumed(part.title), is_assumed=True)
     return part
 
