@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any
 
@@ -44,11 +44,12 @@ def list_cluster_replacement_causes(source: str, before: str, after: str) -> lis
 
 
 def find_node_group_replacements(
-    source: str, before: Sequence[Tree], after: Sequence[Tree]
+    source: str, before: Sequence[Mapping[str, Any]], after: Sequence[Mapping[str, Any]]
 ) -> list[NodeGroupReplacement]:
     """Return the node groups whose changes from ``before`` to ``after`` require a replacement."""
     found = _find_format(source)
-    return found.find_node_group_replacements(before, after) if found else []
+    old, new = list(map(dict, before)), list(map(dict, after))
+    return found.find_node_group_replacements(old, new) if found else []
 
 
 def list_groups_with_boot_commands(source: str, text: str) -> tuple[str, ...]:

@@ -151,7 +151,7 @@ def fill_design(cluster: JoinedCluster) -> FilledDesign:
 def _set_aside_declared_balancers(design: Design) -> Design:
     """Make way for the load balancers of the objects, which certainly serve the cluster."""
     inferred, defaults = design.origin.inferred, LoadBalancing().model_dump(mode="json")
-    reset = {
+    reset: dict[str, Any] = {
         path: defaults[path.rpartition(".")[2]]
         for path in LOAD_BALANCER_FIELDS
         if path in inferred and inferred[path].value == str(paths.get(design, path))

@@ -53,7 +53,10 @@ def carry_edits(
         if own in (old, new):
             return new
         if (children := pair_children(path, new, own, old)) is not None:
-            merged = {key: merge(*reversed(values), at) for at, key, values in children}
+            merged = {
+                key: merge(old_item, own_item, new_item, at)
+                for at, key, (new_item, own_item, old_item) in children
+            }
             return rebuild_container(new, merged)
         if not keeps(path):
             return new

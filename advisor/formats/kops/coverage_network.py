@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE
 from advisor.formats.coverage import (
     INFORMS,
     CoverageTable,
@@ -30,7 +31,7 @@ from advisor.formats.kops.capabilities import (
     uses_external_dns,
 )
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.isolation import ENDPOINTS_FILE, creates_endpoints
+from advisor.formats.kops.isolation import creates_endpoints
 from advisor.formats.kops.pod_network import supports_encryption
 from advisor.model.infrastructure import WITHOUT_NAT, ClusterDns, Network
 from advisor.model.vocabulary import (

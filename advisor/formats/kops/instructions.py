@@ -141,7 +141,7 @@ def list_environment_commands(draft: KopsExportContext) -> list[Command]:
 def list_secret_commands(draft: KopsExportContext) -> dict[str, str]:
     """Return the command that stores each key, by the arguments with which kops get finds it."""
     name, security = quote_shell_word(draft.cluster), draft.design.security
-    commands = {}
+    commands: dict[str, str] = {}
     if security.secrets_encryption:
         commands["secrets encryptionconfig"] = pipe_new_key(
             _ENCRYPTION, RANDOM_KEY, f"kops create secret encryptionconfig -f - --name {name}"
