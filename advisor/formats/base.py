@@ -53,6 +53,8 @@ class FieldEdit(NamedTuple):
     """Why the change was not made, as a lowercase clause."""
     facts: EditFacts | None = None
     """What the format knows about applying the edit, for the guards of ``advisor.changes``."""
+    caveat: str = ""
+    """The part of ``effect`` that its kind does not imply, as sentences without the last period."""
 
 
 class ExportChange(NamedTuple):

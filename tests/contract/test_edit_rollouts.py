@@ -134,3 +134,30 @@ def test_group_without_an_ami_type_may_run_amazon_linux_2(version, setting, is_u
     changes = {"nodes.pools[web].instance_types": ["m6a.large"]}
     edit = write_changes(ClusterFiles.from_cluster(cluster), changes)
     assert ("Amazon Linux 2023" in str(edit.field_edits)) == is_unknown
+
+
+LAUNCH_TEMPLATE = """\
+launch_template {
+    id      = aws_launch_template.web.id
+    version = aws_launch_template.web.latest_version
+  }
+}
+resource "aws_launch_template" "web" {
+  metadata_options { http_put_response_hop_limit = 2 }"""
+
+
+@pytest.mark.parametrize(
+    ("more", "field", "value"),
+    [
+        ("", "instance_types", ["m7i.large"]),
+        ("", "spot_percent", 100),
+        ("disk_size = 20", "root.size_gib", 99),
+        (LAUNCH_TEMPLATE, "imds.hops", 3),
+    ],
+)
+def test_effect_of_a_terraform_argument_is_the_class_of_its_field(more, field, value):
+    files = ClusterFiles.from_cluster(load("main.tf", ROOT_MODULE % ("1.35", more)))
+    edit = write_changes(files, {f"nodes.pools[web].{field}": value})
+    (made,) = edit.field_edits
+    assert made.made
+    assert made.behavior is edit.transition.classify(made.path).behavior

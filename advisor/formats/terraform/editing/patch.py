@@ -254,5 +254,13 @@ def _report(
         return FieldEdit(path, new, where, "the value follows from another change", made)
     obstacle = "" if made else planned.obstacle
     return FieldEdit(
-        path, new, where, effect, made, planned.effect.behavior, obstacle, planned.facts
+        path,
+        new,
+        where,
+        effect,
+        made,
+        planned.effect.behavior,
+        obstacle,
+        planned.facts,
+        planned.note,
     )
