@@ -15,6 +15,7 @@ from advisor.formats import writing as exporters
 from advisor.formats.coverage import State
 from tests.cli.conftest import Run
 from tests.support.design_corpus import EKS
+from tests.support.pasting import join_block, read_blocks
 
 
 @pytest.mark.slow
@@ -38,7 +39,7 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
     commands = export.commands
     assert commands
     creation = readme.partition("## Change the cluster")[0]
-    assert [line for line in creation.splitlines() if line in commands] == commands
+    assert " &&\n".join(read_blocks(creation)) == join_block(commands)
     headings = [line for line in readme.splitlines() if line.startswith("## ")]
     assert (headings[0], headings[-1]) == ("## Fill in before you start", "## Tear down")
     for file in export.files:
@@ -83,8 +84,9 @@ def test_kops_on_stdout_is_one_manifest_and_stderr_names_the_rest(run: Run) -> N
     done = run("--export", "kops", "ha-kops")
     kinds = [each["kind"] for each in yaml.safe_load_all(done.out)]
     assert (kinds[0], set(kinds[1:])) == ("Cluster", {"InstanceGroup"})
-    for name in ("addons/install.sh", "prepare.sh", "-o DIR", "load_balancing.domain"):
+    for name in ("addons/install.sh", "prepare.sh", "-o DIR", "provisioner.state_store"):
         assert name in done.err
+    assert "load_balancing.domain:" not in done.err  # only the add-ons use it
 
 
 @pytest.mark.slow

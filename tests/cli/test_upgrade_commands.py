@@ -105,7 +105,9 @@ def test_every_printed_advisor_command_runs(run, arguments):
     assert next_command in commands
     assert commands
     # An edit in place goes last, because the other commands were printed for the unedited file.
-    for command in sorted(commands, key=lambda each: "--in-place" in each):
+    for command in sorted(
+        dict.fromkeys(map(tuple, commands)), key=lambda each: "--in-place" in each
+    ):
         done = run(*command)
         assert done.code == 0, (command, done.err)
         for following in printed(done.err.replace("run: ", "\n"), "k8s-advisor"):
@@ -124,9 +126,12 @@ def test_commands_for_a_design_name_the_exported_node_groups(run):
     design = paths.replace(presets.load("eks-standard"), {"provisioner.tool": "eksctl"})
     Path("design.yaml").write_text(write_design(design), "utf-8")
     exported = yaml.safe_load(run("export", "eksctl", "design.yaml").out)
-    commands = printed(run("upgrade", "-v", "design.yaml").out, "eksctl")
+    out = run("upgrade", "-v", "design.yaml").out
+    commands = printed(out, "eksctl")
     names = [each[each.index("--name") + 1] for each in commands if each[1] == "nodegroup"]
-    assert names == [each["name"] for each in exported["managedNodeGroups"]]
+    patterns = dict(re.findall(r"(\w+)=\$\(find_node_group '(.*)'\)", out))
+    for name, group in zip(names, exported["managedNodeGroups"], strict=True):
+        assert re.fullmatch(patterns[name.removeprefix("$")], group["name"])
     assert not [each for each in commands if "-f" in each]
 
 
