@@ -26,8 +26,8 @@ _FILE_NAME: Final = ".k8s-advisor-baseline.json"
 
 def locate_baseline(cluster: Cluster) -> Path:
     """Return the nearest baseline file above the cluster in its project, or where to create it."""
-    assert cluster.input.path is not None, "an opened cluster is on disk"
-    path = cluster.input.path
+    # Files that were joined from several folders have no path of their own.
+    path = cluster.input.path or Path(cluster.input.files[0].name)
     folder = (path if cluster.input.is_folder else path.parent).resolve()
     above = [folder, *folder.parents]
     top = Path.cwd() if Path.cwd() in above else folder
