@@ -78,10 +78,11 @@ class RunningCluster:
 
     @cached_property
     def zones(self) -> tuple[str, ...]:
-        """Every AZ of the design."""
+        """Every AZ of the design, including one that holds only a NAT gateway."""
         design = self.design
         plane = [*control_plane_zones(design), *etcd_zones(design)]
-        return deduplicate([*design.placement.zones, *plane, *self.worker_zones])
+        egress = [gateway.zone for gateway in self.nat_routes.values() if gateway.zone]
+        return deduplicate([*design.placement.zones, *plane, *self.worker_zones, *egress])
 
     @cached_property
     def worker_zones(self) -> tuple[str, ...]:
