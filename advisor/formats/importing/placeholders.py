@@ -19,6 +19,7 @@ EXPRESSION: Final = re.compile(
                     |(?:EC2PrivateDNSName|SessionName|SessionNameRaw|AccountID|AccessKeyID)\}\}))
         [^{}]+\}\}
     | (?<![A-Za-z0-9<])<[A-Za-z][\w .-]*> | __[A-Z][A-Z0-9_]*__
+    | \b[A-Z][A-Z0-9_]*_PLACEHOLDER\b
     | ^(?:(?:REPLACE|CHANGE)[_-]?ME|(?:vpc|subnet|sg|ami)-[xX]{3,})$
     """,
     re.VERBOSE,
@@ -31,9 +32,10 @@ _NEVER_UPPERCASE: Final = re.compile(
     r"(?:region|availabilityzones?|instancetypes?|machinetype|metadata\.version|kubernetesversion)$"
 )
 """Keys for which a word such as ``AWS_REGION`` can only be a placeholder."""
+_NETWORK_IDS: Final = re.compile(r"(?:networkid|vpc\.id|subnets\.(?:.*\.)?id)$")
 _NOT_SETTINGS: Final = re.compile(
     r"fn::sub|userdata(?!\.type$)|aws::cloudformation::"
-    r"|(?:commands?|script|content|manifest|zipfile|template|description|pattern)$"
+    r"|(?:commands?|script|content|manifest|zipfile|template|description|pattern|logformat)$"
     r"|(?:token|secret|password|certificatekey|cacerthashes)$"
 )
 """Scripts and templates, whose variables are their own, and prose and secrets."""
@@ -77,7 +79,7 @@ def _is_spread(element: Any, keys: str) -> bool:
 def find_placeholders(scalar: Scalar) -> list[str]:
     """Return the placeholders in a string as they are written."""
     is_word = not scalar.is_key and _UPPERCASE_WORD.fullmatch(scalar.text)
-    if is_word and _NEVER_UPPERCASE.search(scalar.keys):
+    if is_word and (_NEVER_UPPERCASE.search(scalar.keys) or _NETWORK_IDS.search(scalar.keys)):
         return [scalar.text]
     return EXPRESSION.findall(scalar.text)
 
