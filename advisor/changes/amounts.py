@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import NamedTuple
 
-from advisor.cost.assumed_usage import sum_assumed_usage
+from advisor.cost.assumed_usage import sum_assumed_costs
 from advisor.evaluate import Evaluation
 
 
@@ -23,6 +23,6 @@ def compute_saved_amount(before: Evaluation, after: Evaluation) -> SavedAmount |
     has_more_unpriced = len(after.bill.unpriced) > len(before.bill.unpriced) or not new <= old
     if has_more_unpriced or not before.bill.omits_same_gaps(after.bill):
         return None
-    old_usd, new_usd = (sum_assumed_usage(x.bill, x.design) for x in (before, after))
+    old_usd, new_usd = (sum_assumed_costs(x.bill, x.design) for x in (before, after))
     uncounted = max(Decimal(0), old_usd - new_usd)
     return SavedAmount(before.bill.total - after.bill.total - uncounted, uncounted)

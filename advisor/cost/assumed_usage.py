@@ -58,8 +58,19 @@ def is_line_assumed(line: Line, design: Design) -> bool:
     return any(is_usage_assumed(design, field) for field in _FIELDS_BY_CHARGE.get(line.charge, ()))
 
 
+def _list_assumed_usage(bill: Bill, design: Design) -> list[Line]:
+    """An assumed resource is no usage: it costs as much when the cluster is idle."""
+    usage = (line for line in bill.lines if line.charge in USAGE_CHARGES)
+    return [line for line in usage if line.amount is not None and is_line_assumed(line, design)]
+
+
 def sum_assumed_usage(bill: Bill, design: Design) -> Decimal:
-    """Return the part of the monthly total that rests on defaults."""
+    """Return the part of the monthly total that is for assumed usage."""
+    return sum((line.amount or _ZERO for line in _list_assumed_usage(bill, design)), _ZERO)
+
+
+def sum_assumed_costs(bill: Bill, design: Design) -> Decimal:
+    """Return the part of the monthly total that is for assumed usage or assumed resources."""
     return sum(
         (line.amount or _ZERO for line in bill.lines if is_line_assumed(line, design)), _ZERO
     )
@@ -68,9 +79,8 @@ def sum_assumed_usage(bill: Bill, design: Design) -> Decimal:
 def split_assumed_usage(bill: Bill, design: Design, catalog: Catalog) -> AssumedUsage:
     """Split the total, and estimate the assumed part for a busy cluster with as many nodes."""
     by_charge: dict[Charge, list[Line]] = defaultdict(list)
-    for line in bill.lines:
-        if line.amount is not None and is_line_assumed(line, design):
-            by_charge[line.charge].append(line)
+    for line in _list_assumed_usage(bill, design):
+        by_charge[line.charge].append(line)
     hours = (
         line.quantity
         for line in bill.lines

@@ -15,7 +15,7 @@ from advisor.cost.lines import Line
 from advisor.model.assumed_fields import Certainty, Knowledge, knowledge
 from advisor.model.design import Design
 from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, list_unknown_fields
-from advisor.model.unseen_resources import list_unseen_resources
+from advisor.model.unseen_resources import LOAD_BALANCERS, WORKLOAD_LOGS, list_unseen_resources
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.resources import ResourceKind, ResourceRole
 
@@ -59,6 +59,10 @@ _SHAPING_FIELDS: Final[Mapping[tuple[ResourceRole, ResourceKind], tuple[str, ...
     (ResourceRole.ETCD, ResourceKind.BUCKET): ("etcd.backup.enabled", "etcd.expected_db_gib"),
     (ResourceRole.SECURITY, ResourceKind.KMS_KEY): ("security.secrets_encryption",),
 }  # fmt: skip
+_UNSEEN_BY_CATEGORY: Final = {
+    Category.LOAD_BALANCING: LOAD_BALANCERS,
+    Category.OBSERVABILITY: WORKLOAD_LOGS,
+}
 _COUNTS: Final = (".desired", ".count", ".members")
 _ITEM_NAMES: Final = {
     ResourceKind.INSTANCE: "instances (type or purchase option unknown)",
@@ -140,6 +144,11 @@ def qualify_costs(bill: Bill, design: Design) -> Bill:
     return bill._replace(
         lines=(*lines, *_list_missing_resources(missing)), unseen=list_unseen_resources(design)
     )
+
+
+def is_category_unseen(bill: Bill, category: Category) -> bool:
+    """Return whether the estimate excludes resources of a category for lack of any sign of them."""
+    return _UNSEEN_BY_CATEGORY.get(category) in bill.unseen
 
 
 def _qualify_line(line: Line, design: Design, get_knowledge: Callable[[str], Knowledge]) -> Line:

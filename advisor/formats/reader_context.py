@@ -7,7 +7,7 @@ and ``ImportContext`` combines the two. Helpers derive valid names and CIDRs fro
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Network, ip_network
 from itertools import islice, pairwise
@@ -219,6 +219,11 @@ class DesignRecorder:
     def assume_all(self, path: str, reason: str, place: Place | None = None) -> None:
         """Mark a list field (``network.subnets[].cidr``) or a whole element as assumed."""
         self.readings.append(ImportedField(path, ValueOrigin.ASSUMED, None, place, reason))
+
+    def assume_zone_names(self, zones: Iterable[str]) -> None:
+        """Record that the names of these AZs are chosen only at deployment."""
+        if names := {*zones, *(get_nested(self.tree, "origin", "assumed_zones") or ())}:
+            self._assign("origin.assumed_zones", sorted(names))
 
     def put(self, path: str, found: SourcedValue, section: Place = (0,)) -> None:
         """Record ``found`` with its source.

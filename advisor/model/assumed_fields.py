@@ -139,6 +139,13 @@ def is_stand_in(design: Design, *paths: str) -> bool:
     return bool(assumed) and any(is_assumed(assumed, path) for path in paths)
 
 
+def is_zone_name_assumed(design: Design, zone: str) -> bool:
+    """Return whether the name of an AZ is a stand-in, even if the AZ itself is certain."""
+    return zone in design.origin.assumed_zones or is_stand_in(
+        design, "placement.region", "placement.zones"
+    )
+
+
 def is_assumed(assumed: Iterable[str], path: str) -> bool:
     """Return ``knowledge(design, path).is_stand_in``, given ``design.origin.assumed``."""
     return find_covering_path(assumed, path) is not None

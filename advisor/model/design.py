@@ -508,6 +508,8 @@ class Origin(Section):
     nonuniform: tuple[str, ...] = Field(default=(), max_length=100)
     """Fields and sections whose values differ between the control plane nodes or etcd volumes of
     the file. The design has those of the first, so no saving changes them."""
+    assumed_zones: tuple[str, ...] = Field(default=(), max_length=100)
+    """AZ names that stand in for those chosen at deployment. The number of AZs is still known."""
     unread_modules: tuple[str, ...] = ()
     """Addresses of the Terraform modules that were not downloaded. Only older imports set this;
     newer ones use gaps."""

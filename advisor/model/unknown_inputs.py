@@ -35,6 +35,11 @@ def is_workload_size_unknown(design: Design) -> bool:
     )
 
 
+def qualify_name(design: Design, unknown: str) -> str:
+    """Return the name of the cluster, or ``unknown`` if the design only has a stand-in."""
+    return unknown if knowledge(design, "name").is_stand_in else design.name
+
+
 def qualify_answer(design: Design, path: str, answer: str) -> str:
     """Return the answer to a question as it is shown. A stand-in is marked or withheld."""
     known = knowledge(design, path)

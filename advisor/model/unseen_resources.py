@@ -12,6 +12,8 @@ from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.model.vocabulary import IngressController, Logging, Metrics
 
+LOAD_BALANCERS: Final = "ingress load balancers"
+WORKLOAD_LOGS: Final = "workload logs"
 LOAD_BALANCER_FIELDS: Final = (
     "load_balancing.kind",
     "load_balancing.count",
@@ -45,7 +47,7 @@ def get_log_destination(design: Design) -> Logging | None:
 def list_unseen_resources(design: Design) -> tuple[str, ...]:
     """Name the unseen resources, for the note next to a total."""
     unseen = {
-        "ingress load balancers": is_load_balancer_unseen(design),
-        "workload logs": are_workload_logs_unseen(design),
+        LOAD_BALANCERS: is_load_balancer_unseen(design),
+        WORKLOAD_LOGS: are_workload_logs_unseen(design),
     }
     return tuple(name for name, is_unseen in unseen.items() if is_unseen)

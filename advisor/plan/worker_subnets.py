@@ -163,6 +163,12 @@ def list_cut_off_subnets(design: Design) -> list[WorkerSubnet]:
     return [] if is_intended else broken
 
 
+def is_existing_nat_assumed(design: Design) -> bool:
+    """Return whether an import has existing subnets, but names neither their routes nor a NAT."""
+    is_unnamed = bool(design.origin.assumed) and not design.network.nat.gateway_id
+    return is_unnamed and all(subnet.state is None for subnet in list_worker_subnets(design))
+
+
 def find_unknown_egress_field(design: Design) -> str:
     """Return the assumed field that makes the egress paths a guess, or "" if they are known."""
     assumed = design.origin.assumed

@@ -16,8 +16,8 @@ message: >-
   plan.shared_nat_gateways[0].name + ")" : ""} handles egress for
   {plan.shared_nat_gateways[0].zone_count} Availability Zones, so an outage of its AZ cuts off all
   of them.{plan.egress_is_fixed ? " The subnets exist, so change their route tables in the VPC." :
-  ""}{plan.shared_nat_gateways[0].zone == "" ? "" : " Simulate this with `whatif --fail nat:" +
-  plan.shared_nat_gateways[0].zone + "`."}
+  ""}{plan.shared_nat_gateways[0].zone == "" ? "" :
+  " Simulate this with `whatif --scenario nat-gateway`."}
 why: >-
   A single NAT gateway is the eksctl default. If its AZ fails, nodes in the other AZs cannot pull
   images or obtain credentials. Each additional gateway costs about $33/month, and avoids the

@@ -117,6 +117,7 @@ def _describe_reading(
             if path in read.inferred or path in unread or has_objects
         },
         "nonuniform": read.nonuniform,
+        "assumed_zones": read.assumed_zones,
         "declared": _keep_objects(stored.declared, read.declared) if has_objects else read.declared,
     }
 

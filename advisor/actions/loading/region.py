@@ -51,4 +51,8 @@ def _move(design: Design, region: str, catalog: Catalog) -> Design:
         for path, placeholder in design.origin.assumed.items()
         if path != _REGION_PATH
     }
-    return moved.model_copy(update={"origin": moved.origin.model_copy(update={"assumed": assumed})})
+    zones = design.origin.assumed_zones
+    if zones and region != design.placement.region:
+        zones = tuple(sorted({*moved.placement.zones, *(s.zone for s in moved.network.subnets)}))
+    origin = moved.origin.model_copy(update={"assumed": assumed, "assumed_zones": zones})
+    return moved.model_copy(update={"origin": origin})

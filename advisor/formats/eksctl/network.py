@@ -457,7 +457,9 @@ def _read_availability_zones(case: EksctlImportContext) -> None:
     elif _REGION.fullmatch(region):
         letters = _ASSUMED_ZONE_LETTERS_BY_REGION.get(region, _ASSUMED_ZONE_LETTERS)
         reason = f"eksctl picks {len(letters)} AZs at random; these are assumed"
-        case.record.default(path, [region + letter for letter in letters], reason, listed.place)
+        zones = [region + letter for letter in letters]
+        case.record.default(path, zones, reason, listed.place)
+        case.record.assume_zone_names(zones)
 
 
 def _read_outpost(case: EksctlImportContext) -> None:

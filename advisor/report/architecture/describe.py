@@ -8,7 +8,7 @@ from typing import Final
 from advisor import decisions
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in, knowledge, mark_assumed
+from advisor.model.assumed_fields import is_stand_in, is_zone_name_assumed, knowledge, mark_assumed
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.plan.layout import deduplicate, zones_in_use
@@ -84,12 +84,13 @@ def describe_architecture(
         ),
         connections=tuple(connections),
         software=_list_software(evaluation.design),
+        is_lower_bound=evaluation.bill.is_lower_bound,
         unseen=evaluation.bill.unseen,
     )
 
 
 def _describe_zone(name: str, design: Design) -> Zone:
-    if is_stand_in(design, "placement.zones"):
+    if is_zone_name_assumed(design, name):
         return Zone(name, mark_assumed(f"AZ {name}"), is_assumed=True)
     return Zone(name, f"AZ {name}")
 
@@ -98,7 +99,7 @@ def _mark_part(part: Part, design: Design, *, has_ingress: bool) -> Part:
     fields = _FIELDS_BY_PART.get(part.key, ())
     if has_ingress and part.key in (model.INTERNET, model.INTERNET_GATEWAY, model.PRIVATE_NETWORK):
         fields += ("load_balancing.scheme",)
-    if is_stand_in(design, *fields):
+    if is_stand_in(design, *fields) and not part.is_assumed:
         return replace(part, title=mark_assumed(part.title), is_assumed=True)
     return part
 

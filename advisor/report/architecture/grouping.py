@@ -70,6 +70,8 @@ def group_resources(
         # An unpriced line can stand for resources that may not exist, and are not drawn.
         if line.amount is not None or identity in keys:
             lines[keys[identity]].append(line)
+        elif line.kind is ResourceKind.EKS_CLUSTER:
+            lines[model.EKS].append(line)
     return {key: ResourceGroup(tuple(found), _sum(lines[key])) for key, found in resources.items()}
 
 

@@ -210,6 +210,8 @@ class Architecture:
     outcomes: tuple[Outcome, ...] = ()
     software: tuple[str, ...] = ()
     """The CNI, ingress controller and node autoscaler, which have no AWS resources to draw."""
+    is_lower_bound: bool = False
+    """Whether the total lacks a cost, which may belong to no part."""
     unseen: tuple[str, ...] = ()
     """What is neither drawn nor priced, because the input shows no sign of it."""
 

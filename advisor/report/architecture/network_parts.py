@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from advisor.model import paths
 from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
 from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
@@ -15,6 +16,7 @@ from advisor.plan.network import REGIONAL_NAT
 from advisor.plan.pod_subnets import list_pod_subnets, list_vpc_cidrs
 from advisor.plan.provisioning import uses_single_nat_gateway, vpc_exists
 from advisor.plan.resources import BalancerSize, EndpointSize, ResourceKind
+from advisor.plan.worker_subnets import is_existing_nat_assumed, list_worker_subnets
 from advisor.report.architecture import model
 from advisor.report.architecture.grouping import ResourceGroup
 from advisor.report.architecture.model import NORMAL, Area, Member, Part, Status, SubnetRow, Symbol
@@ -40,10 +42,14 @@ def get_node_subnet_role(design: Design, plan: Plan) -> SubnetRole:
     return SubnetRole.NODE if dedicated else SubnetRole.PRIVATE
 
 
+def _get_known_id(design: Design, path: str) -> str:
+    return "" if is_stand_in(design, path) else str(paths.get(design, path) or "")
+
+
 def describe_vpc(design: Design) -> str:
     """Return the title of the VPC: its ID if it exists, and its CIDRs if they are known."""
-    network = design.network
-    name = f"Existing VPC {network.vpc_id or ''}".strip() if vpc_exists(design) else "VPC"
+    vpc_id = _get_known_id(design, "network.vpc_id")
+    name = f"Existing VPC {vpc_id}".strip() if vpc_exists(design) else "VPC"
     if is_stand_in(design, "network.vpc_cidr"):
         return f"{name} (CIDR unknown)"
     return f"{name} {', '.join(list_vpc_cidrs(design))}"
@@ -54,7 +60,8 @@ def build_subnet_rows(design: Design, plan: Plan, parts: list[Part]) -> Iterator
 
     A part needs a subnet in each of its AZs, even if the design does not list one.
     """
-    order = (SubnetRole.PUBLIC, get_node_subnet_role(design, plan), *SubnetRole)
+    nodes = get_node_subnet_role(design, plan)
+    order = (SubnetRole.PUBLIC, nodes, *SubnetRole)
     for role in dict.fromkeys(order):
         found: dict[str, list[str]] = {}
         for index, subnet in enumerate(plan.subnets):
@@ -63,7 +70,9 @@ def build_subnet_rows(design: Design, plan: Plan, parts: list[Part]) -> Iterator
         needed = {z: "not in the design" for p in parts if p.place is role for z in p.zones}
         addresses = needed | {zone: ", ".join(each) for zone, each in found.items()}
         if addresses:
-            yield SubnetRow(role, f"{capitalize_first(role.value)} subnet", addresses)
+            is_assumed = role is nodes and is_stand_in(design, "network.node_subnets")
+            title = f"{model.ASSUMED * is_assumed}{capitalize_first(role.value)} subnet"
+            yield SubnetRow(role, title, addresses)
     by_zone: dict[str, list[str]] = {}
     for pods in list_pod_subnets(design):
         by_zone.setdefault(pods.zone, []).append(f"{pods.cidr} {pods.id or ''}".strip())
@@ -77,7 +86,8 @@ def _describe_subnet(design: Design, subnet: PlannedSubnet, index: int) -> str:
     # If an imported file lists no subnets, its tool chooses CIDRs that differ from the plan's.
     guessed = bool(design.origin.assumed) and not design.network.subnets
     cidr = "" if guessed or is_stand_in(design, field) else subnet.cidr
-    return " ".join(filter(None, (cidr, subnet.id))) or "CIDR unknown"
+    subnet_id = "" if is_stand_in(design, f"network.subnets[{index}].id") else subnet.id
+    return " ".join(filter(None, (cidr, subnet_id))) or "CIDR unknown"
 
 
 def build_load_balancers(
@@ -119,8 +129,10 @@ def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[P
     """Yield the NAT gateways, or the existing route that replaces them."""
     group = groups.get(model.NAT, ResourceGroup())
     gateways = group.select(ResourceKind.NAT_GATEWAY)
-    members = tuple(Member(each.zone, 1, "1 gateway") for each in gateways if each.zone)
+    zones = _locate_nat_gateways(design, [each.zone for each in gateways if each.zone])
+    members = tuple(Member(zone, 1, "1 gateway") for zone in zones)
     count = group.count(ResourceKind.NAT_GATEWAY)
+    is_assumed = False
     if members:
         title, detail = "NAT gateways" if count > 1 else "NAT gateway", "egress to the internet"
     elif any(each.name == REGIONAL_NAT for each in gateways):
@@ -128,8 +140,10 @@ def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[P
     elif gateways:
         title, detail = format_count(count, "NAT gateway"), "AZs unknown"
     elif group.resources:
-        title = f"Existing NAT {design.network.nat.gateway_id or ''}"
+        title = f"Existing NAT {_get_known_id(design, 'network.nat.gateway_id')}"
         detail = "cost covers data processing only"
+        is_assumed = is_existing_nat_assumed(design)
+        title = mark_assumed(title.strip()) if is_assumed else title
     elif has_external_egress(design):
         title, detail = "Existing egress route", "not included in the cost estimate"
     else:
@@ -146,7 +160,16 @@ def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[P
         members=members,
         cost=group.cost,
         status=_SHARED_NAT if shared and not members else NORMAL,
+        is_assumed=is_assumed,
     )
+
+
+def _locate_nat_gateways(design: Design, planned: list[str]) -> list[str]:
+    """Return the AZs to which the routes lead, which in an import may not be the planned ones."""
+    routed = {subnet.gateway.zone for subnet in list_worker_subnets(design) if subnet.gateway}
+    drawn = {*zones_in_use(design), *(subnet.zone for subnet in design.network.subnets)}
+    is_elsewhere = len(routed) == len(planned) and routed != set(planned)
+    return sorted(routed) if is_elsewhere and routed <= drawn else planned
 
 
 def has_external_egress(design: Design) -> bool:

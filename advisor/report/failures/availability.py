@@ -15,6 +15,7 @@ from advisor.availability import (
     describe_minutes,
 )
 from advisor.evaluate import Evaluation
+from advisor.model.assumed_fields import knowledge, mark_assumed
 from advisor.model.text import printable
 from advisor.report.import_report import format_assumed_values, get_assumed_values
 from advisor.report.layout.lists import format_list, join_sentences
@@ -188,7 +189,9 @@ def describe_target_status(evaluation: Evaluation) -> str:
     """State the design's availability target and whether the estimate rules it out."""
     target = evaluation.design.goals.availability_percent
     allowed = downtime.format_downtime(budget_minutes(target / 100))
-    allowance = f"The {target:g}% availability target allows {allowed}"
+    known = knowledge(evaluation.design, "goals.availability_percent")
+    name = f"{target:g}% availability target"
+    allowance = f"The {mark_assumed(name) if known.is_stand_in else name} allows {allowed}"
     serving = evaluation.availability.serving
     if not serving.applies:
         return f"{allowance}. It does not apply, because the design has no worker nodes."

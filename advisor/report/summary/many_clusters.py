@@ -36,6 +36,7 @@ from advisor.report.summary.overview import (
     build_failure_row,
     build_selection,
     choose_cluster_names,
+    describe_possible_duplicates,
     label_input,
     name_clusters,
     name_input,
@@ -126,12 +127,15 @@ def _format_end(
 ) -> list[list[str]]:
     """Return the blocks about what was not read or evaluated, and what to run next."""
     clusters = [result.cluster for result in results]
-    gaps = summarize_unread(whole, choose_cluster_names(clusters), failures, screen.width)
+    names = choose_cluster_names(clusters)
+    gaps = summarize_unread(whole, names, failures, screen.width)
     unevaluated = [finding for result in results for finding in result.not_evaluated]
     count = len({finding.rule for finding in unevaluated})
     rules = format_count(count, "rule")
     coverage = f"{rules} not evaluated for at least one cluster. " if count else ""
-    notes = screen.format_notes([gaps.minor, coverage + suggest_details(unevaluated)])
+    notes = screen.format_notes(
+        [*describe_possible_duplicates(names), gaps.minor, coverage + suggest_details(unevaluated)]
+    )
     if selection := build_selection(whole, max(results, key=_rank_result).cluster, clusters):
         notes += screen.format_command(
             "See one cluster and its fixes", "check", *selection, *options

@@ -10,6 +10,7 @@ from advisor.actions.cost import CostResult
 from advisor.actions.loading.load import Cluster, UnreadableCluster
 from advisor.cost import Bill
 from advisor.cost.charges import Category
+from advisor.cost.unknown_costs import is_category_unseen
 from advisor.cost.views import Period
 from advisor.inputs import ResolvedInput
 from advisor.report.cost.estimate import CostViewOptions, describe_price_basis
@@ -21,12 +22,14 @@ from advisor.report.summary.overview import (
     attribute_note,
     build_selection,
     choose_cluster_names,
+    describe_possible_duplicates,
     label_input,
     name_input,
     summarize_unread,
 )
 from advisor.report.wording.totals import describe_total
 
+_ASSUMED: Final = "~"
 _MAX_CATEGORY_COLUMNS: Final = 5
 _MIN_CATEGORY_COLUMNS: Final = 2
 
@@ -67,7 +70,7 @@ def summarize_costs(
     return join_blocks(
         screen.wrap(f"{count} in {name_input(whole)}: {total}/{per}", Style.BOLD),
         _format_table({names[r.cluster]: r.bill for r in results}, failures, per, screen),
-        unread + screen.format_notes(Cell(text) for text in caveats),
+        unread + screen.format_notes(map(Cell, (*describe_possible_duplicates(names), *caveats))),
         notes,
     )
 
@@ -96,7 +99,10 @@ def _format_table(
         table = _build_table(bills, failures, per, count)
     header, *rows, sums = table
     total: Row = [Cell(text, Style.BOLD) for text in sums]
-    return screen.format_table(header, [*rows, total], range(1, len(header)))
+    lines = screen.format_table(header, [*rows, total], range(1, len(header)))
+    if any(cell.startswith(_ASSUMED) for row in rows for cell in row[1:]):
+        lines += screen.format_notes([f"{_ASSUMED} mostly or wholly assumed"])
+    return lines
 
 
 def _measure_table(table: Sequence[Sequence[str]]) -> int:
@@ -136,9 +142,20 @@ def _sum_columns(
     is_partial: bool = False,
 ) -> list[str]:
     """Return the sum of ``bills`` for each group of categories, and then their total."""
-    view, cells = CostViewOptions(per=per), []
-    for categories in columns:
-        amounts = (view.total((x for x in b.lines if x.category in categories), b) for b in bills)
-        lacks_cost = any(bill.is_category_partial(c) for bill in bills for c in categories)
-        cells.append(format_sum(sum(amounts, Decimal(0)), per, is_partial=is_partial or lacks_cost))
+    cells = [_sum_column(bills, categories, per, is_partial=is_partial) for categories in columns]
     return [*cells, format_cost(bills, per, is_partial=is_partial)]
+
+
+def _sum_column(
+    bills: Sequence[Bill], categories: Sequence[Category], per: Period, *, is_partial: bool
+) -> str:
+    view, amount, assumed = CostViewOptions(per=per), Decimal(0), Decimal(0)
+    for bill in bills:
+        lines = [line for line in bill.lines if line.category in categories]
+        amount += view.total(lines, bill)
+        assumed += view.total((line for line in lines if line.is_assumed), bill)
+    if is_partial or any(bill.is_category_partial(c) for bill in bills for c in categories):
+        return format_sum(amount, per, is_partial=True)
+    if not amount and any(is_category_unseen(bill, c) for bill in bills for c in categories):
+        return "unknown"
+    return _ASSUMED * (assumed > amount / 2) + format_sum(amount, per, is_partial=False)

@@ -13,7 +13,8 @@ from advisor.actions.loading.load import Cluster, UnreadableCluster
 from advisor.cost.views import Period
 from advisor.inputs import STDIN, ResolvedInput, split_clusters
 from advisor.inputs.clusters import match_labels
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.assumed_fields import is_assumed, is_stand_in
+from advisor.model.design import Design
 from advisor.model.gaps import Gap
 from advisor.model.text import printable
 from advisor.report.layout.lists import format_list
@@ -90,6 +91,25 @@ def build_check_row(result: CheckResult, name: str) -> Row:
 def build_failure_row(name: str) -> Row:
     """Return the row of a cluster that cannot be read."""
     return (name, "", Cell("cannot be read", Style.BAD), "", "")
+
+
+def describe_possible_duplicates(names: Mapping[Cluster, str]) -> list[str]:
+    """Name the files of different tools that may describe one cluster."""
+    by_name: dict[str, list[Cluster]] = {}
+    for cluster in names:
+        if cluster.imported and not is_stand_in(cluster.design, "name"):
+            by_name.setdefault(cluster.design.name, []).append(cluster)
+    return [
+        f'{" and ".join(names[cluster] for cluster in group)} share the name "{name}", so they '
+        "may be one cluster. Each is counted."
+        for name, group in by_name.items()
+        if _may_be_one_cluster([cluster.design for cluster in group])
+    ]
+
+
+def _may_be_one_cluster(designs: Sequence[Design]) -> bool:
+    regions = {d.placement.region for d in designs if not is_stand_in(d, "placement.region")}
+    return len(regions) <= 1 and len({design.provisioner.tool for design in designs}) > 1
 
 
 def summarize_unread(

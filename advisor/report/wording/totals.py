@@ -115,7 +115,7 @@ def describe_unpriced(bill: Bill) -> str:
 
 def describe_unseen(bill: Bill) -> str:
     """Name what the total leaves out because the input shows no sign of it."""
-    return f"Excludes {' and '.join(bill.unseen)}: the input shows none." if bill.unseen else ""
+    return f"Excludes {' and '.join(bill.unseen)}: none in what was read." if bill.unseen else ""
 
 
 def describe_commitment(bill: Bill) -> str:

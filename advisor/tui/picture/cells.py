@@ -64,7 +64,8 @@ class ZoneColumns:
         sign += ASSUMED * column.is_assumed
         names = [f" {sign}{column.name} ", f" {sign}AZ {short} ", f" {sign}{short} "]
         if column.is_down:
-            names = [f" ✖ {column.name} down ", f" ✖ {short} down ", f" {short} down ", f"✖{short}"]
+            full, brief = (ASSUMED * column.is_assumed + name for name in (column.name, short))
+            names = [f" ✖ {full} down ", f" ✖ {brief} down ", f" {brief} down ", f"✖{brief}"]
         return next((name for name in names if len(name) <= self._inner), short[-self._inner :])
 
     def draw_bottom(self) -> Content:

@@ -204,11 +204,12 @@ class _Layout:
             yield self._align(Content("Other"), names) + self._draw_sum(hidden)
         unseen = ", ".join(self._picture.architecture.unseen)
         note = Content.styled(f" excludes {unseen}", MUTED) if unseen else Content()
-        yield (self._align(Content("Total"), note) + self._draw_sum(rows)).stylize("bold")
+        total = self._draw_sum(rows, is_partial=self._picture.architecture.is_lower_bound)
+        yield (self._align(Content("Total"), note) + total).stylize("bold")
 
-    def _draw_sum(self, rows: Sequence[Row]) -> Content:
+    def _draw_sum(self, rows: Sequence[Row], *, is_partial: bool = False) -> Content:
         change = sum((row.change_usd for row in rows), Decimal(0))
-        return self._draw_cost(change, format_cost(rows))
+        return self._draw_cost(change, format_cost(rows, is_partial=is_partial))
 
     def _draw_cost(self, change_usd: Decimal, cost: str) -> Content:
         change = f"{round(change_usd):+,}" if round(change_usd) and self._change_width else ""
@@ -225,11 +226,11 @@ class _Layout:
         return line.truncate(self._label_width + self._middle_width, ellipsis=True, pad=True)
 
 
-def format_cost(rows: Sequence[Row]) -> str:
+def format_cost(rows: Sequence[Row], *, is_partial: bool = False) -> str:
     """Return the cost of ``rows`` in whole dollars, marked if it is assumed or incomplete."""
     usd = round(sum((row.usd for row in rows), Decimal(0)))
     costs = [row.part.cost for row in rows if row.change is not Change.REMOVED]
-    if all(cost is None or cost.complete for cost in costs):
+    if not is_partial and all(cost is None or cost.complete for cost in costs):
         is_assumed = any(cost and cost.is_assumed for cost in costs)
         return f"{model.ASSUMED * is_assumed}{usd:,}"
     return f"≥{usd:,}" if usd else "?"

@@ -16,6 +16,7 @@ from textual.binding import Binding, BindingType
 from advisor import decisions
 from advisor.decisions import Step
 from advisor.model.assumed_fields import knowledge
+from advisor.model.unknown_inputs import qualify_name
 from advisor.report.wording.effects import describe_effect
 from advisor.report.wording.findings import describe_platform
 from advisor.session import compute_effect
@@ -285,7 +286,7 @@ class DesignScreen(WizardScreen[None]):
             for path in ("placement.region", "kubernetes.version")
         ):
             about = describe_platform(design)
-        name = self.work.origin or design.name
+        name = self.work.origin or qualify_name(design, "(name unknown)")
         self.query_one(TitleBar).show(name, self.work.save_status, about, self.work.alert)
         counts = render_problem_counts(self._decide.marks)
         # The Problems view counts again after an edit, so its last figure does not flicker.

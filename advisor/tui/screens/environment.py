@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.model.text import printable
+from advisor.model.unknown_inputs import qualify_name
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ _CHOICES: Final = (
 async def ask_for_environment(app: App[Any], work: OpenDesign) -> None:
     """Ask for the environment, and set it unless the user skips the question."""
     question = Ask(
-        f"What is {printable(work.design.name)} used for?",
+        f"What is {printable(qualify_name(work.design, 'this cluster'))} used for?",
         "Your answer decides which rules apply, and whether an outage counts as a problem. "
         "Press Esc to skip.",
         _CHOICES,

@@ -104,6 +104,11 @@ def _assume_no_nodes(context: ResourceImport) -> None:
     context.record.assume("load_balancing.kind", LoadBalancerKind.NONE.value, reason)
 
 
+def _is_public_ip_assumed(group: ImportedNodeGroup) -> bool:
+    public_ip = group.fields.get("public_ip")
+    return public_ip is not None and public_ip.how is ValueOrigin.ASSUMED
+
+
 def _infer_node_subnet_type(context: ResourceImport, groups: Sequence[ImportedNodeGroup]) -> None:
     """Record whether nodes use public subnets, which requires that all node groups do."""
     path = "network.node_subnets"
@@ -120,6 +125,9 @@ def _infer_node_subnet_type(context: ResourceImport, groups: Sequence[ImportedNo
                 "the node groups use a mix of public and private subnets",
                 place,
             )
+        elif not any(flags) and all(map(_is_public_ip_assumed, groups)):
+            reason = "the node groups' subnets are defined elsewhere; assuming private subnets"
+            context.record.assume(path, subnet_type.value, reason, place)
         else:
             context.record.infer(path, subnet_type.value, place, "from the node groups' subnets")
         return

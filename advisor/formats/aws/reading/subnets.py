@@ -233,6 +233,7 @@ def _record_availability_zones(
         context.record.assume(path, zones, reason)
         return tuple(zones)
     place = used[0].place
+    context.record.assume_zone_names(names.stood_in)
     guessed = [zone for zone in zones if zone in names.stood_in]
     # EKS needs two AZs. Further subnets that are known only by their IDs can be in the same two.
     unplaced = [subnet for subnet in used if subnet.id and subnet.zone in guessed]

@@ -94,6 +94,7 @@ def _record_default_zones(case: CapaImportContext, region: str) -> list[str]:
     else:
         reason = f"no subnets are listed, so CAPA uses the first AZs of the Region (limit: {count})"
         case.record.default("placement.zones", zones, reason, place)
+        case.record.assume_zone_names(zones)
     return zones
 
 

@@ -86,6 +86,7 @@ def _record_extra_nat_gateways(record: DesignRecorder, document: Tree) -> None:
 
 
 def _note_assumed_zone_names(record: DesignRecorder, document: Tree) -> None:
+    record.assume_zone_names(document.get("assumed_zones", ()))
     for i, reading in enumerate(record.readings):
         is_inferred = reading.path.endswith(".zones") and reading.how is ValueOrigin.INFERRED
         if is_inferred and set(reading.value) & set(document.get("assumed_zones", ())):
