@@ -11,6 +11,7 @@ from advisor import presets
 from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.exporting.folder import COVERAGE, list_files_with_readme
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
@@ -57,6 +58,11 @@ def list_text(exported: Export) -> dict[str, str]:
     """Return the text of every file of an export by name, without the README."""
     files = (*exported.files, *exported.deployment_files)
     return {exported.file: exported.text} | {each.name: each.text for each in files}
+
+
+def read_coverage_report(exported: Export) -> str:
+    """Return the text of COVERAGE.md."""
+    return next(file.text for file in list_files_with_readme(exported) if file.name == COVERAGE)
 
 
 def read_values(exported: Export, addon: str) -> dict[str, Any]:

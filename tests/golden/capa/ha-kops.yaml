@@ -3,8 +3,9 @@
 # Fill in first: control_plane.endpoint.public_cidrs (203.0.113.0/24), identity.discovery_store
 #   (example-com-ha-kops-oidc).
 #
-# You need a management cluster with CAPA that can reach the new API, and the IAM roles of
-#   clusterawsadm. With its kubeconfig, run:
+# The management cluster must be able to reach the API endpoint. Include its IP address in
+#   control_plane.endpoint.public_cidrs, or the cluster never finishes initializing.
+# In a management cluster with CAPA, and with the IAM roles of clusterawsadm, run:
 #   $ export AWS_REGION=eu-central-1 &&
 #     (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf '{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, {identity: {}}]}]}' "$key" | kubectl create secret generic ha-kops-encryption --from-file=encryption.yaml=/dev/stdin) &&
 #     kubectl label secret ha-kops-encryption cluster.x-k8s.io/cluster-name=ha-kops &&
@@ -12,7 +13,7 @@
 #
 # Not exported: etcd.clusters[events].name, network.dns.autoscale, load_balancing.dns,
 #   nodes.pools[workers].purchase and 2 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

@@ -2,8 +2,9 @@
 # EKS with Karpenter and Spot Instances
 # Fill in first: control_plane.endpoint.public_cidrs (203.0.113.0/24).
 #
-# You need a management cluster with CAPA that can reach the new API, and the IAM roles of
-#   clusterawsadm. With its kubeconfig, run:
+# The management cluster must be able to reach the API endpoint. Include its IP address in
+#   control_plane.endpoint.public_cidrs, or the cluster never finishes initializing.
+# In a management cluster with CAPA, and with the IAM roles of clusterawsadm, run:
 #   $ export AWS_REGION=eu-central-1 &&
 #     versions=$(for addon in vpc-cni coredns kube-proxy eks-pod-identity-agent metrics-server eks-node-monitoring-agent aws-ebs-csi-driver snapshot-controller cert-manager; do version=$(aws eks describe-addon-versions --kubernetes-version 1.36 --addon-name $addon --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion' --output text) || exit; echo "s/VERSION-OF-$addon\$/$version/"; done) &&
 #     manifest=$(sed "$versions" spot-saver.yaml) &&
@@ -11,7 +12,7 @@
 #
 # Not exported: control_plane.zonal_shift, control_plane.deletion_protection,
 #   nodes.pools[system].purchase, nodes.pools[workers].min and 4 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:

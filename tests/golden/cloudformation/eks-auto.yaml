@@ -10,7 +10,7 @@
 #
 # Not exported: nodes.pools[general-purpose].max, identity.creator_admin,
 #   security.image_scanning, security.runtime_monitoring.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 AWSTemplateFormatVersion: "2010-09-09"
 Description: EKS cluster eks-auto
 Parameters:

@@ -13,7 +13,7 @@
 #
 # Not exported: etcd.version, network.dns.replicas, load_balancing.kind, load_balancing.count
 #   and 10 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 AWSTemplateFormatVersion: "2010-09-09"
 Description: "Kubernetes cluster 2016-true-ha, formed by kubeadm"
 Parameters:
@@ -29,6 +29,10 @@ Parameters:
     Type: AWS::EC2::AvailabilityZone::Name
     Default: eu-central-1c
     Description: Availability Zone for subnets. AZ names can map to different AZ IDs in each account
+  WorkersWorkersGroupDesired:
+    Type: Number
+    Default: 6
+    Description: "Number of nodes in WorkersWorkersGroup. For an update, pass the current number."
   ImageAmd64:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/canonical/ubuntu/server/24.04/stable/current/amd64/hvm/ebs-gp3/ami-id
@@ -2481,7 +2485,8 @@ Resources:
     Properties:
       # 6 to 12 nodes in total, across all AZs.
       MinSize: "6"
-      DesiredCapacity: "6"
+      DesiredCapacity:
+        Ref: WorkersWorkersGroupDesired
       MaxSize: "12"
       VPCZoneIdentifier:
         - Ref: PublicSubnetA

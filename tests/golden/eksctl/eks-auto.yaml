@@ -8,7 +8,7 @@
 #
 # Not exported: nodes.pools[general-purpose].max, identity.creator_admin,
 #   security.image_scanning, security.runtime_monitoring.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig
 metadata:

@@ -7,7 +7,7 @@
 #
 # Not exported: control_plane.private_path, load_balancing.dns, nodes.pools[workers].purchase,
 #   identity.creator_admin and 3 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig
 metadata:

@@ -4,13 +4,13 @@
 #
 # Create the cluster:
 #   $ eksctl create cluster -f spot-saver.yaml &&
-#     account=$(aws sts get-caller-identity --query Account --output text) &&
+#     account=$(aws sts get-caller-identity --region eu-central-1 --query Account --output text) &&
 #     aws eks create-access-entry --cluster-name spot-saver --type EC2_LINUX --principal-arn arn:aws:iam::${account}:role/eksctl-KarpenterNodeRole-spot-saver --region eu-central-1
 # Not in this file: the NodePools, VPC endpoints, the KMS key for Secrets, deletion protection.
 #
 # Not exported: nodes.pools[system].purchase, nodes.pools[workers].min, identity.creator_admin,
 #   security.image_scanning and 1 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig
 metadata:

@@ -12,7 +12,7 @@
 #     kops validate cluster --name ha-kops --wait 15m
 #
 # Not exported: load_balancing.dns, nodes.pools[workers].purchase, security.image_scanning.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: kops.k8s.io/v1alpha2
 kind: Cluster
 metadata:

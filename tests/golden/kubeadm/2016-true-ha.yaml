@@ -11,7 +11,7 @@
 #
 # Not exported: control_plane.instance_type, control_plane.purchase, control_plane.root.type,
 #   control_plane.root.size_gib and 31 more.
-# For the other files and a README with all steps, run k8s-advisor export with -o DIR.
+# For the other files and a README with all steps, run k8s-advisor export -o DIR.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: 2016-true-ha

@@ -16,6 +16,7 @@ from advisor.formats.writing import coverage_of, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
+from tests.support.exported_folders import read_coverage_report
 from tests.support.informing import FOUND, OTHER_ENGINE, RUN_BY_AWS, undecided
 
 CATALOG = bundled()
@@ -169,10 +170,6 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     assert found == [field.path for field in fields(design)]
 
 
-def header(design: Design) -> str:
-    return export("capa", design, CATALOG).text.partition("\napiVersion: ")[0]
-
-
 LOST = [
     ("ha-kops", "etcd.topology", {"etcd.topology": "dedicated"}),
     ("ha-kops", "etcd.members", {"etcd.topology": "dedicated", "etcd.members": 5}),
@@ -213,20 +210,20 @@ NEARLY = [
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("preset", "path", "changes"), LOST)
-def test_not_expressible_stands_in_the_header(
+def test_not_expressible_fields_are_reported(
     preset: str, path: str, changes: dict[str, Any]
 ) -> None:
     design = replace(load(preset), changes)
     assert verdict(design, path).state == State.NOT_EXPRESSIBLE
-    assert f"#   {path}" in header(design).partition("Not exported")[2]
+    assert f"| `{path}` | Not exported |" in read_coverage_report(export("capa", design, CATALOG))
 
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("preset", "path", "changes"), NEARLY)
-def test_approximated_stands_in_the_header(preset: str, path: str, changes: dict[str, Any]) -> None:
+def test_approximated_fields_are_reported(preset: str, path: str, changes: dict[str, Any]) -> None:
     design = replace(load(preset), changes)
     assert verdict(design, path).state == State.APPROXIMATED
-    assert f"#   {path}" in header(design).partition("Approximated")[2].partition("Not exported")[0]
+    assert f"| `{path}` | Approximated |" in read_coverage_report(export("capa", design, CATALOG))
 
 
 def test_add_ons_that_are_not_written_are_not_told_as_written() -> None:

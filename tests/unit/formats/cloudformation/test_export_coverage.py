@@ -15,6 +15,7 @@ from advisor.formats.writing import coverage_of, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load
+from tests.support.exported_folders import read_coverage_report
 from tests.support.informing import ADDRESSES_OF_THE_VPC, FOUND, OTHER_ENGINE, RUN_BY_AWS, undecided
 
 CATALOG = bundled()
@@ -145,10 +146,6 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     assert found == [field.path for field in fields(design)]
 
 
-def header(design: Design) -> str:
-    return export("cloudformation", design, CATALOG).text.partition("AWSTemplate")[0]
-
-
 LOST = [
     ("network.cni", {"network.cni": "weave"}),
     ("network.kube_proxy", {"network.kube_proxy": "off"}),
@@ -183,18 +180,22 @@ NEARLY = [
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("path", "changes"), LOST)
-def test_not_expressible_stands_in_the_header(path: str, changes: dict[str, Any]) -> None:
+def test_not_expressible_fields_are_reported(path: str, changes: dict[str, Any]) -> None:
     design = replace(load("eks-standard"), changes)
     assert verdict(design, path).state == State.NOT_EXPRESSIBLE
-    assert f"#   {path}: " in header(design).partition("Not exported")[2]
+    assert f"| `{path}` | Not exported |" in read_coverage_report(
+        export("cloudformation", design, CATALOG)
+    )
 
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("path", "changes"), NEARLY)
-def test_approximated_stands_in_the_header(path: str, changes: dict[str, Any]) -> None:
+def test_approximated_fields_are_reported(path: str, changes: dict[str, Any]) -> None:
     design = replace(load("eks-standard"), changes)
     assert verdict(design, path).state == State.APPROXIMATED
-    assert f"#   {path}" in header(design).partition("Approximated")[2].partition("Not exported")[0]
+    assert f"| `{path}` | Approximated |" in read_coverage_report(
+        export("cloudformation", design, CATALOG)
+    )
 
 
 @pytest.mark.parametrize("target", ["cloudformation", "terraform"])

@@ -16,6 +16,7 @@ from advisor.formats.writing import coverage_of, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
+from tests.support.exported_folders import read_coverage_report
 from tests.support.informing import ADDRESSES_OF_THE_VPC, FOUND, OTHER_ENGINE, RUN_BY_AWS, undecided
 
 CATALOG = bundled()
@@ -135,10 +136,6 @@ def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     assert found == [field.path for field in fields(design)]
 
 
-def header(design: Design) -> str:
-    return export("eksctl", design, CATALOG).text.partition("apiVersion")[0]
-
-
 LOST = [
     ("network.nat.mode", {"network.nat.mode": "regional"}),
     ("network.nat.gateway_id", {"network.nat.gateway_id": "nat-0a1b"}),
@@ -182,15 +179,15 @@ NEARLY = [
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("path", "changes"), LOST)
-def test_not_expressible_stands_in_the_header(path: str, changes: dict[str, Any]) -> None:
+def test_not_expressible_fields_are_reported(path: str, changes: dict[str, Any]) -> None:
     design = replace(load("eks-standard"), changes)
     assert verdict(design, path).state == State.NOT_EXPRESSIBLE
-    assert f"#   {path}: " in header(design).partition("Not exported")[2]
+    assert f"| `{path}` | Not exported |" in read_coverage_report(export("eksctl", design, CATALOG))
 
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("path", "changes"), NEARLY)
-def test_approximated_stands_in_the_header(path: str, changes: dict[str, Any]) -> None:
+def test_approximated_fields_are_reported(path: str, changes: dict[str, Any]) -> None:
     design = replace(load("eks-standard"), changes)
     assert verdict(design, path).state == State.APPROXIMATED
-    assert f"#   {path}" in header(design).partition("Approximated")[2].partition("Not exported")[0]
+    assert f"| `{path}` | Approximated |" in read_coverage_report(export("eksctl", design, CATALOG))

@@ -17,6 +17,7 @@ from advisor.formats.writing import coverage_of, export, targets
 from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load, names
+from tests.support.exported_folders import read_coverage_report
 from tests.support.informing import OTHER_ENGINE, undecided
 
 CATALOG = bundled()
@@ -128,12 +129,11 @@ NOT_EXPRESSIBLE = [
 
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("path", "changes"), NOT_EXPRESSIBLE)
-def test_not_expressible_stands_in_the_header(path: str, changes: dict[str, Any]) -> None:
+def test_not_expressible_fields_are_reported(path: str, changes: dict[str, Any]) -> None:
     found = export("kops", replace(load("ha-kops"), changes), CATALOG)
     state = next(each.state for each in found.coverage if each.path == path)
-    header = found.text.partition("\napiVersion")[0]
     assert state == State.NOT_EXPRESSIBLE
-    assert f"#   {path}: " in header.partition("Not exported")[2]
+    assert f"| `{path}` | Not exported |" in read_coverage_report(found)
 
 
 EXPRESSED = [
