@@ -250,8 +250,7 @@ def _write_main_file(
     from advisor.actions.export.file import write_export_file
     from advisor.report.export import format_file_export
     from advisor.store.files import format_path
-    from advisor.store.user_files import describe_copy
 
-    copy = write_export_file(request, result.export, path)
-    verdict = f"Wrote {format_path(path)}." + (f"\n{describe_copy(copy)}" if copy else "")
+    notes = write_export_file(request, result.export, path)
+    verdict = "\n".join((f"Wrote {format_path(path)}.", *notes))
     print_report(format_file_export(result.export, verdict, view), stderr=True)

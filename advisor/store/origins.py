@@ -9,7 +9,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -107,6 +108,28 @@ def load_original_file(
     return OriginalFileText(
         None, f"Cannot load the file that this design was imported from: {problem}."
     )
+
+
+def read_original_files(folder: Path) -> Iterator[str]:
+    """Yield the text of each readable copy that is kept for the designs in ``folder``."""
+    for path in sorted((folder / FOLDER).glob("*.yaml")):
+        with suppress(AdvisorError):
+            if is_stored_copy(FOLDER, path.name):
+                yield read_inside(path, None, MAX_FOREIGN_BYTES).decode(errors="surrogateescape")
+
+
+def find_design_folder(design: Design, design_file: Path) -> Path:
+    """Return the folder at which the relative paths in the ``origin`` of ``design`` start.
+
+    For a symlink, that is the folder of its target, unless the import went through the link.
+    """
+    origin = design.origin
+    name = origin.file or (origin.location.path if origin.location else "")
+    if name and not Path(name).is_absolute() and design_file.is_symlink():
+        target = design_file.resolve()
+        if target.is_file() and os.path.lexists(target.parent / name):
+            return target.parent
+    return design_file.parent
 
 
 def make_absolute(location: SourceLocation, folder: Path) -> SourceLocation:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from advisor.errors import AdvisorError, StorageError
+from advisor.store import origins
 from advisor.store.designs import DesignStore
 from advisor.store.files import (
     compute_digest,
@@ -48,6 +49,24 @@ def is_own_output(path: Path, store: DesignStore) -> bool:
     """Return whether the file is known to be still as ``replace_file`` wrote it."""
     digest = read_record(store, "export", path).get("sha256")
     return digest is not None and digest == compute_digest(read_destination(path))
+
+
+def is_edited_output(path: Path, store: DesignStore) -> bool:
+    """Return whether the file is known to have changed since ``replace_file`` wrote it."""
+    return bool(read_record(store, "export", path)) and not is_own_output(path, store)
+
+
+def would_have_record(path: Path, store: DesignStore) -> bool:
+    """Return whether the data folder already held an import when the file last changed.
+
+    That of a pipeline holds none, or is younger than the files that were checked out.
+    """
+    try:
+        changed = path.stat().st_mtime_ns
+        imports = (store.folder / origins.FOLDER).iterdir()
+        return store.keeps_history and any(each.stat().st_mtime_ns <= changed for each in imports)
+    except OSError:
+        return False
 
 
 def keep_copy(path: Path, store: DesignStore) -> Path | None:

@@ -25,6 +25,7 @@ from advisor.store.designs import SavedDesignFile
 from advisor.store.files import is_path, slugify_design_name
 from advisor.store.origins import (
     OriginalFileText,
+    find_design_folder,
     load_original_file,
     make_relative,
     save_original_file,
@@ -473,7 +474,7 @@ class OpenDesign:
         if self.source is None or (location := self.source.location) is None:
             return design
         if is_path(reference):
-            location = make_relative(location, self._locate(reference).parent)
+            location = make_relative(location, find_design_folder(design, self._locate(reference)))
         return _update_origin(design, {"location": location})
 
     @property
@@ -515,7 +516,9 @@ class OpenDesign:
             return OriginalFileText(self.cluster.reading.source.text)
         if self._loaded is not None and self._loaded.text:
             return OriginalFileText(self._loaded.text)
-        folder = Path(self.origin).parent if is_path(self.origin) else None
+        folder = (
+            find_design_folder(self.design, Path(self.origin)) if is_path(self.origin) else None
+        )
         return load_original_file(self.design, folder, self._store.folder)
 
     def write_recovery_file(self) -> None:

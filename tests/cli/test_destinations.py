@@ -8,6 +8,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+import yaml
 
 from advisor.store.designs import DesignStore
 from tests.cli.test_write_back import MAX, change
@@ -72,6 +73,73 @@ def test_a_copy_is_edited_and_leaves_the_design_alone(run):
     assert copy.read_text() == text.replace("maxSize: 6", "maxSize: 9")
     assert "nodes.pools[web].min: 3 -> 2" in done.err
     assert DesignStore().text("shop") == design
+
+
+def test_a_copy_keeps_an_edit_that_an_export_could_have_made(run):
+    text = import_cluster(run, "eksctl").read_text().replace("volumeSize: 50", "volumeSize: 200")
+    copy = create("copy.yaml", text)
+    change({MAX: 9})
+    assert run("export", "eksctl", "shop", "-o", "copy.yaml").code == 0
+    assert copy.read_text() == text.replace("maxSize: 6", "maxSize: 9")
+
+
+def test_a_pipeline_that_imports_names_the_values_that_it_replaces(run):
+    text = SYNTAXES["eksctl"].render("web")
+    earlier = create("out.yaml", text.replace("maxSize: 6", "maxSize: 9"))
+    os.utime(earlier, (0, 0))
+    import_cluster(run, "eksctl")
+    done = run("export", "eksctl", "shop", "-o", "out.yaml")
+    assert (done.code, earlier.read_text()) == (0, text)
+    assert MAX in done.err
+
+
+def test_a_pipeline_rewrites_an_export_from_before_a_write_back(run, monkeypatch):
+    file = import_cluster(run, "eksctl", "-o", DESIGN)
+    earlier = create("out.yaml", file.read_text().replace("maxSize: 6", "maxSize: 9"))
+    file.write_text(file.read_text() + "# ours\n")
+    assert run("export", "eksctl", DESIGN, "-o", str(file)).code == 0
+    monkeypatch.setenv("K8S_ADVISOR_HOME", "empty")
+    change({MAX: 12}, DESIGN)
+    assert run("export", "eksctl", DESIGN, "-o", "out.yaml").code == 0
+    assert earlier.read_text() == file.read_text().replace("maxSize: 6", "maxSize: 12")
+
+
+def test_a_linked_design_keeps_its_paths_and_copies_beside_the_target(run, monkeypatch):
+    file, link = import_cluster(run, "eksctl", "-o", DESIGN), Path("links", DESIGN)
+    link.parent.mkdir()
+    link.symlink_to(Path("..", DESIGN))
+    monkeypatch.setenv("K8S_ADVISOR_HOME", "empty")
+    change({MAX: 9}, DESIGN)
+    assert run("export", "eksctl", str(link), "-o", str(file)).code == 0
+    origin = yaml.safe_load(Path(DESIGN).read_text())["origin"]
+    assert origin["location"]["path"] == str(file)
+    assert Path(origin["file"]).read_text() == file.read_text()
+
+
+def test_a_generated_module_keeps_the_resources_that_were_added_to_it(run):
+    import_cluster(run, "terraform")
+    file, command = create("out/main.tf", ""), ("export", "terraform", "shop", "-o", "out/main.tf")
+    assert run(*command).code == 0
+    file.write_text(text := file.read_text() + 'resource "aws_sqs_queue" "jobs" {}\n')
+    done = run(*command)
+    assert (done.code, file.read_text()) == (2, text)
+    assert "lacks aws_sqs_queue.jobs." in done.err
+
+
+def test_a_node_group_with_two_new_names_is_not_doubled(run, monkeypatch):
+    file, render = import_cluster(run, "eksctl", "-o", DESIGN), SYNTAXES["eksctl"].render
+    for old, new in (("web", "blue"), ("blue", "green")):
+        monkeypatch.setenv("K8S_ADVISOR_HOME", new)
+        change({f"nodes.pools[{old}].name": new}, DESIGN)
+        assert run("export", "eksctl", DESIGN, "-o", "out.yaml").code == 0
+    assert "blue" not in Path("out.yaml").read_text()
+    file.write_text(render("red"))
+    command = "export", "eksctl", DESIGN, "-o", str(file)
+    done = run(*command)
+    assert (done.code, file.read_text()) == (2, render("red"))
+    assert "nodes.pools[red]" in done.err
+    assert run(*command, "--overwrite").code == 0
+    assert [g["name"] for g in yaml.safe_load(file.read_text())["managedNodeGroups"]] == ["green"]
 
 
 OTHER_FILES = {

@@ -27,7 +27,7 @@ from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.session import DesignEvaluator
 from advisor.store.designs import DesignStore
-from advisor.store.origins import make_absolute
+from advisor.store.origins import find_design_folder, make_absolute
 
 
 class Relation(Enum):
@@ -168,7 +168,8 @@ def find_design_source(
         return None
     location = origin.location
     if location is not None:
-        location = make_absolute(location, design_file.parent if design_file else Path())
+        folder = find_design_folder(design, design_file) if design_file else Path()
+        location = make_absolute(location, folder)
     try:
         get_reader(source_format)
     except AdvisorError:  # a plug-in that is no longer installed

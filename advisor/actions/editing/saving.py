@@ -21,7 +21,7 @@ from advisor.model.document import write_design
 from advisor.model.text import convert_to_utf8
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import compute_digest, format_path, is_stream, read_file
-from advisor.store.origins import FOLDER, make_relative, save_original_file
+from advisor.store.origins import FOLDER, find_design_folder, make_relative, save_original_file
 
 
 class SavedWriteBack(NamedTuple):
@@ -59,15 +59,16 @@ def save_write_back(
     if design_file is None or is_stream(design_file.path):
         return SavedWriteBack(save_file_edits(write_back.edits, store), obstacle="it has no file")
     path = design_file.path.absolute()
-    if not _is_writable(path):
+    folder = find_design_folder(write_back.design, path)
+    if not _is_writable(path, folder):
         return SavedWriteBack(save_file_edits(write_back.edits, store), obstacle="it is read-only")
     data = _read_unchanged(design_file)
-    design = _record_location(updated, path.parent, store)
+    design = _record_location(updated, folder, store)
     old_text = convert_to_utf8(data).decode()
     text = edit_design_text(old_text, design)
     if (copy := updated.source.text) is not None and copy != write_back.source.text:
         name = write_back.edit.after.input.name
-        save_original_file(encode_text(copy), name, path.parent, store.folder)
+        save_original_file(encode_text(copy), name, folder, store.folder)
     if text == old_text:
         saved = SavedWriteBack(save_file_edits(write_back.edits, store))
     else:
@@ -79,8 +80,7 @@ def save_write_back(
     return saved
 
 
-def _is_writable(design_file: Path) -> bool:
-    folder = design_file.parent
+def _is_writable(design_file: Path, folder: Path) -> bool:
     # The permission bits count for root too, because they say what the user wants.
     return design_file.exists() and all(
         os.access(path, os.W_OK) and path.stat().st_mode & stat.S_IWUSR

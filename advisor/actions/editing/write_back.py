@@ -189,6 +189,7 @@ def plan_write_back(
     merges_exports = get_reader(source.format).merges_exports
     base, own, base_text = _find_own_changes(design, source, files, overwrite=overwrite)
     outdated, contested = _find_lost_writes(design, own, source, files, overwrite=overwrite)
+    contested += _find_rival_groups(base, own, files.design)
     merged, conflicts = merge_concurrent_edits(base, own, files.design)
     wanted = merged = revert_fields(merged, own, [*outdated, *contested])
     conflicts = tuple(p for p in dict.fromkeys((*conflicts, *contested)) if p not in outdated)
@@ -248,6 +249,17 @@ def _find_lost_writes(
         elif change.path in written or (takes_all and not change.is_list_item):
             contested.append(change.path)
     return outdated, contested
+
+
+def _find_rival_groups(base: Design, own: Design, current: Design) -> list[str]:
+    """Return the new node groups of the files if the design has replaced the same old one.
+
+    A merge would keep both replacements, and so double the capacity.
+    """
+    old, wanted, found = ({pool.name for pool in d.nodes.pools} for d in (base, own, current))
+    if old - wanted - found and wanted - old - found:
+        return [f"nodes.pools[{name}]" for name in sorted(found - old - wanted)]
+    return []
 
 
 def _find_own_changes(

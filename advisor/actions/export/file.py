@@ -20,8 +20,9 @@ from advisor.errors import StorageError
 from advisor.formats.exporting.result import Export
 from advisor.model import paths
 from advisor.model.shell import quote_shell_word
+from advisor.model.text import printable
 from advisor.store.files import format_path, read_destination
-from advisor.store.user_files import reject_input, replace_file
+from advisor.store.user_files import describe_copy, reject_input, replace_file
 
 if TYPE_CHECKING:
     from advisor.actions.editing.write_back import WriteBack
@@ -86,10 +87,16 @@ def check_destination(
         reject_outdated_names(request, export, path)
     if overwrite or not request.is_import:
         return
-    from advisor.actions.export.other_clusters import explain_occupied_file, explain_occupied_folder
+    from advisor.actions.export.other_clusters import (
+        explain_lost_resources,
+        explain_occupied_file,
+        explain_occupied_folder,
+    )
 
     explain = explain_occupied_folder if is_folder else explain_occupied_file
     if reason := explain(request, export.target, path):
+        raise OccupiedDestinationError(path, reason)
+    if not is_folder and (reason := explain_lost_resources(request, export, path)):
         raise OccupiedDestinationError(path, reason)
 
 
@@ -111,9 +118,17 @@ def reject_outdated_names(request: ExportRequest, export: Export, path: Path) ->
         )
 
 
-def write_export_file(request: ExportRequest, export: Export, path: Path) -> Path | None:
-    """Write the main file after ``check_destination``. Return the copy of what it replaced."""
-    return replace_file(path, _render_file(export, path), request.store)
+def write_export_file(request: ExportRequest, export: Export, path: Path) -> list[str]:
+    """Write the main file after ``check_destination``. Return notes on what it replaced."""
+    fields: list[str] = []
+    if request.source is not None:
+        from advisor.actions.export.same_cluster import list_replaced_fields
+
+        fields = list_replaced_fields(request, export.target, path)
+    if (copy := replace_file(path, _render_file(export, path), request.store)) is None:
+        return []
+    replaced = f"The design replaced what the file had for {printable(', '.join(fields), 400)}."
+    return [describe_copy(copy), replaced] if fields else [describe_copy(copy)]
 
 
 def _render_file(export: Export, path: Path) -> str:

@@ -12,15 +12,17 @@ from advisor.actions.export.folder import holds_export, read_earlier_export
 from advisor.actions.export.request import ExportRequest
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.header import has_title_line
-from advisor.formats.importing.terraform_detection import SUFFIXES
+from advisor.formats.exporting.result import Export
+from advisor.formats.importing.terraform_detection import SUFFIXES, list_resource_addresses
 from advisor.formats.input_files import InputFile, Variables
 from advisor.formats.registry import get_reader, readers
 from advisor.formats.yaml.splice import LOADER
 from advisor.inputs import resolve
 from advisor.inputs.access import DiskAccess
+from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
-from advisor.store.files import format_path
-from advisor.store.user_files import is_own_output
+from advisor.store.files import format_path, read_destination
+from advisor.store.user_files import is_edited_output, is_own_output
 
 
 def explain_occupied_file(request: ExportRequest, target: str, path: Path) -> str:
@@ -37,6 +39,15 @@ def explain_occupied_folder(request: ExportRequest, target: str, path: Path) -> 
         other = describe_other_cluster(earlier.design, request.design)
         return f"It holds the export of {other}." if other else ""
     return "" if target != Tool.TERRAFORM or holds_export(path) else _explain_root_module(path)
+
+
+def explain_lost_resources(request: ExportRequest, export: Export, path: Path) -> str:
+    """Name what only an edited Terraform export defines, which the next apply would destroy."""
+    if export.target != Tool.TERRAFORM or not is_edited_output(path, request.store):
+        return ""
+    kept = set(list_resource_addresses(export.text.encode(errors="replace")))
+    lost = ", ".join(a for a in list_resource_addresses(read_destination(path)) if a not in kept)
+    return lost and f"It was edited after the export, and a new one lacks {printable(lost, 400)}."
 
 
 def _explain_cluster_file(request: ExportRequest, target: str, path: Path) -> str:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from itertools import dropwhile
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -19,6 +20,7 @@ from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.export.folder import holds_export
 from advisor.actions.export.request import ExportRequest
 from advisor.errors import AdvisorError
+from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.exporting.header import has_title_line
 from advisor.formats.importing.terraform_detection import SUFFIXES, TERRAGRUNT_FILE
 from advisor.formats.registry import get_reader
@@ -26,7 +28,8 @@ from advisor.formats.yaml.documents import parse_documents
 from advisor.inputs.access import DiskAccess
 from advisor.model.vocabulary import Tool
 from advisor.store.files import read_destination
-from advisor.store.user_files import is_own_output
+from advisor.store.origins import find_design_folder, read_original_files
+from advisor.store.user_files import is_own_output, would_have_record
 
 _MAX_DEPTH: Final = 3
 """How far below its root module a variables file or the file of a local module may lie."""
@@ -144,8 +147,50 @@ def _relate(
         # A design inside a clone keeps describing the files of that clone.
         return Relation.COPY if _lies_with_files(request, source) else Relation.CLONE
     if source.text is not None:
-        return None if _is_edited_import(request, source, files) else Relation.COPY
+        return None if _may_be_earlier_export(request, source, files, path) else Relation.COPY
     return None if _is_generated(path) and not _has_twin(source, location, path) else Relation.COPY
+
+
+def _may_be_earlier_export(
+    request: ExportRequest, source: DesignSource, files: ClusterFiles, path: Path
+) -> bool:
+    """An export and a copy with edited values look alike, so only a record tells them apart.
+
+    A pipeline starts without records, and its export must still follow the design.
+    """
+    if files.text != source.text and would_have_record(path, request.store):
+        return False
+    if _is_edited_import(request, source, files):
+        return True
+    earlier = _find_closest_import(request, files.text)
+    return earlier != source.text and _is_edited_import(
+        request, replace(source, text=earlier), files
+    )
+
+
+def _find_closest_import(request: ExportRequest, text: str) -> str | None:
+    """A write-back gives the design a new text, and the last export may stem from an older one."""
+    if request.design_file is None:
+        return None
+    lines = set(text.splitlines())
+    texts = read_original_files(find_design_folder(request.design, request.design_file))
+    return min(texts, key=lambda each: len(lines ^ set(each.splitlines())), default=None)
+
+
+def list_replaced_fields(request: ExportRequest, target: str, path: Path) -> list[str]:
+    """Return the fields whose values in ``path`` come from neither the import nor the design."""
+    source = request.source
+    if source is None or source.text is None or source.format != target:
+        return []
+    if not read_destination(path) or is_own_output(path, request.store):
+        return []
+    try:
+        found = request.read_files(source.at(path)).design
+        base = open_original_file(source.text, source.format, request.catalog).design
+    except AdvisorError:  # not a file of this cluster
+        return []
+    edited = {change.path for change in list_changed_values(base, found)}
+    return [c.path for c in list_changed_values(found, request.design) if c.path in edited]
 
 
 def _has_moved_to(
@@ -221,8 +266,12 @@ def _is_edited_import(request: ExportRequest, source: DesignSource, files: Clust
         exported = original.edit_to_match(files.design)
     except AdvisorError:
         return False
-    known = {p.name for design in (original.design, request.design) for p in design.nodes.pools}
-    has_known_groups = known.issuperset(pool.name for pool in files.design.nodes.pools)
+    imported, wanted, found = (
+        {pool.name for pool in design.nodes.pools}
+        for design in (original.design, request.design, files.design)
+    )
+    # A group that the design has renamed may have had yet another name in the last export.
+    has_known_groups = len(found - imported - wanted) <= len(imported - found - wanted)
     return has_known_groups and _drop_header(exported) == _drop_header(files.text)
 
 

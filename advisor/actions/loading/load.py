@@ -37,7 +37,12 @@ from advisor.model.source_location import SourceLocation
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.store.files import is_path
-from advisor.store.origins import OriginalFileText, load_original_file, make_absolute
+from advisor.store.origins import (
+    OriginalFileText,
+    find_design_folder,
+    load_original_file,
+    make_absolute,
+)
 
 if TYPE_CHECKING:
     from advisor.actions.loading.manifests import AttachedObjects, Manifests
@@ -247,7 +252,7 @@ class Cluster:
         store = self.context.store if root is None else None
         return load_original_file(
             self.design,
-            saved.path.parent if saved else None,
+            find_design_folder(self.design, saved.path) if saved else None,
             store.folder if store else None,
             root=root,
         )

@@ -44,6 +44,15 @@ _IN_JSON: Final = rb"\"(?:resource|module)\"\s*:\s*\{\s*\"[a-z0-9_-]+\"\s*:\s*[{
 """JSON configuration, such as CDK for Terraform output."""
 
 
+def list_resource_addresses(data: bytes) -> list[str]:
+    """Return the addresses of the resource and module blocks that start a line."""
+    headers = (
+        re.findall(r"[\w-]+", each.decode(errors="replace")) for each in _BLOCK.findall(data)
+    )
+    blocks = (words for words in headers if words[0] in ("resource", "module"))
+    return [".".join(words).removeprefix("resource.") for words in blocks]
+
+
 def is_terraform(data: bytes, name: str = "") -> bool:
     """Return whether a file is a Terraform plan, state or configuration."""
     if name.endswith(_NAMES) or data.startswith(BINARY_PLAN_MAGIC):

@@ -114,8 +114,8 @@ async def write_export_to(
                 return None
             export, steps = update.export, list_apply_steps(update)
             notes += (*describe_changes(update), *describe_existing_files(path, update.written))
-        elif copy := write_export_file(request, export, path):
-            notes.append(describe_copy(copy))
+        else:
+            notes += write_export_file(request, export, path)
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
