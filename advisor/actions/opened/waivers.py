@@ -26,7 +26,7 @@ _FILE_NAME: Final = ".k8s-advisor-baseline.json"
 
 def locate_baseline(cluster: Cluster) -> Path:
     """Return the nearest baseline file above the cluster in its project, or where to create it."""
-    # Files that were joined from several folders have no path of their own.
+    # Files that were joined from several folders have no single path.
     path = cluster.input.path or Path(cluster.input.files[0].name)
     folder = (path if cluster.input.is_folder else path.parent).resolve()
     above = [folder, *folder.parents]
