@@ -66,9 +66,10 @@ def plan_change(
     )
     connect = Command(format_kubeconfig_command(draft.design))
     return ChangePlan(
-        [*steps.notes, *steps.access, connect, *added, *steps.updates],
+        [*steps.access, connect, *added, *steps.updates],
         [*deleted, *steps.removals],
         renamed,
+        notes=steps.notes,
         guard=_guard_network_stack(draft.design),
         fixed_fields=("network.subnet_layout",) if moves_vpc else (),
     )

@@ -42,6 +42,8 @@ class ChangePlan:
     files: Mapping[str, str] = field(default_factory=dict)
     """The new text of each file in which a resource was renamed."""
     guard: CreationGuard | None = None
+    notes: Sequence[str] = field(default=(), kw_only=True)
+    """What to know before the first command. Within ``apply``, it would split the block."""
     kubectl: str = "kubectl"
     """The command that reaches the exported cluster."""
     fixed_fields: tuple[str, ...] = ()

@@ -46,6 +46,7 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
     return (
         *([_INGRESS_DOWNTIME] if dns_steps else []),
         *_describe_upgrade(export, history),
+        *plan.notes,
         *plan.retirement.notes,
         *run_scripts("preflight.sh", "prepare.sh"),
         *plan.apply,

@@ -10,6 +10,7 @@ from advisor.actions.export.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.result import Command
 from tests.support.exported_folders import answer_preset
 
 pytestmark = pytest.mark.slow
@@ -124,3 +125,9 @@ def test_a_group_keeps_the_name_that_an_earlier_release_recorded(edit, commands)
     steps = "\n".join(update.export.change_steps)
     assert re.findall(r"\w+Labels|(?:scale|delete) nodegroup", steps) == commands
     assert ("name: web-1b87e" in update.export.text) == ("delete nodegroup" not in commands)
+
+
+def test_the_scale_in_warning_does_not_split_the_block():
+    warning, *steps = export(web(), web(max=6)).export.change_steps
+    assert warning.startswith("Scaling in ignores")
+    assert all(isinstance(step, Command) for step in steps)
