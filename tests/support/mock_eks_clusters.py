@@ -10,6 +10,7 @@ from __future__ import annotations
 import base64
 import http.client
 import json
+import re
 import ssl
 import sys
 import threading
@@ -18,7 +19,7 @@ from typing import Any, Final
 from urllib.parse import urlencode, urlsplit
 
 from moto.autoscaling.models import FakeAutoScalingGroup, autoscaling_backends
-from moto.cloudformation.models import cloudformation_backends
+from moto.cloudformation.models import Stack, cloudformation_backends
 from moto.core import DEFAULT_ACCOUNT_ID
 from moto.core.common_models import CloudFormationModel
 from werkzeug.serving import make_server
@@ -57,6 +58,8 @@ class KubernetesProxy:
         if path == "api/v1/nodes":
             selectors = (query.get("labelSelector"), f"{_CLUSTER_LABEL}={cluster}")
             query["labelSelector"] = ",".join(filter(None, selectors))
+        if query.get("watch"):  # with etcd idle, the cache never reaches the latest revision
+            query.setdefault("resourceVersion", "0")
         headers = {name: request.headers.get(name, "") for name in ("Accept", "Content-Type")}
         headers["Authorization"] = f"Bearer {self._token}"
         context = ssl.create_default_context(cafile=self.certificate)
@@ -85,7 +88,12 @@ class EksWithNodes(MockEks):
             return {"clusterVersions": versions}
         if path == ("addons", "configuration-schemas"):
             return {"configurationSchema": "{}"}
-        return super()._route(request, path)
+        reply = super()._route(request, path)
+        for key in {"namespace", "serviceAccount"} & request.args.keys():
+            reply["associations"] = [
+                a for a in reply["associations"] if a[key] == request.args[key]
+            ]
+        return reply
 
     def _update(self, path: UrlPath, changes: Document) -> Document:
         if "node-groups" in path:
@@ -217,12 +225,24 @@ def _add_resource_type(resource_type: str, create, delete=None) -> type:
     return Resource
 
 
-def _set_count_without_instances(group: FakeAutoScalingGroup, count: int) -> None:
-    group.desired_capacity = count
+def _adapt_moto() -> None:
+    parse_template = Stack._parse_template
+
+    def parse_short_attributes(stack: Stack) -> None:
+        stack.template = re.sub(
+            r'("Fn::GetAtt": ?)"(\w+)\.(\w+)"', r'\1["\2", "\3"]', stack.template
+        )
+        parse_template(stack)
+
+    def set_count_without_instances(group: FakeAutoScalingGroup, count: int) -> None:
+        group.desired_capacity = count
+
+    Stack._parse_template = parse_short_attributes
+    FakeAutoScalingGroup.set_desired_capacity = set_count_without_instances
 
 
 if __name__ == "__main__":
-    FakeAutoScalingGroup.set_desired_capacity = _set_count_without_instances
+    _adapt_moto()
     eks = EksWithNodes(KubernetesProxy(Path(sys.argv[1])))
     resource_types = (
         _add_resource_type("AWS::EKS::Cluster", eks.create_cluster),
