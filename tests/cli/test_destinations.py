@@ -104,6 +104,15 @@ def test_a_pipeline_rewrites_an_export_from_before_a_write_back(run, monkeypatch
     assert earlier.read_text() == file.read_text().replace("maxSize: 6", "maxSize: 12")
 
 
+def test_a_pipeline_that_exports_a_file_follows_that_file(run):
+    text = SYNTAXES["eksctl"].render("web")
+    earlier = create("out.yaml", text)
+    file = create("cluster.yaml", text.replace("maxSize: 6", "maxSize: 9") + "# ours\n")
+    done = run("export", "eksctl", str(file), "-o", "out.yaml")
+    assert (done.code, earlier.read_text()) == (0, file.read_text())
+    assert read_copy(done) == text
+
+
 def test_a_linked_design_keeps_its_paths_and_copies_beside_the_target(run, monkeypatch):
     file, link = import_cluster(run, "eksctl", "-o", DESIGN), Path("links", DESIGN)
     link.parent.mkdir()

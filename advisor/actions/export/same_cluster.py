@@ -160,6 +160,8 @@ def _may_be_earlier_export(
     """
     if files.text != source.text and would_have_record(path, request.store):
         return False
+    if request.loaded is not None and len(files.input.files) == 1:
+        return True  # a file has no earlier version from which an edit could be computed
     if _is_edited_import(request, source, files):
         return True
     earlier = _find_closest_import(request, files.text)
