@@ -278,3 +278,9 @@ def test_a_write_without_changes_keeps_what_the_manifests_added(run):
     imported = DesignStore().text("shop")
     assert "No changes" in run("export", "eksctl", "shop", "-o", "out/spot-saver.yaml").err
     assert DesignStore().text("shop") == imported
+
+
+def test_the_caveats_of_a_terraform_edit_are_shown(run, module):
+    change({"control_plane.logs": ["api"]})
+    done = run("export", "terraform", "shop", "-o", "infra")
+    assert "import the existing log group first" in " ".join(done.err.split())

@@ -245,3 +245,21 @@ def test_first_label_is_one_change():
     record = export_first("ha-kops", "kops").record
     changes = export_after(record, "ha-kops", "kops", workers(labels={"team": "red"})).changes
     assert [change.path for change in changes.fields] == ["nodes.pools[workers].labels.team"]
+
+
+def add_node_pool(name):
+    group = answer_preset("eks-standard", {}).nodes.pools[0].model_dump(mode="json")
+    pools = [group, group | {"name": name, "kind": "karpenter"}]
+    return {"nodes.pools": pools, "autoscaling.engine": "karpenter"}
+
+
+def test_node_pool_is_deleted_once_its_successor_is_ready():
+    export = export_edits("eks-standard", "terraform", add_node_pool("old"), add_node_pool("new"))
+    wait, *_ = select_commands(export, "condition=Ready", "delete nodepool/old")
+    assert "nodepool/new" in wait
+    assert "drains all their nodes at once" in export.change_steps[0]
+
+
+def test_removal_of_karpenter_asks_to_empty_its_node_pools_first():
+    export = export_edits("eks-standard", "terraform", add_node_pool("old"), {})
+    assert export.change_steps[0].startswith("Stop if any of these NodePools still has nodes: old")

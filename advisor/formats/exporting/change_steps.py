@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from advisor.addons.capacity import uses_auto_mode, uses_karpenter
 from advisor.formats.exporting.change_plan import ChangePlan, Retirement, parse_file
 from advisor.formats.exporting.conditional_commands import run_if_present
-from advisor.formats.exporting.history import History
+from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Command, Export
 from advisor.formats.exporting.shell import quote_shell_word
+from advisor.model.design import Design
 
 _NODE_POOL_FILES: Final = ("-karpenter.yaml", "-nodepools.yaml")
 _NODE_POOL_KINDS: Final = {
@@ -43,7 +45,9 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
         return [Command(command)] if command else []
 
     dns_steps = export.dns_steps if _track_load_balancer(export, history) else ()
+    node_pools = _track_node_pools(get_own_files(export), history)
     return (
+        *_describe_retired_node_pools(export.design, history),
         *([_INGRESS_DOWNTIME] if dns_steps else []),
         *_describe_upgrade(export, history),
         *plan.notes,
@@ -52,8 +56,9 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
         *plan.apply,
         *run_scripts("addons/install.sh"),
         *dns_steps,
+        *_wait_for_node_pools(node_pools, history, plan.kubectl),
         *plan.clean_up,
-        *delete_retired_node_pools(get_own_files(export), history, plan.kubectl),
+        *_delete_retired_node_pools(history, plan.kubectl),
         *plan.retirement.deletions,
         *run_scripts("smoke.sh"),
     )
@@ -90,14 +95,44 @@ def _describe_upgrade(export: Export, history: History) -> Iterator[str]:
         )
 
 
-def delete_retired_node_pools(
-    files: Mapping[str, str], history: History, kubectl: str
-) -> Iterator[Command]:
-    """Record the NodePools and node classes in ``files``, and yield the deletion of the others."""
+def _track_node_pools(files: Mapping[str, str], history: History) -> list[str]:
+    """Record the NodePools and node classes in ``files``, and return the NodePools' names."""
+    node_pools = []
     for name in files:
         for document in parse_file(files, name) if name.endswith(_NODE_POOL_FILES) else ():
             if document.get("kind") in _NODE_POOL_KINDS:
                 history.track(document["kind"], document["metadata"]["name"])
+            if document.get("kind") == "NodePool":
+                node_pools.append(document["metadata"]["name"])
+    return node_pools
+
+
+def _wait_for_node_pools(names: Sequence[str], history: History, kubectl: str) -> Iterator[Command]:
+    """A NodePool launches nodes only for evicted pods, so only its status can be checked."""
+    if names and (history.list_retired("NodePool") or history.list_retired(NODE_GROUP)):
+        subjects = " ".join(quote_shell_word(f"nodepool/{name}") for name in names)
+        yield Command(f"{kubectl} wait --for=condition=Ready --timeout=5m {subjects}")
+
+
+def _describe_retired_node_pools(design: Design | None, history: History) -> Iterator[str]:
+    if design is None or not (retired := ", ".join(history.list_retired("NodePool"))):
+        return
+    if uses_karpenter(design) or uses_auto_mode(design):
+        yield (
+            f"These steps delete any of these NodePools that still exist: {retired}. That drains "
+            "all their nodes at once, before new ones start. Only PodDisruptionBudgets slow it, so "
+            "give one to each workload that must stay up."
+        )
+    else:
+        yield (
+            f"Stop if any of these NodePools still has nodes: {retired}. These steps can remove "
+            "the controller or IAM roles of those nodes before they are drained. First apply an "
+            "export that has both them and the new node groups. Then delete the NodePools and "
+            "their node classes."
+        )
+
+
+def _delete_retired_node_pools(history: History, kubectl: str) -> Iterator[Command]:
     for kind in _NODE_POOL_KINDS:
         for name in history.list_retired(kind):
             subject = quote_shell_word(f"{kind.lower()}/{name}")

@@ -12,7 +12,12 @@ from advisor.report.changes.edit_effects import (
     describe_edit_effects,
     list_rollout_steps,
 )
-from advisor.report.wording.repairs import describe_other_losses, describe_unapplied, value_text
+from advisor.report.wording.fields import name_setting
+from advisor.report.wording.repairs import (
+    describe_other_losses,
+    describe_unapplied,
+    value_text,
+)
 
 
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
@@ -26,6 +31,11 @@ def describe_write_back(write_back: WriteBack) -> Iterator[str]:
             yield f"The edit also changes {printable(fields, 300)} of {name}."
         else:
             yield f"{name} also reads the edited files. Review its plan."
+    edit = write_back.edit
+    for each in edit.field_edits:
+        # The caveat of an ignored field is its instruction, which follows below.
+        if each.made and each.caveat and each.path not in edit.facts.ignored_fields:
+            yield f"{name_setting(each.path)}: {each.caveat}."
     yield from describe_edit_effects(write_back.effects)
 
 
