@@ -304,3 +304,11 @@ def test_a_preview_is_not_taken_for_files_that_have_moved(run, monkeypatch, tool
         monkeypatch.setenv("K8S_ADVISOR_HOME", home)
         assert run("export", tool, str(design), "-o", str(preview)).code == 0
     assert design.read_text() == text
+
+
+def test_no_command_applies_a_file_that_needs_a_new_cluster(run):
+    file = import_cluster(run, "kops")
+    change({MAX: 9, "etcd.volume.size_gib": 10})
+    done = run("export", "kops", "shop", "-o", str(file))
+    assert "would also attempt the change" in " ".join(done.err.split())
+    assert "kops replace" not in done.err

@@ -225,7 +225,12 @@ def test_group_that_goes_before_its_node_pool_exists_is_announced(target):
         {"nodes.pools": p, "autoscaling.engine": "karpenter"} for p in ([old, *new], new)
     )
     warning = 'Stop if node group "workers" still runs pods'
-    assert warning in " ".join(export_edits("eks-standard", target, moved).change_steps)
+    steps = export_edits("eks-standard", target, moved).change_steps
+    assert warning in steps[0]
+    place = next(
+        n for n, step in enumerate(steps) if "execute-change" in step or "apply plan" in step
+    )
+    assert "OLD_NODES_DRAINED:?" in steps[place - 1]
     assert warning not in " ".join(export_edits("eks-standard", target, both, moved).change_steps)
 
 
@@ -263,3 +268,4 @@ def test_node_pool_is_deleted_once_its_successor_is_ready():
 def test_removal_of_karpenter_asks_to_empty_its_node_pools_first():
     export = export_edits("eks-standard", "terraform", add_node_pool("old"), {})
     assert export.change_steps[0].startswith("Stop if any of these NodePools still has nodes: old")
+    assert select_commands(export, "OLD_NODES_DRAINED:?", "tofu apply")

@@ -11,6 +11,7 @@ from advisor.formats.edit_risks import list_edit_risks
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
 from advisor.formats.editing.rollout import Rollout
 from advisor.formats.registry import get_reader
+from advisor.model.vocabulary import Tool
 from advisor.rules import Finding
 
 
@@ -36,5 +37,13 @@ def find_edit_effects(edit: VerifiedEdit, file: str = "") -> EditEffects:
     transition = edit.transition
     # Commands would do nothing, fail or delete the cluster.
     is_for_new_cluster = 0 < len(transition.irreversible_fields) == len(transition.updates)
-    rollout = Rollout() if is_for_new_cluster else plan_rollout(edit, file)
+    if is_for_new_cluster:
+        rollout = Rollout()
+    elif transition.irreversible_fields and imported.source != Tool.EKSCTL:
+        # Only eksctl has a command for each part of its file.
+        rollout = Rollout(
+            obstacle="the tool would also attempt the change that needs a new cluster"
+        )
+    else:
+        rollout = plan_rollout(edit, file)
     return EditEffects(transition, edit.replaced_groups, risks, edit.added_findings, rollout)

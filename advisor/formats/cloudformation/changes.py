@@ -84,7 +84,6 @@ def plan_change(
     flags = format_template_flags(files.get(name, ""), template)
     lookups, overrides = keep_live_counts(stack, template, groups, values)
     steps = [
-        *describe_move_to_node_pools(design, history),
         *describe_regrouped_counts(history.previous, design),
         *describe_template_bucket(flags, region),
         *([f"{KEEPS_LIVE_COUNTS} {SCALE_IN_WARNING}"] if lookups else []),
@@ -113,6 +112,7 @@ def plan_change(
         files={name: keep_logical_ids(files[name], template, history, INGRESS_RULE)}
         if template
         else {},
+        undrained_groups=list(describe_move_to_node_pools(design, history)),
         guard=CreationGuard(DEPLOY_COMMAND, f'[ "$({stacks})" = 0 ]'),
     )
 

@@ -48,6 +48,8 @@ class ChangePlan:
     """The command that reaches the exported cluster."""
     fixed_fields: tuple[str, ...] = ()
     """The fields that need a new cluster because an earlier release exported them otherwise."""
+    undrained_groups: Sequence[str] = ()
+    """A warning for each node group that the tool deletes before its successor exists."""
     retirement: Retirement = field(default_factory=Retirement)
 
 

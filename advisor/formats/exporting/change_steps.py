@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import groupby
 from typing import Final
 
 from advisor.addons.capacity import uses_auto_mode, uses_karpenter
@@ -46,15 +47,21 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
 
     dns_steps = export.dns_steps if _track_load_balancer(export, history) else ()
     node_pools = _track_node_pools(get_own_files(export), history)
+    apply = [
+        *run_scripts("preflight.sh", "prepare.sh"),
+        *plan.apply,
+        *run_scripts("addons/install.sh"),
+    ]
+    if plan.undrained_groups or _loses_node_pools(export.design, history):
+        apply = list(_require_drained_nodes(apply))
     return (
+        *plan.undrained_groups,
         *_describe_retired_node_pools(export.design, history),
         *([_INGRESS_DOWNTIME] if dns_steps else []),
         *_describe_upgrade(export, history),
         *plan.notes,
         *plan.retirement.notes,
-        *run_scripts("preflight.sh", "prepare.sh"),
-        *plan.apply,
-        *run_scripts("addons/install.sh"),
+        *apply,
         *dns_steps,
         *_wait_for_node_pools(node_pools, history, plan.kubectl),
         *plan.clean_up,
@@ -114,10 +121,23 @@ def _wait_for_node_pools(names: Sequence[str], history: History, kubectl: str) -
         yield Command(f"{kubectl} wait --for=condition=Ready --timeout=5m {subjects}")
 
 
+def _loses_node_pools(design: Design | None, history: History) -> bool:
+    has_controller = design is None or uses_karpenter(design) or uses_auto_mode(design)
+    return not has_controller and bool(history.list_retired("NodePool"))
+
+
+def _require_drained_nodes(steps: Sequence[str]) -> Iterator[str]:
+    """Start each block with a command that fails until the user confirms the drain."""
+    for is_command, lines in groupby(steps, lambda step: isinstance(step, Command)):
+        if is_command:
+            yield Command(': "${OLD_NODES_DRAINED:?drain the old nodes, then set this to yes}"')
+        yield from lines
+
+
 def _describe_retired_node_pools(design: Design | None, history: History) -> Iterator[str]:
     if design is None or not (retired := ", ".join(history.list_retired("NodePool"))):
         return
-    if uses_karpenter(design) or uses_auto_mode(design):
+    if not _loses_node_pools(design, history):
         yield (
             f"These steps delete any of these NodePools that still exist: {retired}. That drains "
             "all their nodes at once, before new ones start. Only PodDisruptionBudgets slow it, so "

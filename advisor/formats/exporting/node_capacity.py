@@ -26,8 +26,13 @@ _COUNT_NEEDED_NODES: Final = r"""count_needed_nodes() {
     END {
       nodes = vcpus ? (cpus / vcpus > memory / gib ? cpus / vcpus : memory / gib) : old
       nodes = int(nodes * max / (total ? total : max) + 0.999)
+      if (nodes > max + 0 && shrink != "yes") {
+        print "The old nodes need " nodes " new ones, but the maximum is " max "." > "/dev/stderr"
+        print "Raise it, or set ALLOW_LESS_CAPACITY=yes, and run this again." > "/dev/stderr"
+        exit 1
+      }
       print (nodes < max + 0 ? nodes : max)
-    }' "$@" -
+    }' shrink="${ALLOW_LESS_CAPACITY-}" "$@" -
 }"""
 """Takes the old nodes' selector, then awk assignments that describe the new group.
 
@@ -71,7 +76,7 @@ class Successor(NamedTuple):
     selector: str
     """Selects its nodes, and none of the removed ones."""
     max_size: int
-    """The user chose this limit, so a group that has reached it is large enough."""
+    """If that is too little for the old nodes, the commands stop until the user accepts it."""
     instance_types: Sequence[str] = ()
     """If they are unknown, each old node needs one new node."""
     scale_up: str = ""
@@ -125,11 +130,13 @@ def wait_for_capacity(
     Several successors share that in proportion to their maximum sizes. Without any, the user has
     given up the capacity, and one of the ``others`` must be Ready. Both are label selectors.
     """
-    groups = [group for group in successors if group.max_size] or [Successor(others, 1)]
-    total = [f"total={sum(group.max_size for group in groups)}"] if len(groups) > 1 else []
+    groups = [group for group in successors if group.max_size]
+    options = [f"total={sum(group.max_size for group in groups)}"] if len(groups) > 1 else []
+    if not groups:
+        groups, options = [Successor(others, 1)], ["shrink=yes"]
     for group in groups:
         size = _describe_smallest_node(group.instance_types, catalog)
-        count = format_command("count_needed_nodes", old, *size, f"max={group.max_size}", *total)
+        count = format_command("count_needed_nodes", old, *size, f"max={group.max_size}", *options)
         yield Command(f"needed=$({count})")
         if group.scale_up:
             yield Command(group.scale_up)

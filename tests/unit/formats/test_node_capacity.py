@@ -42,6 +42,7 @@ def run(
     successors: Sequence[Successor],
     statuses: Sequence[str],
     failing: str = "",
+    **environment: str,
 ) -> subprocess.CompletedProcess[str]:
     commands = [
         *define_capacity_functions("kubectl --context shop"),
@@ -51,7 +52,11 @@ def run(
     variables = {"OLD": "\n".join(old), "NEW": new, "FAILING": failing, "PATH": "/usr/bin:/bin"}
     script = TOOLS + " &&\n".join(commands)
     return subprocess.run(
-        [shell, "-c", script], env=variables, capture_output=True, text=True, check=False
+        [shell, "-c", script],
+        env=variables | environment,
+        capture_output=True,
+        text=True,
+        check=False,
     )
 
 
@@ -62,7 +67,7 @@ def run(
         pytest.param([XLARGE] * 3, [group("m7a.large")], [6], id="smaller"),
         pytest.param([XLARGE] * 3, [group("m7a.2xlarge")], [2], id="larger"),
         pytest.param([MEMORY_XLARGE] * 3, [group("m7a.xlarge")], [6], id="less memory"),
-        pytest.param([XLARGE] * 12, [group("m7a.xlarge", 9)], [9], id="at its maximum"),
+        pytest.param([XLARGE] * 12, [group("m7a.xlarge", 12)], [12], id="at its maximum"),
         pytest.param([XLARGE] * 7, [group("m7a.xlarge", 4)] * 3, [3, 3, 3], id="one per AZ"),
         pytest.param([XLARGE] * 4, [group("g5.2xlarge")], [4], id="GPUs"),
         pytest.param([XLARGE] * 4, [group("zz9.huge")], [4], id="unknown type"),
@@ -81,6 +86,18 @@ def test_only_ready_and_schedulable_nodes_count(shell, statuses, successors):
     done = run(shell, [XLARGE], successors, statuses)
     assert done.returncode == 1
     assert "the old node group is kept" in done.stderr
+
+
+def test_a_successor_that_is_too_small_needs_consent(shell):
+    case = shell, [XLARGE] * 12, [group("m7a.xlarge", 9)], ["Ready"] * 9
+    refused = run(*case)
+    assert (refused.returncode, refused.stdout) == (1, "")
+    assert "need 12 new ones, but the maximum is 9" in refused.stderr
+    assert run(*case, ALLOW_LESS_CAPACITY="yes").returncode == 0
+
+
+def test_a_group_without_a_successor_needs_one_other_node(shell):
+    assert run(shell, [XLARGE] * 3, [], ["Ready"]).returncode == 0
 
 
 def test_an_empty_group_needs_no_wait(shell):

@@ -59,7 +59,6 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
     old_nodes = list(replace_older_nodes(KEEPS_POD_ADDRESSES, options))
     plan = Command(variables + root.plan_command(_PLAN_FILE))
     steps = [
-        *describe_move_to_node_pools(design, history),
         Command(f"rm -f {_PLAN_FILE}"),
         Command(root.command("init")),
         *scaling,
@@ -81,6 +80,7 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
     return ChangePlan(
         steps,
         old_nodes if track_pod_addresses(design, history) else [],
+        undrained_groups=list(describe_move_to_node_pools(design, history)),
         guard=guard,
     )
 
