@@ -157,7 +157,7 @@ def test_no_automatic_fix_is_promised_for_a_node_pool_file(text):
     root = write_root("infra")
     explanation = text("explain", "NODE-015", root)
     report = text("report", root, "--format", "markdown")
-    row = report.partition("| Error NODE-015")[2].partition("| Warning")[0]
+    row = report.rpartition("| Error NODE-015")[2].partition("| Warning")[0]
     for output in (explanation, row):
         assert "amiSelectorTerms" in output
         assert "Automatic fix" not in output

@@ -228,7 +228,9 @@ def test_group_that_goes_before_its_node_pool_exists_is_announced(target):
     steps = export_edits("eks-standard", target, moved).change_steps
     assert warning in steps[0]
     place = next(
-        n for n, step in enumerate(steps) if "execute-change" in step or "apply plan" in step
+        n
+        for n, step in enumerate(steps)
+        if "cloudformation execute-change" in step or "apply plan" in step
     )
     assert "OLD_NODES_DRAINED:?" in steps[place - 1]
     assert warning not in " ".join(export_edits("eks-standard", target, both, moved).change_steps)
