@@ -183,7 +183,7 @@ def test_the_applied_export_passes_check_and_can_be_taken_over(
 def assert_teardown_lifts_the_protection(tofu: OpenTofu, root: Path) -> None:
     destroy = ("plan", "-destroy", "-refresh=false")
     assert "prevent_destroy" in tofu.run(root, *destroy, check=False).stderr
-    (copy,) = re.findall(r"^cp .*", (root / "README.md").read_text("utf-8"), re.MULTILINE)
+    (copy,) = re.findall(r"^(cp .*) &&$", (root / "README.md").read_text("utf-8"), re.MULTILINE)
     subprocess.run(copy.split(), cwd=root, check=True)
     update = tofu.run(root, "plan", "-refresh=false", "-target=aws_eks_cluster.this").stdout
     assert re.search(r"deletion_protection += true -> false", update)
