@@ -498,7 +498,7 @@ def test_the_plan_counts_what_eksctl_builds(
 def test_every_endpoint_of_the_plan_is_made_by_someone(
     name: str, verdicts: dict[str, dict[str, Any]], evaluations: dict[str, Evaluation]
 ) -> None:
-    """eksctl makes them, the stack beside it does, or a command of the header."""
+    """eksctl makes them, the stack beside it does, or a command of the README."""
     planned = {
         resource.size.service
         for resource in evaluations[name].plan.resources.of(ResourceKind.VPC_ENDPOINT)
@@ -509,7 +509,7 @@ def test_every_endpoint_of_the_plan_is_made_by_someone(
     made = verdicts[name].get("resources", {}).get("AWS::EC2::VPCEndpoint", 0)
     kinds = [resource["Type"] for stack in stacks for resource in stack["Resources"].values()]
     made += kinds.count("AWS::EC2::VPCEndpoint")
-    made += found.text.count("aws ec2 create-vpc-endpoint")
+    made += "\n".join(found.commands).count("aws ec2 create-vpc-endpoint")
     assert made == len(planned)
 
 
