@@ -24,10 +24,12 @@ from advisor.model.assumed_fields import (
     Steps,
     find_covering_path,
     is_path_prefix,
+    is_zone_name_assumed,
     iter_matching_fields,
     join_field_path,
     split_field_path,
 )
+from advisor.model.design import Design, is_imported
 from advisor.model.shapes import PodShape
 
 _FLEET = "nodes.pools[].kind nodes.pools[].instance_types"
@@ -295,6 +297,8 @@ class Facts:
     """Maps each removed path to the assumed design field that it depends on."""
     choose_version: Callable[[], str] | None = field(default=None, compare=False, repr=False)
     """Returns the Kubernetes version for a fix. Conditions never need it, and it is slow."""
+    assumed_zones: frozenset[str] = frozenset()
+    """The AZ names that are stand-ins, which messages mark."""
 
     @classmethod
     def of(
@@ -319,7 +323,13 @@ class Facts:
             "availability": to_cel_value(availability or {}),
         }
         removed = remove_assumed_facts(found, assumed)
-        return cls(**found, today=today.isoformat(), assumed=removed, choose_version=choose_version)
+        return cls(
+            **found,
+            today=today.isoformat(),
+            assumed=removed,
+            choose_version=choose_version,
+            assumed_zones=_list_assumed_zones(design),
+        )
 
     def variables(self) -> dict[str, Plain]:
         """Return the CEL variables for rule evaluation."""
@@ -381,6 +391,12 @@ class Facts:
     def after(self, before: BaseModel | Mapping[str, Any]) -> Facts:
         """Return a copy of these facts with ``before`` as the previous design."""
         return replace(self, before=to_cel_value(before))
+
+
+def _list_assumed_zones(design: BaseModel | Mapping[str, Any]) -> frozenset[str]:
+    if not isinstance(design, Design) or not is_imported(design):
+        return frozenset()
+    return frozenset(zone for zone in design.placement.zones if is_zone_name_assumed(design, zone))
 
 
 def _copy_parents(value: Any, paths: Collection[Steps]) -> Any:

@@ -124,8 +124,7 @@ def test_what_aws_would_refuse_is_an_error_among_the_findings(
     assert rule not in run("check", "-v", "ha-kops").out
     done = run("check", "-v", "a.yaml")
     assert done.code == ExitCode.FINDINGS
-    errors = done.out.partition("\nErrors\n")[2].partition("\nWarnings\n")[0]
-    assert rule in errors
+    assert f"ERROR {rule}" in done.out
 
 
 def _bomb() -> bytes:
@@ -321,7 +320,7 @@ def test_a_home_that_is_a_file_stops_no_check(run: Run, home: Path, tmp_path: Pa
     for _ in range(2):
         done = run("check", "-v", "a.yaml")
         assert done.code == ExitCode.FINDINGS
-        assert "prod (a.yaml)" in done.out
+        assert done.out.startswith("a.yaml: 1 outage risk")
     assert run("check", "-v", "ha-kops").code == ExitCode.OK
     done = run("new", "prod")
     assert done.code == ExitCode.USAGE

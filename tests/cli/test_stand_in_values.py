@@ -356,3 +356,10 @@ def test_two_tools_may_describe_one_cluster(run, command, region, is_named):
         Path(file).parent.mkdir()
         Path(file).write_text(text)
     assert ('share the name "web"' in run(command, ".").out) is is_named
+
+
+def test_a_finding_marks_the_name_of_an_az_that_was_not_read(run):
+    network = 'Version: "1.35", ResourcesVpcConfig: {SubnetIds: [!Ref Inner]}'
+    Path("stack.yaml").write_text(STACK.replace('Version: "1.35"', network) + NETWORK)
+    output = " ".join(run("check", "stack.yaml").out.split())
+    assert "The cluster uses only eu-central-1a (assumed)," in output

@@ -73,7 +73,8 @@ def count_exported_resources(design):
         if target == "kops" or pool.kind in ("karpenter", "auto-mode")
     ]
     files = [file.text for file in exported.files if file.name.endswith(".yaml")]
-    return count_resources(target, exported.text, files, demands)
+    text = "\n".join(exported.header) if target == "kubeadm" else exported.text
+    return count_resources(target, text, files, demands)
 
 
 def find_differences(design):

@@ -59,7 +59,7 @@ def test_messages_lack_no_number(rule_file: RuleFile) -> None:
 
 def test_messages_without_any_value_are_whole_sentences() -> None:
     for rule in whole_book()._entries:
-        message = rule.build_fired_finding({}, "kops", Platform.KOPS).message
+        message = rule.build_fired_finding({}, "kops", Platform.KOPS, frozenset()).message
         assert not re.search(r"\bunknown\b|(?<!: )\bNone\b|\s[,.;:](\s|$)|\$/", message), message
         assert message.endswith((".", ".)", '."')), message
 

@@ -125,8 +125,7 @@ async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
         await user.press("w", then="Export for", without="Name the cluster")
     assert (tmp_path / "shop-cloudformation/README.md").is_file()
     copied = app.clipboard.splitlines()
-    assert copied[:3] == ["cd shop-cloudformation &&", "./preflight.sh &&", "./prepare.sh &&"]
-    assert copied[-1] == "./smoke.sh"
+    assert copied == ["cd shop-cloudformation &&", "./preflight.sh &&", "./prepare.sh"]
 
 
 async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
