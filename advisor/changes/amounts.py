@@ -5,8 +5,10 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import NamedTuple
 
-from advisor.cost.assumed_usage import sum_assumed_costs
+from advisor.cost.assumed_usage import sum_assumed_costs, sum_assumed_usage
 from advisor.evaluate import Evaluation
+from advisor.model.assumed_fields import is_stand_in
+from advisor.model.design import Design
 
 
 class SavedAmount(NamedTuple):
@@ -23,6 +25,15 @@ def compute_saved_amount(before: Evaluation, after: Evaluation) -> SavedAmount |
     has_more_unpriced = len(after.bill.unpriced) > len(before.bill.unpriced) or not new <= old
     if has_more_unpriced or not before.bill.omits_same_gaps(after.bill):
         return None
-    old_usd, new_usd = (sum_assumed_costs(x.bill, x.design) for x in (before, after))
+    sum_assumed = (
+        sum_assumed_usage if _changes_known_nat(before.design, after.design) else sum_assumed_costs
+    )
+    old_usd, new_usd = (sum_assumed(x.bill, x.design) for x in (before, after))
     uncounted = max(Decimal(0), old_usd - new_usd)
     return SavedAmount(before.bill.total - after.bill.total - uncounted, uncounted)
+
+
+def _changes_known_nat(before: Design, after: Design) -> bool:
+    """The gateways that the files define are billed, even if it is unknown which nodes use them."""
+    is_changed = before.network.nat.mode != after.network.nat.mode
+    return is_changed and not is_stand_in(before, "network.nat.mode")
