@@ -94,7 +94,6 @@ def print_export(
     verbose: bool = False,
 ) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
-    from advisor.actions.export.file import reject_outdated_names
     from advisor.actions.export.request import ExportRequest
     from advisor.report.export import ExportView, describe_unwritten_files, format_approximations
     from advisor.store.designs import DesignStore
@@ -112,6 +111,8 @@ def print_export(
     view = ExportView(detect_screen(stderr=True), cluster.imported is None)
     if write_back is not None:
         if output and write_back.source.is_copy:
+            from advisor.actions.export.file import reject_outdated_names
+
             reject_outdated_names(request, result.export, Path(output))
         for line in view.screen.wrap(describe_unwritten_files(result.export.files)):
             print_status(line)
@@ -132,13 +133,14 @@ def _write_export(
     overwrite: bool,
 ) -> None:
     from advisor.actions.export.design import is_directory_output
-    from advisor.actions.export.file import check_destination
     from advisor.report.export import format_file_export
 
     if output is None:
         click.echo(result.export.text, nl=False)
         print_report(format_file_export(result.export, "", view), stderr=True)
         return
+    from advisor.actions.export.file import check_destination  # slow to import
+
     path, is_folder = Path(output), is_directory_output(output)
     check_destination(request, result.export, path, is_folder=is_folder, overwrite=overwrite)
     if is_folder:
