@@ -17,6 +17,7 @@ from advisor.formats.reader_context import get_nested
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.versions import is_minor_in_range, next_minor_version, parse_major_minor, parse_version
 
+_CONTINUATION: Final = re.compile(r"\\\n *")
 _CHART_COMMAND: Final = re.compile(
     r"^ *(?:install|apply)_chart (?P<name>[\w-]+) .* --version '?(?P<version>[\w.+-]+)",
     re.MULTILINE,
@@ -44,7 +45,7 @@ def read_exported_addons(folder: Path, access: FileAccess) -> tuple[ExportedAddo
 
     A file that was written for Git takes precedence, because the team may have changed it.
     """
-    script = _read_text(folder / INSTALL, access)
+    script = _CONTINUATION.sub("", _read_text(folder / INSTALL, access))
     if not script:
         return ()
     versions = {
