@@ -63,6 +63,25 @@ def test_piped_questions_keep_their_released_order(command):
     assert [decision.id for decision, _ in asked] == PIPED_ORDERS[command].split()
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("is_saved", "typed_vcpus", "vcpus", "traffic_gb"),
+    [
+        pytest.param(False, "", 40, 1000, id="a preset's estimates follow"),
+        pytest.param(False, "20", 20, 500, id="a typed value is held"),
+        pytest.param(True, "", 20, 500, id="a design without the record keeps its values"),
+    ],
+)
+def test_piping_twice_the_pods(run, home, tmp_path, is_saved, typed_vcpus, vcpus, traffic_gb):
+    saved = tmp_path / "earlier.yaml"
+    saved.write_text(write_design(presets.load("ha-kops")), encoding="utf-8")
+    lines = "\n" * 5 + f"200\n{typed_vcpus}\ns\n"
+    assert run("ask", str(saved) if is_saved else "ha-kops", "--name", "x", stdin=lines).code == 0
+    workload = read(home / "designs" / "x.yaml").workload
+    assert workload.pods == 200
+    assert (workload.cpu_requests_vcpus, workload.east_west_gb_month) == (vcpus, traffic_gb)
+
+
 def test_the_file_states_its_architecture_and_what_was_given(file):
     tree = yaml.safe_load(file.read_text(encoding="utf-8"))
     assert tree["network"]["nat"] == {"mode": "per-zone"}
