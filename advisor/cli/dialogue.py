@@ -366,8 +366,8 @@ def _list_error_messages(problem: AdvisorError) -> list[str]:
 def _print_question_help(decision: Decision, options: Sequence[Option], why: str) -> None:
     _print_wrapped(why, "  ")
     for option in options[:_MAX_LISTED_OPTIONS]:
-        if option.tradeoff:
-            _print_wrapped(f"- {option.full_label}: {option.tradeoff}", "  ", "  ")
+        if option.full_tradeoff:
+            _print_wrapped(f"- {option.full_label}: {option.full_tradeoff}", "  ", "  ")
         if option.written:
             _print_wrapped(f"Source: {option.written.source}", "    ")
     if decision.one_way:

@@ -54,14 +54,15 @@ DECISIONS: Final = (
             Option(
                 "public",
                 "Public hosted zone",
-                "Provides a custom name for {hosted_zone_month}/month. The hosted zone must "
-                "already exist.",
+                "Provides a custom name for {hosted_zone_month}/month.",
+                detail="The hosted zone must already exist.",
                 also=_build_hosted_zone_patch,
             ),
             Option(
                 "private",
                 "Private hosted zone",
-                "The name resolves only inside the VPC. External clients need a resolver or a VPN.",
+                "The name resolves only inside the VPC.",
+                detail="External clients need a resolver or a VPN.",
                 also=_build_hosted_zone_patch,
             ),
             Option(
@@ -110,8 +111,8 @@ DECISIONS: Final = (
             Option(
                 "none",
                 "None (DNS only)",
-                "Saves the load balancer cost. When a server fails, clients wait for DNS to "
-                "update.",
+                "Saves the load balancer cost.",
+                detail="When a server fails, clients wait for DNS to update.",
                 applies=lambda d: d.control_plane.dns != ApiDns.NONE,
             ),
             Option(
@@ -193,7 +194,8 @@ DECISIONS: Final = (
             Option(
                 False,
                 "Disabled",
-                "The EKS default. Nodes depend on the public endpoint and its allowlist.",
+                "The EKS default.",
+                detail="Nodes depend on the public endpoint and its allowlist.",
             ),
         ),
     ),

@@ -90,8 +90,9 @@ DECISIONS: Final = (
             Option(
                 "node-termination-handler",
                 "Node Termination Handler",
-                "For self-managed Auto Scaling groups. Adds an SQS queue and a few EventBridge "
-                "rules, which cost a few cents per month.",
+                "For self-managed Auto Scaling groups.",
+                detail="Adds an SQS queue and a few EventBridge rules, which cost a few cents per "
+                "month.",
                 applies=lambda d: not uses_karpenter(d) and not uses_auto_mode(d),
             ),
             Option(
@@ -103,7 +104,8 @@ DECISIONS: Final = (
             Option(
                 "karpenter",
                 "Karpenter",
-                "Uses Karpenter's interruption queue. Node Termination Handler must be disabled.",
+                "Uses Karpenter's interruption queue.",
+                detail="Node Termination Handler must be disabled.",
                 applies=uses_karpenter,
             ),
             Option(
@@ -144,7 +146,8 @@ DECISIONS: Final = (
             Option(
                 "control-plane",
                 "Control plane nodes",
-                "No extra cost. Karpenter shares the nodes with the API server.",
+                "No extra cost.",
+                detail="Karpenter shares the nodes with the API server.",
                 applies=is_self_managed,
             ),
             Option(
@@ -210,7 +213,8 @@ DECISIONS: Final = (
             Option(
                 True,
                 "Enabled",
-                "Right-sizes requests. Restarts pods unless it runs in recommendation-only mode.",
+                "Right-sizes requests.",
+                detail="Restarts pods unless it runs in recommendation-only mode.",
             ),
             Option(False, "Disabled", "Requests stay as you set them, regardless of usage."),
         ),
@@ -227,7 +231,9 @@ DECISIONS: Final = (
         input=Input.SWITCH,
         source="k8s-advisor recommendation",
         options=(
-            Option(True, "Enabled", "Adds one operator. Pods run only when there is work."),
+            Option(
+                True, "Enabled", "Adds one operator.", detail="Pods run only when there is work."
+            ),
             Option(False, "Disabled", "Applications scale on CPU and memory only."),
         ),
     ),

@@ -258,19 +258,20 @@ _NODE_DECISIONS: Final = (
             Option(
                 "savings-plan-1y",
                 "EC2 Instance Savings Plan, 1 year",
-                "Saves about a third on any size in this instance family. Charged even if "
-                "unused. The cost estimate uses Reserved Instance rates.",
+                "Saves about a third on any size in this instance family.",
+                detail="Charged even if unused. The cost estimate uses Reserved Instance rates.",
             ),
             Option(
                 "savings-plan-3y",
                 "EC2 Instance Savings Plan, 3 years",
-                "Saves more than half, but commits you to this instance family for three years. "
-                "The cost estimate uses Reserved Instance rates.",
+                "Saves more than half, but commits you to this instance family for three years.",
+                detail="The cost estimate uses Reserved Instance rates.",
             ),
             Option(
                 "committed-1y",
                 "Reserved Instances, 1 year",
-                "Saves about a third. Charged even if unused, but can be resold.",
+                "Saves about a third.",
+                detail="Charged even if unused, but can be resold.",
             ),
             Option(
                 "committed-3y",
@@ -311,8 +312,9 @@ _EKS: Final = (
             Option(
                 "standard",
                 "Standard support (auto-upgrade)",
-                "No extra fee. AWS upgrades the control plane when support ends, even if you are "
-                "not ready.",
+                "No extra fee.",
+                detail="AWS upgrades the control plane when support ends, even if you are not "
+                "ready.",
             ),
             Option(
                 "extended",
@@ -338,8 +340,8 @@ _EKS: Final = (
             Option(
                 "standard",
                 "Standard",
-                "No extra charge. The control plane scales automatically, but lags behind load "
-                "spikes.",
+                "No extra charge.",
+                detail="The control plane scales automatically, but lags behind load spikes.",
             ),
             Option("xl", "XL", "Adds {tier_xl_month}/month."),
             Option("2xl", "2XL", "Adds {tier_2xl_month}/month."),
@@ -364,7 +366,8 @@ _EKS: Final = (
             Option(
                 True,
                 "Enabled",
-                "Free. Moves traffic out of an impaired AZ within minutes. Pods are not evicted.",
+                "Free.",
+                detail="Moves traffic out of an impaired AZ within minutes. Pods are not evicted.",
             ),
             Option(
                 False,

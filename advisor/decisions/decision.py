@@ -81,9 +81,10 @@ class Option:
     """One possible answer, with its trade-off.
 
     ``history`` marks a deprecated option, which is offered only if the design already uses it.
-    ``summary`` is the trade-off in at most 40 characters, for a row of a table.
+    ``summary`` is the trade-off in at most 40 characters, for a row of a table. Without it, the
+    row shows ``tradeoff``, so what a row can do without belongs in ``detail``.
 
-    An option on the wizard's route declares neither text. Its question takes them from
+    An option on the wizard's route declares none of these. Its question takes them from
     ``data/trade_offs.json``, and listing it for a design sets ``written`` for that platform.
     """
 
@@ -99,6 +100,12 @@ class Option:
     """The tool or platform that the design changes to with this option."""
     needs: str = ""
     """What the design lacks for an export to build this option."""
+    detail: str = ""
+
+    @property
+    def full_tradeoff(self) -> str:
+        """The trade-off with its detail."""
+        return f"{self.tradeoff} {self.detail}" if self.detail else self.tradeoff
 
     @property
     def full_label(self) -> str:
@@ -128,7 +135,7 @@ class Decision:
             scripts pipe to ``ask``, so only ``--answer`` and the wizard set it.
         shown_in: The step in which the wizard asks the question, if that is not ``step``.
 
-    ``why`` and ``Option.tradeoff`` can contain price placeholders, which ``explain`` fills.
+    ``why`` and the trade-offs can contain price placeholders, which ``explain`` fills.
     """
 
     id: str

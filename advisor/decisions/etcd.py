@@ -171,21 +171,22 @@ _DISK: Final = (
             Option(
                 "io2",
                 "io2",
-                "Has consistent latency and is 100 times more durable than gp3. You pay for all "
-                "provisioned IOPS.",
+                "Has consistent latency and is 100 times more durable than gp3.",
+                detail="You pay for all provisioned IOPS.",
                 also=_make_default_iops_patcher(500),
             ),
             Option(
                 "io1",
                 "io1",
-                "Charged per provisioned IOPS like io2, but no more durable than gp3. Prefer io2.",
+                "Charged per provisioned IOPS like io2, but no more durable than gp3.",
+                detail="Prefer io2.",
                 also=_make_default_iops_patcher(50),
             ),
             Option(
                 "gp3a",
                 "gp3a",
-                "k8s-advisor has no bundled price for this type. Check that your provisioning "
-                "tool supports this type.",
+                "k8s-advisor has no bundled price for this type.",
+                detail="Check that your provisioning tool supports this type.",
             ),
             Option(
                 "io2a",
@@ -199,10 +200,20 @@ _DISK: Final = (
                 "Provides 3 IOPS per GiB, which is too slow at etcd volume sizes.",
                 history=True,
             ),
-            Option("st1", "st1", "Throughput Optimized HDD. Unsuitable for etcd.", history=True),
-            Option("sc1", "sc1", "Cold HDD. Unsuitable for etcd.", history=True),
             Option(
-                "standard", "Magnetic", "Previous generation. Unsuitable for etcd.", history=True
+                "st1",
+                "st1",
+                "Throughput Optimized HDD.",
+                detail="Unsuitable for etcd.",
+                history=True,
+            ),
+            Option("sc1", "sc1", "Cold HDD.", detail="Unsuitable for etcd.", history=True),
+            Option(
+                "standard",
+                "Magnetic",
+                "Previous generation.",
+                detail="Unsuitable for etcd.",
+                history=True,
             ),
         ),
     ),
@@ -258,7 +269,9 @@ _DISK: Final = (
         source="kops docs etcd encryption; ONE-002",
         options=(
             Option(True, "Enabled", "Free with the AWS managed key."),
-            Option(False, "Disabled", "No benefit. A copied snapshot exposes all Secrets."),
+            Option(
+                False, "Disabled", "No benefit.", detail="A copied snapshot exposes all Secrets."
+            ),
         ),
     ),
 )

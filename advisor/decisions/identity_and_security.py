@@ -77,7 +77,12 @@ _IDENTITY_DECISIONS: Final = (
         input=Input.CHOICE,
         source="2018 talk; EKS best practices security/iam",
         options=(
-            Option("iam", "AWS IAM", "Uses your existing IAM roles. Every user needs AWS access."),
+            Option(
+                "iam",
+                "AWS IAM",
+                "Uses your existing IAM roles.",
+                detail="Every user needs AWS access.",
+            ),
             Option(
                 "oidc",
                 "OIDC",
@@ -117,7 +122,8 @@ _IDENTITY_DECISIONS: Final = (
             Option(
                 "API_AND_CONFIG_MAP",
                 "Access entries and ConfigMap",
-                "Intended for migration. Access is defined in two places.",
+                "Intended for migration.",
+                detail="Access is defined in two places.",
             ),
             Option("CONFIG_MAP", "aws-auth ConfigMap", "The original method, now deprecated."),
         ),
@@ -192,7 +198,9 @@ _IDENTITY_DECISIONS: Final = (
         applies=is_eks,
         source="EKS user guide service-accounts",
         options=(
-            Option(True, "Enabled", "The simplest option on EKS. Requires one agent add-on."),
+            Option(
+                True, "Enabled", "The simplest option on EKS.", detail="Requires one agent add-on."
+            ),
             Option(
                 False,
                 "Disabled",
@@ -238,7 +246,8 @@ _SECURITY: Final = (
             Option(
                 True,
                 "Enabled",
-                "You write and debug the policies. Requires a CNI that enforces them.",
+                "You write and debug the policies.",
+                detail="Requires a CNI that enforces them.",
                 also=_enable_network_policy_agent,
                 applies=lambda d: d.network.cni not in _NO_POLICIES,
             ),
@@ -265,12 +274,14 @@ _SECURITY: Final = (
             Option(
                 "baseline",
                 "Baseline",
-                "Blocks known container escapes. Almost all workloads still run.",
+                "Blocks known container escapes.",
+                detail="Almost all workloads still run.",
             ),
             Option(
                 "restricted",
                 "Restricted",
-                "Forbids root and Linux capabilities. Container images must support this.",
+                "Forbids root and Linux capabilities.",
+                detail="Container images must support this.",
             ),
             Option(
                 "none",
@@ -296,19 +307,20 @@ _SECURITY: Final = (
             Option(
                 "validating-admission-policy",
                 "ValidatingAdmissionPolicy",
-                "Built into the API server, so there is no webhook to fail. Validates resources "
-                "but cannot mutate them.",
+                "Built into the API server, so there is no webhook to fail.",
+                detail="Validates resources but cannot mutate them.",
             ),
             Option(
                 "kyverno",
                 "Kyverno",
-                "Policies are written in YAML and can mutate resources. Its webhooks must stay "
-                "available.",
+                "Policies are written in YAML and can mutate resources.",
+                detail="Its webhooks must stay available.",
             ),
             Option(
                 "gatekeeper",
                 "Gatekeeper",
-                "Policies are written in Rego. Its webhooks must stay available.",
+                "Policies are written in Rego.",
+                detail="Its webhooks must stay available.",
             ),
         ),
     ),
@@ -333,14 +345,14 @@ _SECURITY: Final = (
             Option(
                 True,
                 "Enabled",
-                "On EKS, the KMS key costs {kms_key_month}/month. If you lose the key, you lose "
-                "the Secrets.",
+                "On EKS, the KMS key costs {kms_key_month}/month.",
+                detail="If you lose the key, you lose the Secrets.",
             ),
             Option(
                 False,
                 "Disabled",
-                "EKS uses an AWS owned key. On self-managed clusters, backups contain every "
-                "Secret in plaintext.",
+                "EKS uses an AWS owned key.",
+                detail="On self-managed clusters, backups contain every Secret in plaintext.",
                 also={"security.kms_key": None},
             ),
         ),
@@ -380,14 +392,15 @@ _SECURITY: Final = (
             Option(
                 "external-secrets",
                 "External Secrets",
-                "Syncs secrets from Secrets Manager or Vault. A copy is still stored in etcd.",
+                "Syncs secrets from Secrets Manager or Vault.",
+                detail="A copy is still stored in etcd.",
                 also=_add_secrets_manager_endpoint,
             ),
             Option(
                 "secrets-store-csi",
                 "Secrets Store CSI",
-                "Mounts secrets as files and never stores them in etcd. Pods cannot start "
-                "without the driver.",
+                "Mounts secrets as files and never stores them in etcd.",
+                detail="Pods cannot start without the driver.",
                 also=_add_secrets_manager_endpoint,
             ),
             TEAM_OPTION,
@@ -411,7 +424,8 @@ _SECURITY: Final = (
                 True,
                 "Enabled",
                 "GuardDuty Runtime Monitoring costs {runtime_monitoring_vcpu_month} per vCPU per "
-                "month. Falco is a self-managed alternative.",
+                "month.",
+                detail="Falco is a self-managed alternative.",
             ),
             Option(
                 False, "Disabled", "An intrusion goes unnoticed until costs rise or data leaks."
@@ -432,7 +446,10 @@ _SECURITY: Final = (
         source="kops v1.36.2 validation validateKubeAPIServer; CIS",
         options=(
             Option(
-                True, "Enabled", "Adds disk usage and log volume. You must write an audit policy."
+                True,
+                "Enabled",
+                "Adds disk usage and log volume.",
+                detail="You must write an audit policy.",
             ),
             Option(False, "Disabled", "There is no record of API activity."),
         ),

@@ -183,13 +183,14 @@ _LOAD_BALANCER_DECISIONS: Final = (
             Option(
                 "public",
                 "Internet-facing",
-                "Reachable from anywhere. Public IP addresses cost {public_ipv4_month}/month per "
-                "AZ.",
+                "Reachable from anywhere.",
+                detail="Public IP addresses cost {public_ipv4_month}/month per AZ.",
             ),
             Option(
                 "internal",
                 "Internal",
-                "Has private IP addresses only. Users connect over a VPN or VPC peering.",
+                "Has private IP addresses only.",
+                detail="Users connect over a VPN or VPC peering.",
             ),
         ),
     ),
@@ -210,14 +211,15 @@ _LOAD_BALANCER_DECISIONS: Final = (
             Option(
                 "aws-lbc",
                 "AWS Load Balancer Controller",
-                "Supports all AWS load balancing features. Adds one add-on, which requires "
-                "cert-manager on kops.",
+                "Supports all AWS load balancing features.",
+                detail="Adds one add-on, which requires cert-manager on kops.",
                 also=_enable_cert_manager_on_kops,
             ),
             Option(
                 "auto-mode",
                 "EKS Auto Mode",
-                "Nothing to install or upgrade. Gateway API is not supported.",
+                "Nothing to install or upgrade.",
+                detail="Gateway API is not supported.",
                 applies=uses_auto_mode,
             ),
             Option(
@@ -318,8 +320,9 @@ _TARGETS: Final = (
             Option(
                 "ip",
                 "IP (pods)",
-                "Balances load evenly across pods. Use pod readiness gates, or a rollout can "
-                "leave the load balancer with no healthy targets.",
+                "Balances load evenly across pods.",
+                detail="Use pod readiness gates, or a rollout can leave the load balancer with no "
+                "healthy targets.",
                 also={"load_balancing.readiness_gates": True},
                 applies=has_vpc_pod_ips,
             ),
@@ -352,7 +355,10 @@ _TARGETS: Final = (
                 True, "Enabled", "Balances load evenly, but adds cross-AZ data transfer charges."
             ),
             Option(
-                False, "Disabled", "No cross-AZ charges. Run at least two replicas in every AZ."
+                False,
+                "Disabled",
+                "No cross-AZ charges.",
+                detail="Run at least two replicas in every AZ.",
             ),
         ),
     ),
@@ -390,8 +396,8 @@ _TARGETS: Final = (
             Option(
                 "external-dns",
                 "external-dns",
-                "Updates DNS records automatically as you deploy. Its pod needs write access to "
-                "your hosted zone.",
+                "Updates DNS records automatically as you deploy.",
+                detail="Its pod needs write access to your hosted zone.",
                 applies=lambda d: (
                     is_eks(d) or d.control_plane.dns != ApiDns.NONE or not uses_kops(d)
                 ),
@@ -416,14 +422,15 @@ _TARGETS: Final = (
             Option(
                 "acm",
                 "ACM (at the load balancer)",
-                "Free. Certificates are never stored in the cluster.",
+                "Free.",
+                detail="Certificates are never stored in the cluster.",
             ),
             Option(
                 "cert-manager",
                 "cert-manager (in the cluster)",
-                "Traffic stays encrypted until it reaches the ingress proxy. Works with any "
-                "certificate issuer, but you must monitor cert-manager and stay within the "
-                "issuer's rate limits.",
+                "Traffic stays encrypted until it reaches the ingress proxy.",
+                detail="Works with any certificate issuer, but you must monitor cert-manager and "
+                "stay within the issuer's rate limits.",
                 also={"addons.cert_manager": True},
             ),
             Option(

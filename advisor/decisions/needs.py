@@ -125,8 +125,9 @@ DECISIONS: Final = (
             Option(
                 "private-api",
                 "Private API",
-                "Applications may face the internet. The API is internal, so kubectl and CI "
-                "pipelines need a VPN or a similar path.",
+                "Applications may face the internet.",
+                detail="The API is internal, so kubectl and CI pipelines need a VPN or a similar "
+                "path.",
                 also=_build_private_api_and_nodes_patch,
             ),
             Option(
@@ -138,8 +139,8 @@ DECISIONS: Final = (
             Option(
                 "isolated",
                 "Isolated",
-                "Private, and without internet egress. Nodes use VPC endpoints and mirrored "
-                "container images.",
+                "Private, and without internet egress.",
+                detail="Nodes use VPC endpoints and mirrored container images.",
                 also=_build_isolated_patch,
                 # IPv6 subnets get an egress-only internet gateway.
                 applies=lambda design: design.network.ip_family == IpFamily.IPV4,

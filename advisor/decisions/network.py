@@ -210,37 +210,57 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "s3",
                 "S3 (gateway)",
-                "Free. Container image layers and backups bypass the NAT gateway.",
+                "Free.",
+                detail="Container image layers and backups bypass the NAT gateway.",
             ),
             Option(
-                "dynamodb", "DynamoDB (gateway)", "Free. Useful only if applications use DynamoDB."
+                "dynamodb",
+                "DynamoDB (gateway)",
+                "Free.",
+                detail="Useful only if applications use DynamoDB.",
             ),
-            Option("ecr.api", "ECR API", "Used for registry authentication. Required without NAT."),
+            Option(
+                "ecr.api",
+                "ECR API",
+                "Used for registry authentication.",
+                detail="Required without NAT.",
+            ),
             Option(
                 "ecr.dkr",
                 "ECR registry",
-                "Used for container image manifests. Required without NAT.",
+                "Used for container image manifests.",
+                detail="Required without NAT.",
             ),
             Option(
                 "ec2",
                 "EC2",
-                "Used by the CNI, the EBS CSI driver and the autoscaler. Required without NAT.",
+                "Used by the CNI, the EBS CSI driver and the autoscaler.",
+                detail="Required without NAT.",
             ),
-            Option("sts", "STS", "Used by pods to assume IAM roles. Required without NAT."),
+            Option(
+                "sts", "STS", "Used by pods to assume IAM roles.", detail="Required without NAT."
+            ),
             Option(
                 "elasticloadbalancing",
                 "Elastic Load Balancing",
-                "Used by the load balancer controller. Required without NAT.",
+                "Used by the load balancer controller.",
+                detail="Required without NAT.",
             ),
             Option(
-                "autoscaling", "Auto Scaling", "Used by Cluster Autoscaler. Required without NAT."
+                "autoscaling",
+                "Auto Scaling",
+                "Used by Cluster Autoscaler.",
+                detail="Required without NAT.",
             ),
             Option(
                 "logs",
                 "CloudWatch Logs",
-                "Logs bypass the NAT gateway. Savings depend on log volume.",
+                "Logs bypass the NAT gateway.",
+                detail="Savings depend on log volume.",
             ),
-            Option("sns", "SNS", "Used by Alertmanager to send alerts. Required without NAT."),
+            Option(
+                "sns", "SNS", "Used by Alertmanager to send alerts.", detail="Required without NAT."
+            ),
             Option(
                 "eks",
                 "EKS",
@@ -266,8 +286,8 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "ssm",
                 "Systems Manager",
-                "Used for Session Manager access to nodes. Also requires ssmmessages and "
-                "ec2messages.",
+                "Used for Session Manager access to nodes.",
+                detail="Also requires ssmmessages and ec2messages.",
             ),
             Option("ssmmessages", "SSM messages", "Required for Session Manager without NAT."),
             Option("ec2messages", "EC2 messages", "Required for Session Manager without NAT."),
@@ -279,7 +299,8 @@ _EGRESS_DECISIONS: Final = (
             Option(
                 "elasticfilesystem",
                 "EFS",
-                "Used by the EFS CSI driver to create volumes. Required for EFS without NAT.",
+                "Used by the EFS CSI driver to create volumes.",
+                detail="Required for EFS without NAT.",
             ),
         ),
     ),
@@ -319,7 +340,8 @@ _ADDRESSES: Final = (
             Option(
                 True,
                 "Use existing",
-                "None is created or priced. Those that an earlier export created are deleted.",
+                "None is created or priced.",
+                detail="Those that an earlier export created are deleted.",
             ),
         ),
     ),

@@ -141,8 +141,8 @@ DECISIONS: Final = (
             Option(
                 False,
                 "One multi-AZ ASG",
-                "Simpler to manage. Suitable if no pod uses EBS volumes and AZ rebalancing is "
-                "disabled.",
+                "Simpler to manage.",
+                detail="Suitable if no pod uses EBS volumes and AZ rebalancing is disabled.",
                 also={"nodes.pools[].az_rebalance": False},
             ),
         ),

@@ -134,36 +134,38 @@ DECISIONS: Final = (
             Option(
                 "savings-plan-1y",
                 "EC2 Instance Savings Plan, 1 year",
-                "Saves about a third on any size in the instance family. The cost estimate uses "
-                "Reserved Instance rates.",
+                "Saves about a third on any size in the instance family.",
+                detail="The cost estimate uses Reserved Instance rates.",
             ),
             Option(
                 "savings-plan-3y",
                 "EC2 Instance Savings Plan, 3 years",
-                "Saves more than half on any size in the instance family. The cost estimate uses "
-                "Reserved Instance rates.",
+                "Saves more than half on any size in the instance family.",
+                detail="The cost estimate uses Reserved Instance rates.",
             ),
             Option(
                 "committed-1y",
                 "Reserved Instances, 1 year",
-                "Saves about a third. Charged even if unused, but can be resold.",
+                "Saves about a third.",
+                detail="Charged even if unused, but can be resold.",
             ),
             Option(
                 "committed-3y",
                 "Reserved Instances, 3 years",
-                "Saves more than half. Charged even if unused, but can be resold.",
+                "Saves more than half.",
+                detail="Charged even if unused, but can be resold.",
             ),
             Option(
                 _HALF_COMMITTED,
                 "50% Savings Plan, 50% On-Demand",
-                "A 1-year plan covers the nodes that always run. Set other percentages in the "
-                "design file or with `k8s-advisor ask`.",
+                "A 1-year plan covers the nodes that always run.",
+                detail="Set other percentages in the design file or with `k8s-advisor ask`.",
             ),
             Option(
                 _BASE_COMMITTED,
                 "50% RI, 25% Savings Plan, 25% On-Demand",
-                "3-year Reserved Instances and a 1-year Savings Plan cover the base load. The "
-                "On-Demand nodes can be removed at any time.",
+                "3-year Reserved Instances and a 1-year Savings Plan cover the base load.",
+                detail="The On-Demand nodes can be removed at any time.",
             ),
             Option(
                 "compute-savings-plan-1y",

@@ -102,8 +102,8 @@ DECISIONS: Final = (
             Option(
                 "managed-node-group",
                 "Managed node group",
-                "EKS drains and replaces nodes and rebalances AZs. The group is either all Spot "
-                "or all On-Demand.",
+                "EKS drains and replaces nodes and rebalances AZs.",
+                detail="The group is either all Spot or all On-Demand.",
                 also={"nodes.pools[].warm_pool": 0},
                 applies=lambda d: (
                     is_eks(d) and not uses_auto_mode(d) and not build_tool_condition(Tool.CAPA)(d)
@@ -112,7 +112,8 @@ DECISIONS: Final = (
             Option(
                 "self-managed",
                 "Self-managed node group",
-                "Can mix Spot and On-Demand and use any AMI. You handle draining and upgrades.",
+                "Can mix Spot and On-Demand and use any AMI.",
+                detail="You handle draining and upgrades.",
                 applies=lambda d: (
                     (is_eks(d) and not uses_auto_mode(d) and not build_tool_condition(Tool.CAPA)(d))
                     or build_tool_condition(Tool.KUBEADM, Tool.KUBE_AWS)(d)
@@ -123,7 +124,8 @@ DECISIONS: Final = (
                 "karpenter",
                 "Karpenter NodePool",
                 "Launches nodes in about a minute and picks the cheapest instance type for the "
-                "pending pods. There are no node groups to size.",
+                "pending pods.",
+                detail="There are no node groups to size.",
                 also={"nodes.pools[].group_per_zone": False, "nodes.pools[].az_rebalance": False},
                 applies=lambda d: (
                     uses_karpenter(d) and (is_self_managed(d) or _has_multiple_node_groups(d))
@@ -133,7 +135,8 @@ DECISIONS: Final = (
                 "auto-mode",
                 "Auto Mode NodePool",
                 "AWS selects, patches and replaces nodes for a fee of about 12% of the instance "
-                "price. Nodes run only Bottlerocket.",
+                "price.",
+                detail="Nodes run only Bottlerocket.",
                 also={
                     "nodes.pools[].group_per_zone": False,
                     "nodes.pools[].az_rebalance": False,
@@ -145,8 +148,8 @@ DECISIONS: Final = (
             Option(
                 "fargate",
                 "Fargate",
-                "No nodes to manage, but more expensive per vCPU. DaemonSets, EBS and GPUs are "
-                "not supported.",
+                "No nodes to manage, but more expensive per vCPU.",
+                detail="DaemonSets, EBS and GPUs are not supported.",
                 also={
                     "nodes.pools[].spot_percent": 0,
                     "nodes.pools[].on_demand_base": 0,
@@ -164,8 +167,8 @@ DECISIONS: Final = (
             Option(
                 "machine-deployment",
                 "MachineDeployment",
-                "Cluster API manages each Machine individually. All Machines in a "
-                "MachineDeployment run in one AZ.",
+                "Cluster API manages each Machine individually.",
+                detail="All Machines in a MachineDeployment run in one AZ.",
                 also={"nodes.pools[].group_per_zone": True},
                 applies=lambda d: is_self_managed(d) and build_tool_condition(Tool.CAPA)(d),
             ),
@@ -196,7 +199,8 @@ DECISIONS: Final = (
             Option(
                 "arm64",
                 "Graviton (arm64)",
-                "Usually cheaper than x86. Requires arm64 container images.",
+                "Usually cheaper than x86.",
+                detail="Requires arm64 container images.",
             ),
         ),
     ),
@@ -242,8 +246,8 @@ DECISIONS: Final = (
             Option(
                 "windows",
                 "Windows",
-                "For applications that require Windows. Adds license costs, and nodes start "
-                "slowly.",
+                "For applications that require Windows.",
+                detail="Adds license costs, and nodes start slowly.",
                 also={
                     "nodes.pools[].image_family": "windows",
                     "nodes.pools[].custom_image": None,
@@ -268,7 +272,9 @@ DECISIONS: Final = (
         applies_to_pool=lambda pool: pool.kind == PoolKind.MANAGED_NODE_GROUP,
         source="EKS user guide node-repair, node-health",
         options=(
-            Option(True, "Enabled", "Free. Pods on an unhealthy node move within 30 minutes."),
+            Option(
+                True, "Enabled", "Free.", detail="Pods on an unhealthy node move within 30 minutes."
+            ),
             Option(
                 False,
                 "Disabled",
@@ -308,7 +314,8 @@ DECISIONS: Final = (
             Option(
                 "flatcar",
                 "Flatcar",
-                "The successor to CoreOS. Immutable, with automatic updates.",
+                "The successor to CoreOS.",
+                detail="Immutable, with automatic updates.",
                 applies=is_self_managed,
             ),
             Option("debian", "Debian", "A simple, stable distribution.", applies=is_self_managed),
@@ -322,7 +329,8 @@ DECISIONS: Final = (
             Option(
                 "coreos",
                 "CoreOS",
-                "Reached end of life in 2020. Flatcar is its successor.",
+                "Reached end of life in 2020.",
+                detail="Flatcar is its successor.",
                 history=True,
             ),
         ),

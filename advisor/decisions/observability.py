@@ -35,23 +35,27 @@ DECISIONS: Final = (
             Option(
                 "prometheus",
                 "Self-managed Prometheus",
-                "No fees and widely supported. You manage memory, storage and upgrades, and "
-                "Prometheus goes down with the cluster.",
+                "No fees and widely supported.",
+                detail="You manage memory, storage and upgrades, and Prometheus goes down with "
+                "the cluster.",
             ),
             Option(
                 "managed-prometheus",
                 "Amazon Managed Prometheus",
-                "AWS operates it outside the cluster. Charged per sample.",
+                "AWS operates it outside the cluster.",
+                detail="Charged per sample.",
             ),
             Option(
                 "cloudwatch",
                 "CloudWatch Container Insights",
-                "Needs one agent. Expensive with many pods and labels.",
+                "Needs one agent.",
+                detail="Expensive with many pods and labels.",
             ),
             Option(
                 "vendor",
                 "Third-party vendor",
-                "Keeps all telemetry in one place. Usually charged per host.",
+                "Keeps all telemetry in one place.",
+                detail="Usually charged per host.",
             ),
             Option("none", "None", "You learn about problems from your users."),
             TEAM_OPTION,
@@ -70,7 +74,7 @@ DECISIONS: Final = (
         source="AWS price list",
         options=(
             Option("cloudwatch", "CloudWatch", "Nothing to operate, but expensive at high volume."),
-            Option("loki", "Loki", "Stores logs cheaply in S3. You operate it."),
+            Option("loki", "Loki", "Stores logs cheaply in S3.", detail="You operate it."),
             Option(
                 "opensearch",
                 "OpenSearch",
@@ -113,7 +117,12 @@ DECISIONS: Final = (
         source="EKS user guide observability/control-plane-logs; OBS-001",
         options=(
             Option("api", "API server", "Shows why requests failed."),
-            Option("audit", "Audit", "Shows who did what. This is the largest of the five logs."),
+            Option(
+                "audit",
+                "Audit",
+                "Shows who did what.",
+                detail="This is the largest of the five logs.",
+            ),
             Option("authenticator", "Authenticator", "Shows successful and failed sign-ins."),
             Option("controllerManager", "Controller manager", "Rarely needed."),
             Option("scheduler", "Scheduler", "Rarely needed."),
@@ -186,9 +195,17 @@ DECISIONS: Final = (
         source="k8s-advisor recommendation",
         options=(
             Option("none", "None", "You rely on logs and metrics."),
-            Option("opentelemetry", "OpenTelemetry", "Open and portable. You operate a collector."),
             Option(
-                "x-ray", "AWS X-Ray", "Nothing to operate. Charged per trace, and specific to AWS."
+                "opentelemetry",
+                "OpenTelemetry",
+                "Open and portable.",
+                detail="You operate a collector.",
+            ),
+            Option(
+                "x-ray",
+                "AWS X-Ray",
+                "Nothing to operate.",
+                detail="Charged per trace, and specific to AWS.",
             ),
             Option("vendor", "Third-party vendor", "Convenient, and charged per span or host."),
         ),

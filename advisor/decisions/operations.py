@@ -52,8 +52,8 @@ _UPGRADES: Final = (
             Option(
                 "blue-green",
                 "Blue/green",
-                "You can roll back at any time. Costs double for a few days, and you must "
-                "migrate state.",
+                "You can roll back at any time.",
+                detail="Costs double for a few days, and you must migrate state.",
             ),
         ),
     ),
@@ -78,8 +78,8 @@ _UPGRADES: Final = (
             Option(
                 "managed",
                 "Managed node group update",
-                "EKS drains and replaces nodes. The update fails if a PodDisruptionBudget blocks "
-                "it for 15 minutes.",
+                "EKS drains and replaces nodes.",
+                detail="The update fails if a PodDisruptionBudget blocks it for 15 minutes.",
                 applies=is_eks,
             ),
             Option(
@@ -148,7 +148,8 @@ _ADDONS: Final = (
             Option(
                 True,
                 "Enabled (Velero or AWS Backup)",
-                "Adds some storage cost. Test restores regularly.",
+                "Adds some storage cost.",
+                detail="Test restores regularly.",
                 also={"platform.backup_provider": "velero"},
             ),
             Option(

@@ -70,8 +70,10 @@ def describe_options(
             written = written._replace(detail=explain(written.detail, design, catalog))
             needs = find_prerequisite(decision, option, design)
             return replace(option, tradeoff=written.text, written=written, needs=needs)
-        if "{" in option.tradeoff:
-            return replace(option, tradeoff=explain(option.tradeoff, design, catalog))
+        if "{" in option.full_tradeoff:
+            tradeoff = explain(option.tradeoff, design, catalog)
+            detail = explain(option.detail, design, catalog)
+            return replace(option, tradeoff=tradeoff, detail=detail)
         return option
 
     return tuple(map(describe, listed) if decision.options else listed)
@@ -79,7 +81,7 @@ def describe_options(
 
 def describe_on_all_platforms(decision: Decision, option: Option) -> str:
     """Return an option's trade-off for a reader who has no design, as in the reference."""
-    return " ".join([option.tradeoff, *list_platform_differences(decision.id, option.value)])
+    return " ".join([option.full_tradeoff, *list_platform_differences(decision.id, option.value)])
 
 
 def _get_current_values(decision: Decision, design: Design, pool: str | None) -> list[Value]:

@@ -79,8 +79,8 @@ DECISIONS: Final = (
             Option(
                 "single",
                 "Single region",
-                "The cheapest and simplest option. You wait out a regional outage (estimated at "
-                "one every 20 years).",
+                "The cheapest and simplest option.",
+                detail="You wait out a regional outage (estimated at one every 20 years).",
                 also=make_region_mode_patcher(RegionMode.SINGLE),
             ),
             Option(
@@ -92,15 +92,16 @@ DECISIONS: Final = (
             Option(
                 "warm-standby",
                 "Warm standby",
-                "Recovers in minutes instead of hours. The estimate prices the standby as a full "
-                "second cluster.",
+                "Recovers in minutes instead of hours.",
+                detail="The estimate prices the standby as a full second cluster.",
                 also=make_region_mode_patcher(RegionMode.WARM_STANDBY),
             ),
             Option(
                 "independent",
                 "Active-active clusters",
-                "Keeps serving when a region fails. Each cluster needs capacity for the other's "
-                "load, and data must be in both regions.",
+                "Keeps serving when a region fails.",
+                detail="Each cluster needs capacity for the other's load, and data must be in "
+                "both regions.",
                 also=make_region_mode_patcher(RegionMode.INDEPENDENT),
             ),
             Option(

@@ -37,7 +37,8 @@ DECISIONS: Final = (
             Option(
                 "flux",
                 "Flux",
-                "Lightweight and configured through Kubernetes resources. Has no web UI.",
+                "Lightweight and configured through Kubernetes resources.",
+                detail="Has no web UI.",
             ),
             TEAM_OPTION,
         ),
@@ -74,13 +75,15 @@ DECISIONS: Final = (
             Option(
                 "none",
                 "None",
-                "Adds nothing to the request path. Applications handle encryption and retries.",
+                "Adds nothing to the request path.",
+                detail="Applications handle encryption and retries.",
                 also={"mesh.mode": "none", "mesh.version": None},
             ),
             Option(
                 "istio",
                 "Istio",
-                "Full-featured but complex. Needs at least two upgrades per year.",
+                "Full-featured but complex.",
+                detail="Needs at least two upgrades per year.",
                 also=lambda d: {
                     "mesh.mode": "ambient" if d.mesh.kind != MeshKind.ISTIO else d.mesh.mode
                 },
@@ -88,7 +91,8 @@ DECISIONS: Final = (
             Option(
                 "linkerd",
                 "Linkerd",
-                "Small and fast. Supports only sidecars, and stable builds come from a vendor.",
+                "Small and fast.",
+                detail="Supports only sidecars, and stable builds come from a vendor.",
                 also={"mesh.mode": "sidecar", "mesh.version": None},
             ),
             Option(
@@ -101,8 +105,8 @@ DECISIONS: Final = (
             Option(
                 "vpc-lattice",
                 "VPC Lattice",
-                "Managed by AWS, and spans clusters and accounts. Charged per hour, GB and "
-                "request.",
+                "Managed by AWS, and spans clusters and accounts.",
+                detail="Charged per hour, GB and request.",
                 also={"mesh.mode": "none", "mesh.version": None},
             ),
             Option("app-mesh", "App Mesh", "Discontinued on 30 September 2026.", history=True),
@@ -125,7 +129,8 @@ DECISIONS: Final = (
             Option(
                 "ambient",
                 "Ambient",
-                "Cheaper than sidecars, but less mature. Pods keep running during mesh upgrades.",
+                "Cheaper than sidecars, but less mature.",
+                detail="Pods keep running during mesh upgrades.",
             ),
             Option("sidecar", "Sidecars", "Mature, but every pod restarts during an upgrade."),
             Option(
@@ -151,12 +156,14 @@ DECISIONS: Final = (
             Option(
                 "none",
                 "None",
-                "Pods run continuously. To scale on queue length or a schedule, use KEDA.",
+                "Pods run continuously.",
+                detail="To scale on queue length or a schedule, use KEDA.",
             ),
             Option(
                 "knative",
                 "Knative",
-                "Idle applications use no resources. Requires its own networking layer.",
+                "Idle applications use no resources.",
+                detail="Requires its own networking layer.",
             ),
         ),
     ),
@@ -176,7 +183,8 @@ DECISIONS: Final = (
             Option(
                 "none",
                 "None (rolling update)",
-                "Built in. A new version gets all traffic within minutes.",
+                "Built in.",
+                detail="A new version gets all traffic within minutes.",
             ),
             Option(
                 "argo-rollouts",
@@ -186,13 +194,14 @@ DECISIONS: Final = (
             Option(
                 "flagger",
                 "Flagger",
-                "Provides canary releases for standard Deployments. Requires a service mesh or "
-                "Gateway.",
+                "Provides canary releases for standard Deployments.",
+                detail="Requires a service mesh or Gateway.",
             ),
             Option(
                 "stackset-controller",
                 "stackset-controller",
-                "Zalando's controller, which runs versions side by side. Has a small community.",
+                "Zalando's controller, which runs versions side by side.",
+                detail="Has a small community.",
             ),
         ),
     ),

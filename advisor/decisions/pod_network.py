@@ -111,12 +111,17 @@ _PLUGIN: Final = (
         applies=lambda d: not uses_cilium(d) and d.network.cni != Cni.KUBE_ROUTER,
         source="EKS best practices networking/ipvs; kubernetes 1.35 notes",
         options=(
-            Option("iptables", "iptables", "The default. Suitable for up to about 1,000 Services."),
+            Option(
+                "iptables",
+                "iptables",
+                "The default.",
+                detail="Suitable for up to about 1,000 Services.",
+            ),
             Option(
                 "nftables",
                 "nftables",
-                "Scales better than iptables and is stable as of Kubernetes 1.33. Requires a "
-                "recent kernel.",
+                "Scales better than iptables and is stable as of Kubernetes 1.33.",
+                detail="Requires a recent kernel.",
             ),
             Option("ipvs", "IPVS", "Deprecated since Kubernetes 1.35.", history=True),
             Option(
@@ -142,13 +147,17 @@ _PLUGIN: Final = (
         source="kops docs networking/cilium",
         options=(
             Option(
-                "none", "None", "No overhead. Nitro instances still encrypt traffic in transit."
+                "none",
+                "None",
+                "No overhead.",
+                detail="Nitro instances still encrypt traffic in transit.",
             ),
             Option("wireguard", "WireGuard", "Fast and simple, with automatic key rotation."),
             Option(
                 "ipsec",
                 "IPsec",
-                "Use if you need IPsec ciphers. You rotate the keys.",
+                "Use if you need IPsec ciphers.",
+                detail="You rotate the keys.",
                 applies=uses_cilium,
             ),
         ),
@@ -209,14 +218,14 @@ _POD_ADDRESSES: Final = (
             Option(
                 True,
                 "Enabled",
-                "Allows many more pods per node. Requires Nitro instances, and works best with "
-                "dedicated subnets.",
+                "Allows many more pods per node.",
+                detail="Requires Nitro instances, and works best with dedicated subnets.",
             ),
             Option(
                 False,
                 "Disabled",
-                "IP addresses are assigned individually. Network interfaces limit the pods per "
-                "node.",
+                "IP addresses are assigned individually.",
+                detail="Network interfaces limit the pods per node.",
             ),
         ),
     ),
@@ -265,8 +274,8 @@ _POD_ADDRESSES: Final = (
             Option(
                 True,
                 "Enabled",
-                "Security group rules apply to pods. Fewer pods fit on a node, and they start "
-                "more slowly.",
+                "Security group rules apply to pods.",
+                detail="Fewer pods fit on a node, and they start more slowly.",
             ),
             Option(
                 False, "Disabled", "Use network policies to restrict traffic inside the cluster."
@@ -289,8 +298,8 @@ _POD_ADDRESSES: Final = (
             Option(
                 True,
                 "Enabled",
-                "Runs one small pod per node. Incompatible with security groups for pods in "
-                "strict mode.",
+                "Runs one small pod per node.",
+                detail="Incompatible with security groups for pods in strict mode.",
             ),
             Option(False, "Disabled", "Sufficient below about 500 queries per second per node."),
         ),

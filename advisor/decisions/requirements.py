@@ -43,13 +43,14 @@ _GOALS: Final = (
             Option(
                 "staging",
                 "Staging",
-                "Mirrors production so that you can test upgrades. Fewer rules apply than in "
-                "production.",
+                "Mirrors production so that you can test upgrades.",
+                detail="Fewer rules apply than in production.",
             ),
             Option(
                 "development",
                 "Development",
-                "Favors cost over availability. A single AZ and Spot capacity are acceptable.",
+                "Favors cost over availability.",
+                detail="A single AZ and Spot capacity are acceptable.",
             ),
         ),
     ),
@@ -74,13 +75,14 @@ _GOALS: Final = (
             Option(
                 99.9,
                 "99.9% (8 h 46 min downtime/yr)",
-                "Requires two or three AZs with spare capacity. Achievable in one well-run region.",
+                "Requires two or three AZs with spare capacity.",
+                detail="Achievable in one well-run region.",
             ),
             Option(
                 99.95,
                 "99.95% (4 h 23 min downtime/yr)",
-                "Requires three AZs and tested upgrades. A major regional outage exceeds the "
-                "budget.",
+                "Requires three AZs and tested upgrades.",
+                detail="A major regional outage exceeds the budget.",
             ),
             Option(
                 99.99,

@@ -72,31 +72,36 @@ DECISIONS: Final = (
             Option(
                 "io2",
                 "io2",
-                "For I/O-bound databases. You pay for all provisioned IOPS.",
+                "For I/O-bound databases.",
+                detail="You pay for all provisioned IOPS.",
                 also=_set_default_iops,
             ),
             Option("io1", "io1", "Similar to io2, but less durable.", also=_set_default_iops),
             Option(
                 "gp3a",
                 "gp3a",
-                "k8s-advisor has no bundled price for this type. Check that your EBS CSI driver "
-                "supports this type.",
+                "k8s-advisor has no bundled price for this type.",
+                detail="Check that your EBS CSI driver supports this type.",
             ),
             Option(
                 "io2a",
                 "io2a",
-                "Uses provisioned IOPS. k8s-advisor has no bundled price for this type. Check "
-                "that your EBS CSI driver supports this type.",
+                "Uses provisioned IOPS. k8s-advisor has no bundled price for this type.",
+                detail="Check that your EBS CSI driver supports this type.",
                 also=_set_default_iops,
             ),
             Option(
-                "st1", "st1", "Low-cost throughput for data such as logs. Slow for small reads."
+                "st1",
+                "st1",
+                "Low-cost throughput for data such as logs.",
+                detail="Slow for small reads.",
             ),
             Option("sc1", "sc1", "The cheapest type, for rarely accessed data."),
             Option(
                 "gp2",
                 "gp2",
-                "The former default. More expensive and slower than gp3.",
+                "The former default.",
+                detail="More expensive and slower than gp3.",
                 history=True,
             ),
             Option("standard", "Magnetic", "Previous generation.", history=True),
@@ -115,7 +120,12 @@ DECISIONS: Final = (
         applies=_has_ebs_csi_driver,
         source="checkov; EKS best practices security/data",
         options=(
-            Option(True, "Enabled", "Free. A customer managed key costs {kms_key_month}/month."),
+            Option(
+                True,
+                "Enabled",
+                "Free.",
+                detail="A customer managed key costs {kms_key_month}/month.",
+            ),
             Option(False, "Disabled", "Saves nothing and leaves data unencrypted."),
         ),
     ),
@@ -137,7 +147,8 @@ DECISIONS: Final = (
             Option(
                 True,
                 "Enabled",
-                "Adds some storage cost. Volumes can be restored in any AZ.",
+                "Adds some storage cost.",
+                detail="Volumes can be restored in any AZ.",
                 also=_enable_snapshot_controller,
             ),
             Option(

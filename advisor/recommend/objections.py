@@ -38,6 +38,8 @@ def find_objection(
 
     This needs no evaluation, so a search can skip the option early.
     """
+    if removed := list_removed_capabilities(before, after):
+        return _object_to_removal(removed)
     if sentence := _explain_other_purpose(decision, before, after):
         return Objection(sentence)
     if decision.id == "pool-types" and (
@@ -80,13 +82,18 @@ def needs_new_cluster(before: Design, after: Design, catalog: Catalog) -> bool:
     return any(loss.kind is LossKind.NEW_CLUSTER for loss in losses)
 
 
+def _object_to_removal(capabilities: tuple[str, ...]) -> Objection:
+    if capabilities == ("privacy",):
+        return Objection(
+            "It keeps the cluster private. {name} would connect it to the internet and {cost}.",
+            states_merit=True,
+        )
+    removed = " or ".join(capabilities)
+    return Objection(f"{{name}} would {{cost}}, but leave the cluster without {removed}.")
+
+
 def _explain_other_purpose(decision: Decision, before: Design, after: Design) -> str:
     """Say how ``after`` serves another purpose than ``before``; empty if it does not."""
-    removed = list_removed_capabilities(before, after)
-    if removed == ("privacy",):
-        return "It keeps the cluster private. {name} would connect it to the internet and {cost}."
-    if removed:
-        return f"{{name}} would {{cost}}, but leave the cluster without {' or '.join(removed)}."
     if left := [name for name in list_team_addons(after) if name not in list_team_addons(before)]:
         return f"{{name}} would {{cost}}, but leave {' and '.join(left)} to your team."
     if needed := find_outside_need(before, after):

@@ -48,6 +48,8 @@ class Objection(NamedTuple):
     """A whole sentence, with ``{name}`` and ``{cost}`` in it."""
     is_final: bool = True
     """If False, meeting a goal or resolving an error or a warning outweighs it."""
+    states_merit: bool = False
+    """Whether the sentence also says what the winner is good for."""
 
 
 class Scope(NamedTuple):
@@ -73,6 +75,8 @@ class Candidate:
     scope: Scope = field(default_factory=Scope)
     shows_only_total: bool = False
     """Whether its table has no differences, so that a reader subtracts the rounded totals."""
+    is_unnamed: bool = False
+    """Whether ``name`` only describes it, as "the current design" does, and so takes a capital."""
 
     @property
     def total(self) -> Decimal:

@@ -34,15 +34,18 @@ def explain_choice(
     test: Test | None,
     subject: str,
     failed: Mapping[Candidate, Test] | None = None,
+    *,
+    says_better: bool = False,
 ) -> str:
     """Return why ``winner`` beats ``rival``, which failed ``test``, or ties with it.
 
     Args:
         subject: How the sentence refers to the winner: its name, or "It".
         failed: All eliminated candidates, so that the goal that ruled out cheaper ones is named.
+        says_better: Whether a preference follows "is better because" instead of standing alone.
     """
     cost = describe_cost(winner, rival)
-    price = f"{_open_sentence(rival.name)} would {cost}."
+    price = f"{_open_sentence(rival)} would {cost}."
     if test is None or test.criterion is Criterion.COST:
         merit = f"{subject} {_describe_merit(winner, failed or {})}"
         if test is None:
@@ -51,15 +54,16 @@ def explain_choice(
         return f"{merit}. It costs {saving}/month less than {rival.name}."
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
-        lead = _capitalize(reason) if subject == "It" else f"{subject} is better because {reason}"
+        lead = f"{subject} is better because {reason}" if says_better else _capitalize(reason)
         return f"{lead}. {price}"
     if test.criterion is Criterion.OPERATIONS:
         return f"{subject} {_describe_less_work(winner, rival)}. {price}"
     if test.criterion is Criterion.KEEP:
         assert rival.objection is not None
         sentence = rival.objection.sentence.replace("{cost}", cost).replace("{name}", rival.name)
-        is_whole = rival.objection.sentence.startswith("It keeps")
-        return sentence if is_whole else _lead_with_preference(winner, failed, sentence)
+        if rival.objection.states_merit:
+            return sentence
+        return _lead_with_preference(winner, failed, sentence)
     if test in (BUDGET_TEST, CLOSEST_TO_BUDGET_TEST, DEVELOPMENT_BUDGET_TEST):
         budget = format_dollars(winner.evaluation.design.goals.monthly_budget_usd or 0)
         verb = "stays within" if test is BUDGET_TEST else "comes closest to"
@@ -162,9 +166,10 @@ def _has_assumed_goals(candidate: Candidate) -> bool:
     return is_assumed(candidate.evaluation.design.origin.assumed, "goals.survive_zone_loss")
 
 
-def _open_sentence(name: str) -> str:
+def _open_sentence(candidate: Candidate) -> str:
     """Start a sentence with a capital, without changing the case of a name."""
-    if name.startswith("the "):
+    name = candidate.name
+    if candidate.is_unnamed:
         return _capitalize(name)
     return f"Choosing {name}" if name[:1].islower() else name
 

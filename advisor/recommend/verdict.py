@@ -52,6 +52,8 @@ class Verdict(NamedTuple):
     criterion: Criterion
     comparable: bool = True
     """False if the designs serve different workloads or requirements."""
+    follow_up: str = ""
+    """The reason as it reads after a sentence that names the winner."""
 
 
 def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) -> Verdict:
@@ -59,7 +61,8 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     names = names or [evaluation.design.name for evaluation in evaluations]
     candidates = _build_candidates(evaluations, names)
     if len(candidates) == 1:
-        return Verdict(0, f"{candidates[0].name} is the only design.", Criterion.EQUIVALENT)
+        reason = f"{candidates[0].name} is the only design."
+        return Verdict(0, reason, Criterion.EQUIVALENT, follow_up="It is the only design.")
     if obstacle := _explain_different_needs(candidates):
         return _decline(f"{obstacle}, so none is the best.")
     winner, failed = find_best(candidates), choose(candidates).failed
@@ -78,9 +81,12 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     if is_close and (partial := _find_partial_total(winner, candidates)):
         reason = f"Part of the cost of {partial.name} has no price, so the totals do not compare."
         return Verdict(None, reason, Criterion.COST)
-    reason = explain_choice(winner, rival, test, winner.name)
-    conditions = filter(None, (_describe_other_need(winner, other) for other in rivals))
-    return Verdict(candidates.index(winner), " ".join([reason, *conditions]), test.criterion)
+    conditions = [text for other in rivals if (text := _describe_other_need(winner, other))]
+    reason, follow_up = (
+        " ".join([explain_choice(winner, rival, test, subject, says_better=True), *conditions])
+        for subject in (winner.name, "It")
+    )
+    return Verdict(candidates.index(winner), reason, test.criterion, follow_up=follow_up)
 
 
 def _build_candidates(evaluations: Sequence[Evaluation], names: Sequence[str]) -> list[Candidate]:

@@ -62,7 +62,9 @@ class QuestionChoice(NamedTuple):
     tradeoff: str = ""
     chosen: bool = False
     summary: str = ""
-    """The trade-off in a few words. If empty, the row has as much of the trade-off as fits."""
+    """The trade-off in a few words. If empty, the row has as much of ``lead`` as fits."""
+    lead: str = ""
+    """The trade-off without its detail."""
     written: WrittenTradeOff | None = None
     switch: str = ""
     """The tool or platform that the option switches to. Empty if it keeps the design's."""
@@ -204,9 +206,10 @@ def _build_choice(option: Option, value: Any) -> QuestionChoice:
     return QuestionChoice(
         option.value,
         option.label,
-        option.tradeoff,
+        option.full_tradeoff,
         option.value in held,
         summary=option.summary,
+        lead=option.tradeoff,
         written=option.written,
         switch=option.switches_to,
         needs=option.needs,

@@ -49,7 +49,7 @@ def _describe_selected_option(decision: Decision, design: Design, catalog: Catal
     selected = paths.get(design, decision.path)
     options = decisions.options(decision, design, catalog)
     return next(
-        (each.tradeoff for each in options if each.value == selected), ""
+        (each.full_tradeoff for each in options if each.value == selected), ""
     ) or decisions.explain(decision.describe_for(design), design, catalog)
 
 
@@ -60,7 +60,7 @@ def build_alternatives(session: Session, catalog: Catalog) -> Iterator[Block]:
         (
             decision.title,
             option.label,
-            option.tradeoff,
+            option.full_tradeoff,
             describe_option(session.preview(decision, option.value)),
         )
         for decision in decisions.list_applicable_decisions(design)

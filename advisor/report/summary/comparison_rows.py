@@ -17,6 +17,7 @@ from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
 
 MAX_VALUE_LENGTH: Final = 300
+_MAX_REASON_LENGTH: Final = 1_000
 _OUTCOME_STYLES: Final = {
     Outcome.UNAFFECTED: Style.GOOD,
     Outcome.UNKNOWN: Style.PLAIN,
@@ -41,13 +42,10 @@ class TableRow(NamedTuple):
 
 def split_verdict(verdict: Verdict, names: Sequence[str]) -> tuple[str, str]:
     """Return a sentence that names the design to choose, or says that there is none, and why."""
-    reason = printable(verdict.reason, 1_000)
     if verdict.winner is None:
-        return "No winner.", reason
+        return "No winner.", printable(verdict.reason, _MAX_REASON_LENGTH)
     name = printable(names[verdict.winner], MAX_VALUE_LENGTH)
-    if reason.startswith(f"{name} "):
-        reason = f"It{reason.removeprefix(name)}"
-    return f"Choose {name}.", reason
+    return f"Choose {name}.", printable(verdict.follow_up, _MAX_REASON_LENGTH)
 
 
 def describe_verdict(verdict: Verdict, names: Sequence[str]) -> str:

@@ -364,8 +364,7 @@ def _is_outside_design(row: OptionRow) -> bool:
 
 
 def _render_summary(choice: QuestionChoice) -> Content:
-    first_sentence = re.split(r"(?<=\.) (?=[A-Z])", choice.tradeoff)[0].removesuffix(".")
-    return Content.styled(choice.summary or first_sentence, MUTED)
+    return Content.styled(choice.summary or choice.lead.removesuffix("."), MUTED)
 
 
 def _join(cells: Sequence[Content]) -> Content:

@@ -26,8 +26,10 @@ class Dialog(ModalScreen[T | None]):
     """A box with a title, an introduction, a body, a note and key hints. Esc returns None."""
 
     CSS_PATH = "dialogs.tcss"
+    REMARK: ClassVar[str] = ""
+    """A sentence after the key hints."""
 
-    def __init__(self, title: str, text: str = "", keys: str = "") -> None:
+    def __init__(self, title: str, text: str = "", keys: Mapping[str, str] | None = None) -> None:
         super().__init__()
         self._title, self._introduction, self._keys = title, text, keys
         self._note = Static(classes="dialog-note")
@@ -42,7 +44,7 @@ class Dialog(ModalScreen[T | None]):
             yield from self.compose_body()
             yield self._note
             if self._keys:
-                yield KeyHints(self._keys)
+                yield KeyHints(self._keys, self.REMARK)
 
     def compose_body(self) -> ComposeResult:
         """Create what the dialog is about."""
@@ -70,8 +72,8 @@ class FilterDialog(Dialog[T]):
         Binding("pageup", "walk('page_up')", show=False, priority=True),
     ]
 
-    def __init__(self, title: str, entry: Input, keys: str) -> None:
-        super().__init__(title, keys=f"{keys}   Esc: cancel")
+    def __init__(self, title: str, entry: Input, keys: Mapping[str, str]) -> None:
+        super().__init__(title, keys={**keys, "Esc": "cancel"})
         self.entry, self.list = entry, OptionList(compact=True)
         self.list.can_focus = False
 
@@ -103,7 +105,9 @@ class FormDialog(Dialog[T]):
         Binding("up,shift+tab", "move(-1)", show=False, priority=True),
     ]
 
-    def __init__(self, title: str, text: str, rows: Mapping[str, Input], keys: str) -> None:
+    def __init__(
+        self, title: str, text: str, rows: Mapping[str, Input], keys: Mapping[str, str]
+    ) -> None:
         super().__init__(title, text, keys)
         self.labels = [Static(Content(label)) for label in rows]
         self.inputs = list(rows.values())
@@ -188,7 +192,7 @@ class AskLine(FormDialog[str]):
         self, title: str, text: str, value: str = "", check: Callable[[str], object] | None = None
     ) -> None:
         rows = {"": Input(value, compact=True)}
-        super().__init__(title, text, rows, "Enter: confirm   Esc: cancel")
+        super().__init__(title, text, rows, {"Enter": "confirm", "Esc": "cancel"})
         self._check = check
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
@@ -215,7 +219,7 @@ class Reading(Dialog[None]):
     ]
 
     def __init__(self, title: str, text: Content) -> None:
-        super().__init__(title, keys="Esc: close   ↑↓: scroll")
+        super().__init__(title, keys={"Esc": "close", "↑↓": "scroll"})
         self._text = text
 
     def compose_body(self) -> ComposeResult:

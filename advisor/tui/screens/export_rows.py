@@ -109,7 +109,9 @@ def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chose
         change = (row.change_text or "same cost") if row else ""
         value = Content.assemble(counts, " " * bool(counts), (change, MUTED))
         lead = (
-            render_star(advice.reason) if advice and is_starred else Content(tool.option.tradeoff)
+            render_star(advice.reason)
+            if advice and is_starred
+            else Content(tool.option.full_tradeoff)
         )
     return PageRow(
         f"tool-{tool.target}",

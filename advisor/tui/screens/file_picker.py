@@ -32,7 +32,7 @@ class FilePicker(FilterDialog["LoadedDesign"]):
 
     def __init__(self, load: Callable[[str], LoadedDesign]) -> None:
         entry = Input(placeholder="Path to a design, Terraform, eksctl or kops file", compact=True)
-        super().__init__("Open a file", entry, "Tab: complete   Enter: open   ↑↓: select")
+        super().__init__("Open a file", entry, {"Tab": "complete", "Enter": "open", "↑↓": "select"})
         self._load = load
         self._found: list[PathCompletion] = []
 

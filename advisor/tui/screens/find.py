@@ -31,7 +31,7 @@ class FindScreen(FilterDialog[SearchItem]):
 
     def __init__(self, index: SearchIndex[SearchItem], session: Session) -> None:
         entry = Input(placeholder="Search actions, questions, problems and costs", compact=True)
-        super().__init__("", entry, "Enter: open   ↑↓: select")
+        super().__init__("", entry, {"Enter": "open", "↑↓": "select"})
         self._index = index
         self._shown: dict[str, SearchItem] = {}
         self._previews = OptionPreviewer(self, session, self._show_effects)

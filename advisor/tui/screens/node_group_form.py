@@ -67,7 +67,7 @@ class NodeGroupForm(Dialog[bool]):
         catalog: Catalog,
         apply: Callable[[dict[str, Any]], object],
     ) -> None:
-        super().__init__(title, keys="Enter: apply   ↑↓: move   Esc: cancel")
+        super().__init__(title, keys={"Enter": "apply", "↑↓": "move", "Esc": "cancel"})
         self._design, self._group, self._catalog, self._apply = design, group, catalog, apply
         asked = ("pool-name",) if group.kind == PoolKind.FARGATE else _LABELS
         self._questions = {

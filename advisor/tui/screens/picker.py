@@ -57,7 +57,7 @@ class Picker(FilterDialog[list[Any]]):
         least: int = 0,
         effect: EffectDescriber | None = None,
     ) -> None:
-        keys = "Enter: select   Space: add or remove" if several else "Enter: select"
+        keys = {"Enter": "select", "Space": "add or remove"} if several else {"Enter": "select"}
         super().__init__(title, PickerFilterInput(several=several), keys)
         self._items, self._several, self._effect = tuple(items), several, effect
         self._least = least

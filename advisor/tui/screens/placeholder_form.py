@@ -42,6 +42,8 @@ async def fill_placeholders(
 class PlaceholderForm(FormDialog[bool]):
     """A row per placeholder. Returns whether the user reached the end."""
 
+    REMARK = "An empty row stays a placeholder."
+
     def __init__(self, work: OpenDesign, catalog: Catalog, paths: Sequence[str]) -> None:
         self._work, self._catalog, self._paths = work, catalog, tuple(paths)
         questions = map(self._build_question, range(len(paths)))
@@ -49,7 +51,7 @@ class PlaceholderForm(FormDialog[bool]):
             f"Fill in {format_count(len(paths), 'placeholder')}",
             "",
             {f"  {q.title}": Input(placeholder=q.text, compact=True) for q in questions},
-            "Enter: next   Esc: close   An empty row stays a placeholder.",
+            {"Enter": "next", "Esc": "close"},
         )
 
     def _build_question(self, row: int) -> WizardQuestion:

@@ -38,7 +38,9 @@ class RefreshDialog(Dialog[bool]):
     ]
 
     def __init__(self, region: str) -> None:
-        super().__init__(f"Refresh AWS prices for {region}", _ABOUT, "Enter: refresh   Esc: cancel")
+        super().__init__(
+            f"Refresh AWS prices for {region}", _ABOUT, {"Enter": "refresh", "Esc": "cancel"}
+        )
         self._region = region
         self._bar = Static(_render_progress_bar(0, 1))
         self._run: PriceRefreshRun | None = None
@@ -58,7 +60,7 @@ class RefreshDialog(Dialog[bool]):
         elif not self._has_begun:
             self._has_begun = True
             self.show_note("Contacting AWS...")
-            self.query_one(KeyHints).show("Esc: stop")
+            self.query_one(KeyHints).show({"Esc": "stop"})
             BackgroundSearch(self.post_message, self._refresh_prices)
 
     def action_leave(self) -> None:
@@ -104,7 +106,7 @@ class RefreshDialog(Dialog[bool]):
         """Show the result of the refresh."""
         event.stop()
         self._is_over = True
-        self.query_one(KeyHints).show("Enter: close")
+        self.query_one(KeyHints).show({"Enter": "close"})
         if event.problem is not None:
             self.show_problem(event.problem)
         elif self._is_cancelled:

@@ -38,7 +38,7 @@ class SubnetForm(FormDialog[str]):
             "Enter each subnet's ID and CIDR, such as subnet-0abc123 10.0.32.0/19. "
             f"{without_id}Leave unused rows empty. {describe_subnet_needs(design)}",
             self._rows,
-            "Enter: next row, then apply   ↑↓: move   Esc: cancel",
+            {"Enter": "next row, then apply", "↑↓": "move", "Esc": "cancel"},
         )
 
     def on_input_submitted(self, event: Input.Submitted) -> None:

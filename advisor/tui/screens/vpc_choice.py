@@ -116,7 +116,7 @@ class VpcChoice(FilterDialog[ExistingVpc]):
 
     def __init__(self, vpcs: Vpcs) -> None:
         entry = Input(placeholder="Type to filter", compact=True)
-        super().__init__("Choose the VPC", entry, "Enter: choose")
+        super().__init__("Choose the VPC", entry, {"Enter": "choose"})
         self._vpcs, self._listed = vpcs, list(vpcs)
 
     def on_mount(self) -> None:
@@ -160,7 +160,7 @@ class SubnetChoice(Dialog[bool]):
     def __init__(
         self, vpc: ExistingVpc, catalog: Catalog, accept: Callable[[VpcSelection], object]
     ) -> None:
-        keys = "Enter: use these   Space: tick   r: role   Tab: notes   Esc: cancel"
+        keys = {"Enter": "use these", "Space": "tick", "r": "role", "Tab": "notes", "Esc": "cancel"}
         super().__init__(f"{label_vpc(vpc)} in {vpc.region}", keys=keys)
         self._vpc, self._catalog, self._accept = vpc, catalog, accept
         self._ticked = {subnet.id for subnet in preselect_subnets(vpc, catalog)}

@@ -71,7 +71,7 @@ class VpcFiles(FormDialog[Vpcs], VpcSource):
                 row: Input("", hint, suggester=suggester, compact=True)
                 for row, hint in hints.items()
             },
-            "Enter: next row, then read   →: complete   Esc: back",
+            {"Enter": "next row, then read", "→": "complete", "Esc": "back"},
         )
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
@@ -91,7 +91,7 @@ class VpcPaste(VpcSource):
     BINDINGS: ClassVar[list[BindingType]] = [CANCEL_BINDING]
 
     def __init__(self) -> None:
-        keys = "Tab, then Enter: read   Esc: back"
+        keys = {"Tab, then Enter": "read", "Esc": "back"}
         super().__init__("Paste a VPC", f"Paste {_OUTPUT}", keys)
         self._text = TextArea(soft_wrap=False, show_line_numbers=True, compact=True)
 
@@ -126,7 +126,7 @@ class VpcLookup(FormDialog[Vpcs], VpcSource):
                 "Region": Input(region, compact=True),
                 "AWS profile": Input("", "default credentials", compact=True),
             },
-            "Enter: look up   ↑↓: move   Esc: back",
+            {"Enter": "look up", "↑↓": "move", "Esc": "back"},
         )
 
     def on_input_submitted(self, event: Input.Submitted) -> None:

@@ -34,7 +34,7 @@ class WaiveDialog(FormDialog[Waiver]):
             label: Input(usual[name], placeholder=hint, compact=True)
             for name, (label, hint) in _FIELDS.items()
         }
-        keys = "Enter: waive   Tab: next   Esc: cancel"
+        keys = {"Enter": "waive", "Tab": "next", "Esc": "cancel"}
         super().__init__(f"Waive {finding.rule}: {finding.title}", text, rows, keys)
         self._rule, self._today = finding.rule, today
 

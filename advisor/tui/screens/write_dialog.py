@@ -45,9 +45,12 @@ class WriteDialog(Dialog[str]):
         steps = (*effects.rollout.notes, *effects.rollout.steps)
         blocks = split_blocks(steps if effects.rollout.commands else list_rollout_steps(effects))
         self._blocks = [block.text for block in blocks if block.text]
-        keys = ["Enter: write", "Tab: next pane", *["y: copy"] * bool(self._blocks)]
-        keys += [*["e: export elsewhere"] * offers_export, "Esc: cancel"]
-        super().__init__(f"Write this change to {names}?", keys="   ".join(keys))
+        keys = {"Enter": "write", "Tab": "next pane"}
+        if self._blocks:
+            keys["y"] = "copy"
+        if offers_export:
+            keys["e"] = "export elsewhere"
+        super().__init__(f"Write this change to {names}?", keys={**keys, "Esc": "cancel"})
         self._notice, self._offers_export, self._copied = notice, offers_export, 0
         warnings = list_write_warnings(write_back)
         marked = (Content.assemble(("▲ ", WARNING), text) for text in warnings)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Final
 
 from textual import events
@@ -13,31 +14,30 @@ from advisor.tui.theme import MUTED
 from advisor.tui.widgets.main_button import MainButton
 
 _GAP: Final = "   "
-_ENTER: Final = "Enter: "
+_ENTER: Final = "Enter"
 _KEYS: Final = {"Esc": "escape", "Tab": "tab", "Space": "space"}
 
 
 class KeyHints(Static):
-    """Clickable hints such as ``Enter: confirm   Esc: cancel``. The one for Enter is a button."""
+    """What each key does, as in ``{"Esc": "cancel"}``, and a remark. Enter is a button."""
 
-    def __init__(self, text: str) -> None:
+    def __init__(self, keys: Mapping[str, str], remark: str = "") -> None:
         super().__init__()
-        self._button = MainButton()
-        self.show(text)
+        self._button, self._remark = MainButton(), remark
+        self.show(keys)
 
     def compose(self) -> ComposeResult:
         """Create the button."""
         yield self._button
 
-    def show(self, text: str) -> None:
-        """Replace the hints, which are separated by three spaces."""
-        hints = text.split(_GAP)
-        main = next((hint for hint in hints if hint.startswith(_ENTER)), "")
-        self._text = _GAP.join(hint for hint in hints if hint != main)
-        self._button.label = label = Content(f"⏎ {main.removeprefix(_ENTER).capitalize()}")
+    def show(self, keys: Mapping[str, str]) -> None:
+        """Replace the hints."""
+        self._hints = {key: f"{key}: {action}" for key, action in keys.items() if key != _ENTER}
+        self._button.label = label = Content(f"⏎ {keys.get(_ENTER, '').capitalize()}")
         self._button.styles.width = label.cell_length + 4
-        self._button.display = bool(main)
-        self.update(Content.styled(self._text, MUTED))
+        self._button.display = _ENTER in keys
+        texts = filter(None, (*self._hints.values(), self._remark))
+        self.update(Content.styled(_GAP.join(texts), MUTED))
 
     def on_button_pressed(self, event: MainButton.Pressed) -> None:
         """Simulate Enter."""
@@ -48,7 +48,7 @@ class KeyHints(Static):
         """Simulate the clicked key."""
         event.stop()
         column = event.x
-        for hint in self._text.split(_GAP):
-            if 0 <= column < len(hint) and (key := _KEYS.get(hint.partition(":")[0])):
-                self.app.simulate_key(key)
+        for key, hint in self._hints.items():
+            if 0 <= column < len(hint) and key in _KEYS:
+                self.app.simulate_key(_KEYS[key])
             column -= len(hint) + len(_GAP)

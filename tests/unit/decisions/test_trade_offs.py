@@ -94,3 +94,9 @@ def test_the_text_is_for_the_platform(preset, changes, question, value, text):
 )
 def test_an_option_names_what_the_design_lacks(preset, changes, question, value, needs):
     assert find_option(preset, changes, question, value).needs == needs
+
+
+def test_the_detail_follows_the_trade_off_and_has_its_prices():
+    option = find_option("eks-standard", {}, "volume-encryption", True)
+    assert option.tradeoff == "Free."
+    assert option.full_tradeoff == "Free. A customer managed key costs $1/month."
