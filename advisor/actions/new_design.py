@@ -24,6 +24,7 @@ from advisor.model.vocabulary import (
     Tool,
     ZoneLossCapacity,
 )
+from advisor.plan.address_table import build_address_table
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
@@ -94,6 +95,8 @@ class Suggestions(NamedTuple):
     requirements: DesignRequirements
     proposals: Proposals
     designs: tuple[Suggestion, ...]
+    address_shortage: str = ""
+    """What the user's VPC or CIDR lacks for the first design at its maximum size."""
 
 
 def parse_manifest_path(text: str) -> str:
@@ -175,7 +178,11 @@ def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Sugges
         Suggestion(proposal, _apply_own_values(proposal, answers, derivation), relaxed)
         for proposal, relaxed in select_shortlist(proposals)
     )
-    return Suggestions(answers, requirements, proposals, designs)
+    shortage = ""
+    if designs and (answers.vpc or answers.vpc_cidr):
+        addresses = build_address_table(designs[0].evaluation.design, context.catalog)
+        shortage = addresses.shortage if addresses and not addresses.fits else ""
+    return Suggestions(answers, requirements, proposals, designs, shortage)
 
 
 def _build_requirements(answers: NewDesignAnswers, catalog: Catalog) -> DesignRequirements:

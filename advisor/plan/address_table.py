@@ -138,7 +138,10 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
         first = f"The {role} subnet in {capacity.limit.zone} runs out first."
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
-    return f"About {capacity.pods:,} pods fit, on {nodes} (planned: up to {most:,}). {first}"
+    return (
+        f"About {capacity.pods:,} pods fit, with their spare capacity: {nodes} "
+        f"(planned: up to {most:,}). {first}"
+    )
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from advisor.actions.new_design import Suggestion, Suggestions
+from advisor.plan.pod_subnets import get_added_pod_cidr
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.platform_names import label_platform
 from advisor.report.layout.amounts import format_dollars
@@ -47,6 +48,14 @@ def describe_shortfall(suggestions: Suggestions) -> str:
         return f"No design fits your budget of ${budget:,}. The closest costs {total}/month."
     relaxed = label_requirements(closest.relaxed)
     return f"No design meets all requirements. The closest gives up {relaxed}."
+
+
+def describe_address_fit(suggestions: Suggestions) -> str:
+    """Say that the first design outgrows the VPC, or which CIDR it adds; empty if neither."""
+    if suggestions.address_shortage or not suggestions.designs:
+        return suggestions.address_shortage
+    cidr = get_added_pod_cidr(suggestions.designs[0].evaluation.design)
+    return f"EKS pods need more addresses, so {cidr} is added to the VPC." if cidr else ""
 
 
 def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:

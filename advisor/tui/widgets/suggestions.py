@@ -16,7 +16,12 @@ from textual.widgets import OptionList, Static
 from advisor.actions.new_design import Suggestion, Suggestions
 from advisor.recommend.layouts import describe_instances
 from advisor.report.layout.amounts import format_dollars
-from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
+from advisor.report.new_design import (
+    describe_address_fit,
+    describe_shortfall,
+    explain_suggestion,
+    label_suggestion,
+)
 from advisor.report.wording.designs import describe_excess
 from advisor.report.wording.totals import format_total
 from advisor.tui.summary import render_summary_line
@@ -93,8 +98,9 @@ class SuggestionPane(Vertical):
 
     def show(self, suggestions: Suggestions) -> None:
         """List the designs, with the cursor on the first one."""
-        shortfall = describe_shortfall(suggestions)
-        self._replace(suggestions, Content.styled(f"▲ {shortfall}" if shortfall else "", WARNING))
+        notices = (describe_shortfall(suggestions), describe_address_fit(suggestions))
+        text = "\n".join(f"▲ {notice}" for notice in notices if notice)
+        self._replace(suggestions, Content.styled(text, WARNING))
 
     def show_problem(self, text: str) -> None:
         """Replace the designs with the reason why there are none."""
