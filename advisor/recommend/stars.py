@@ -8,6 +8,7 @@ from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
 from advisor.recommend.advice import Recommendation
+from advisor.recommend.cost_change import compute_node_cost_change
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.preferences import find_reason_to_choose
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
@@ -33,6 +34,8 @@ def recommend_choice(
             price = row.compare_cost_with(winner).describe("/month")
             rival = row
             alternative = f"Choose {row.name}{f' ({price})' if price else ''} if {condition}."
+            if decision.path in CONTROL_PLANE_FIELDS and _saves_only_on_nodes(row, winner):
+                alternative += " It costs less only because it gets another node autoscaler."
             break
     return Recommendation(
         value=winner.option.value,
@@ -44,3 +47,13 @@ def recommend_choice(
         is_current=winner.is_current,
         runner_up_value=rival.option.value if rival else None,
     )
+
+
+def _saves_only_on_nodes(row: OptionRow, winner: OptionRow) -> bool:
+    """A control plane that costs more can look cheaper when Karpenter's system nodes go."""
+    before, after = winner.evaluation, row.evaluation
+    if before is None or after is None:
+        return False
+    if before.design.autoscaling.engine is after.design.autoscaling.engine:
+        return False
+    return compute_node_cost_change(before, after) < after.bill.total - before.bill.total < 0
