@@ -40,7 +40,7 @@ _PATHS_BY_KEYWORDS: Final = {
         "nodes.pools[].purchase",
         "nodes.pools[].architecture",
     ),
-    ("workload size", "grow", "growth"): ("workload.pods",),
+    ("workload size", "maximum pod count", "grow", "growth"): ("workload.pods",),
     ("headroom", "overprovisioning", "static stability"): ("goals.capacity_after_zone_loss",),
     ("high availability", "HA", "redundancy", "resilience"): (
         "goals.survive_zone_loss",

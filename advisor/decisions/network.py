@@ -165,7 +165,8 @@ _EGRESS_DECISIONS: Final = (
         title="Existing NAT gateway ID",
         why=(
             "kops cannot create a single NAT gateway for all AZs. Create the gateway first and "
-            "enter its ID, so that every AZ routes through it. Example: nat-0123456789abcdef0."
+            "enter its ID, so that every AZ routes through it. Until then, the estimate has one "
+            "gateway per AZ, as kops would create. Example: nat-0123456789abcdef0."
         ),
         input=Input.TEXT,
         optional=True,

@@ -227,11 +227,10 @@ _WORKLOAD_DECISIONS: Final = (
     _build_workload_size_decision(
         "pods",
         "pods",
-        "Maximum pod count",
-        "The most pods that the cluster runs at once. Small instances reach their pod limit "
-        "before they run out of CPU. A t3.medium supports "
-        "17 pods, and DaemonSets use 5 to 8 of them. Kubernetes is tested with up to 150,000 "
-        "pods.",
+        "Size in pods",
+        "The application pods that run at normal load. The peak and DaemonSets come on top. Small "
+        "instances reach their pod limit before they run out of CPU. A t3.medium supports 17 pods, "
+        "and DaemonSets use 5 to 8 of them. Kubernetes is tested with up to 150,000 pods.",
         "pods",
         essential=True,
         source="EKS user guide nodes/choosing-instance-type; Kubernetes docs cluster-large",

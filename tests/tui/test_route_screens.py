@@ -184,13 +184,13 @@ async def test_the_nodes_of_a_saved_design_follow_ten_times_the_pods(
             store.save("shop", user.design)
     async with start("shop") as user:
         before = user.app.work.evaluation
-        await user.press("tab tab", then="▸ Maximum pod count")
+        await user.press("tab tab", then="▸ Size in pods")
         await user.enter(str(before.design.workload.pods * 10))
         if is_preset:
             await user.wait_for("Resize the nodes?")
             await user.press("enter")
         nodes = "Nodes in all groups: " if user.design.nodes.pools[1:] else "Worker nodes: "
-        await user.wait_for(nodes)
+        assert "IP addresses: enough" in await user.wait_for(nodes)
         assert user.app.work.evaluation.bill.total > 5 * before.bill.total
         await user.press("question_mark", then="Total memory requests: ")
         await user.press("escape u", without=nodes)

@@ -184,7 +184,7 @@ async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignSt
     left.close()
     async with wizard(None).run_test(size=WIDE) as pilot:
         text = await until(pilot, lambda text: "→ 77 pods" in text)
-        assert "just now: Maximum pod count" in text
+        assert "just now: Size in pods" in text
 
 
 async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStore) -> None:

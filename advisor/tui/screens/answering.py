@@ -87,7 +87,11 @@ class AnswerController:
         self._explained = session.design
         self._pane.show_effects(
             list_side_effects(
-                question, session.evaluate(before), session.evaluation, with_answer=with_answer
+                question,
+                session.evaluate(before),
+                session.evaluation,
+                session.catalog,
+                with_answer=with_answer,
             )
         )
 

@@ -83,7 +83,7 @@ def read_amounts(cell):
     [
         ("recommended one-nat", ["NAT gateways"], []),
         ("recommended cheapest", ["Node autoscaler", "Spot share of vCPUs"], ["Nodes"]),
-        ("recommended larger", ["Maximum pod count"], ["Total CPU requests", "Nodes"]),
+        ("recommended larger", ["Size in pods"], ["Total CPU requests", "Nodes"]),
         ("recommended virginia", ["AWS Region"], ["Availability Zones"]),
         ("import larger-import", ["Nodes"], []),
         ("eks-standard higher-limit", ["Maximum node count"], []),
