@@ -67,8 +67,8 @@ def locate_question(
     field as a dependent change (the control plane node count sets the etcd member count).
     """
     field = _SELECTOR.sub("[]", path)
-    pools = _list_candidate_node_groups(path, design, selected_pool)
     if field in ("nodes", "nodes.pools", "nodes.pools[]"):
+        pools = _list_candidate_node_groups(path, design, selected_pool)
         return QuestionLocation(Step.NODES, POOLS, next(iter(pools), None))
     if field in decisions.NOT_ASKED and field.startswith("network.subnets"):
         return None  # the subnet form has no place for these
@@ -77,10 +77,20 @@ def locate_question(
             continue
         if not decision.pool:
             return QuestionLocation(decision.wizard_step, decision.id)
-        if pool := next((p for p in pools if decisions.applies_to(decision, design, p)), None):
+        if pool := find_node_group(decision, design, selected_pool, path):
             return QuestionLocation(decision.wizard_step, decision.id, pool)
     along = _SET_ALONG_WITH.get(field)
     return locate_question(along, design, selected_pool) if along else None
+
+
+def find_node_group(
+    decision: decisions.Decision, design: Design, selected_pool: str | None, path: str = ""
+) -> str | None:
+    """Return the node group for which a question opens; None if it is not asked of any group."""
+    if not decision.pool:
+        return None
+    pools = _list_candidate_node_groups(path, design, selected_pool)
+    return next((pool for pool in pools if decisions.applies_to(decision, design, pool)), None)
 
 
 def _contains(outer: str, inner: str) -> bool:

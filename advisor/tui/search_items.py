@@ -17,6 +17,7 @@ from advisor.rules import State
 from advisor.rules.search import build_search_entry
 from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.answer_status import fill_in_empty_answer
+from advisor.tui.field_lookup import find_node_group
 from advisor.tui.questions import WizardQuestion, build_question
 from advisor.tui.step_questions import STEP_TITLES
 from advisor.tui.widgets.cost_rows import iter_cost_rows
@@ -65,10 +66,11 @@ def build_search_index(
     catalog: Catalog,
     rules: RuleBook | None,
     commands: Iterable[SystemCommand],
+    selected_pool: str | None = None,
 ) -> SearchIndex[SearchItem]:
     """Index every question and rule, including those that do not apply to the design."""
     questions = [
-        _index_question(each, evaluation.design, catalog)
+        _index_question(each, evaluation.design, catalog, selected_pool)
         for each in (decisions.ZONE_COUNT, *decisions.registry())
     ]
     rules_by_id = {rule.id: rule for rule in (rules.rules if rules else ())}
@@ -98,7 +100,7 @@ def build_search_index(
 
 
 def _index_question(
-    decision: Decision, design: Design, catalog: Catalog
+    decision: Decision, design: Design, catalog: Catalog, selected_pool: str | None
 ) -> SearchEntry[SearchItem]:
     step = STEP_TITLES[decision.wizard_step]
     labels = [option.label for option in decision.options]
@@ -108,13 +110,12 @@ def _index_question(
         detail = f"This question does not apply to the current design. {why}"
         item = SearchItem("Questions that do not apply", draw, path=decision.path, detail=detail)
     else:
-        pools = (each.name for each in design.nodes.pools if decision.applies_to_pool(each))
-        asked = build_question(
-            decision, design, catalog, next(pools) if decision.pool else None, None
-        )
+        pool = find_node_group(decision, design, selected_pool)
+        asked = build_question(decision, design, catalog, pool, None)
         asked = fill_in_empty_answer(asked, design, catalog)
         labels = [choice.label for choice in asked.choices]
-        draw = partial(_draw_row, asked.title, f"{asked.answer} · {step}")
+        title = f"{asked.title} ({pool})" if pool and design.nodes.pools[1:] else asked.title
+        draw = partial(_draw_row, title, f"{asked.answer} · {step}")
         item = SearchItem(_QUESTIONS, draw, question=asked, path=decision.path)
     trade_offs = (describe_on_all_platforms(decision, option) for option in decision.options)
     return SearchEntry(

@@ -71,12 +71,12 @@ async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reop
         assert get_question_key(app) == "pools"
         await pilot.press("s")
         assert "shop  saved" in await until(pilot, lambda text: "shop  saved" in text)
-        visited = app.screen.look.visited
+        completed = app.screen.look.completed
     app = reopen()
     async with app.run_test(size=WIDE) as pilot:
         await settled(pilot)
         assert (get_question_key(app), app.screen.look.sight.pool) == ("pools", "gpu")
-        assert app.screen.look.visited == visited
+        assert app.screen.look.completed == completed
 
 
 @pytest.mark.slow

@@ -140,7 +140,7 @@ class DecideView(Vertical):
         progress = StepProgress(
             look.step,
             list_route_steps(design, look.sight),
-            frozenset(look.visited),
+            frozenset(look.completed),
             group_marks_by_step(self.marks),
         )
         self._step_bar.show(progress)
@@ -369,7 +369,6 @@ class DecideView(Vertical):
     def add_node_group(self) -> None:
         """Offer the purposes of a new node group."""
         self.look.step, self.look.view = Step.NODES, DECIDE
-        self.look.visited.add(Step.NODES)
         self.post_message(messages.ViewChosen(DECIDE))
         self.draw(POOLS)
         self._build_group_editor().run_action("add")

@@ -109,7 +109,7 @@ class DesignScreen(WizardScreen[None]):
         self.work = work
         sight = QuestionFilter(short_path=opening.short_path)
         first = list_route_steps(work.design, sight)[0]
-        self.look = NavigationState(step=first, view=view, sight=sight, visited={first})
+        self.look = NavigationState(step=first, view=view, sight=sight, completed={first})
         self.shown = work.quick_evaluation
         """The evaluation on screen, which can briefly lag behind the design during input."""
         self._evaluated = self.shown
@@ -362,7 +362,6 @@ class DesignScreen(WizardScreen[None]):
         if step != self.look.step:
             self.look.change = ()  # the edited question is no longer visible
         self.look.step, self.look.view = step, DECIDE
-        self.look.visited.add(step)
         self._draw(key)
 
     def open_question(self, decision_id: str) -> None:
@@ -426,7 +425,9 @@ class DesignScreen(WizardScreen[None]):
                 self.jump(item.path)
 
         keys = self.app.get_system_commands(self)
-        index = build_search_index(self.shown, self._opening.catalog, self._opening.rules, keys)
+        index = build_search_index(
+            self.shown, self._opening.catalog, self._opening.rules, keys, self.look.sight.pool
+        )
         self.app.push_screen(FindScreen(index, self.work.session), go)
 
     def on_step_chosen(self, event: messages.StepChosen) -> None:
@@ -443,6 +444,8 @@ class DesignScreen(WizardScreen[None]):
         """Continue to the first question of the next step, or the last of the previous one."""
         event.stop()
         before = self.look.step
+        if event.direction > 0:
+            self.look.completed.add(before)
         self.action_step(event.direction)
         if event.direction < 0 and self.look.step != before:
             self._pane.open_last_question()

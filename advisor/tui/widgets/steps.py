@@ -34,7 +34,7 @@ class StepProgress(NamedTuple):
     current: Step = STEPS[0].step
     route: Sequence[Step] = ()
     """The steps that Enter leads through."""
-    visited: frozenset[Step] = frozenset()
+    completed: frozenset[Step] = frozenset()
     marks: Mapping[Step, Sequence[ProblemMark]] = {}
 
 
@@ -77,7 +77,7 @@ def _render_step_label(info: StepInfo, progress: StepProgress) -> Content:
     count = render_problem_counts(progress.marks.get(info.step, ())).split(" ")[0]
     if info.step == progress.current:
         title = Content.styled(f"{CURSOR} {STEP_TITLES[info.step]}", "bold $text-primary")
-    elif info.step in progress.visited:
+    elif info.step in progress.completed:
         title = Content.assemble((f"{DONE} ", SUCCESS), (STEP_TITLES[info.step], MUTED))
     else:
         title = Content.styled(STEP_TITLES[info.step], FAINT)
@@ -166,6 +166,6 @@ def _render_step_line(info: StepInfo, progress: StepProgress, width: int) -> Con
     elif info.step not in progress.route:
         mark, style = (" ", ""), FAINT
     else:
-        mark, style = (DONE, SUCCESS) if info.step in progress.visited else ("·", FAINT), ""
+        mark, style = (DONE, SUCCESS) if info.step in progress.completed else ("·", FAINT), ""
     count = render_problem_counts(progress.marks.get(info.step, ()))
     return align_right(Content.assemble(mark, " ", (STEP_TITLES[info.step], style)), count, width)
