@@ -221,10 +221,10 @@ class AdvisorApp(BaseApp[WizardResult]):
             for problem in problems:
                 self.notify(problem, title="Settings", severity="warning", timeout=10, markup=False)
 
-    def _show_start(self) -> None:
+    def _show_start(self, saved_name: str = "") -> None:
         from advisor.tui.screens.start import StartScreen  # not needed if a design is given
 
-        self.push_screen(self._prepare_screen(StartScreen(self.opening, self._designs)))
+        self.push_screen(self._prepare_screen(StartScreen(self.opening, self._designs, saved_name)))
 
     def _prepare_screen(self, screen: Screen[None]) -> Screen[None]:
         """Apply size classes to ``screen`` now, because Textual sets them after the first frame."""
@@ -348,8 +348,14 @@ class AdvisorApp(BaseApp[WizardResult]):
     @in_background(exclusive=True, group="dialog")
     async def action_home(self) -> None:
         """Return to the start screen after prompting about unsaved changes."""
-        if self.work is not None and await self._close() and len(self.screen_stack) == 1:
-            self._show_start()
+        from advisor.tui.screens.start import StartScreen
+
+        if (work := self.work) is None or not await self._close():
+            return
+        if isinstance(self.screen, StartScreen):
+            self.screen.fill(work.origin)
+        elif len(self.screen_stack) == 1:
+            self._show_start(work.origin)
 
     async def _close(self) -> bool:
         """Close the design after prompting about unsaved changes. Return False if cancelled."""
@@ -462,6 +468,7 @@ class AdvisorApp(BaseApp[WizardResult]):
         from advisor.tui.screens.compare import CompareScreen
         from advisor.tui.screens.compare_picker import choose_designs
 
+        self.clear_notifications()  # the one for a save would cover the list
         screen = await choose_designs(
             self, self.opening, self.work, saved_name, self._designs.originals
         )

@@ -92,7 +92,7 @@ class StartItem:
     is_nested: bool = False
     """Whether the item is below an open fold, whose heading it shares."""
     export_of: str = ""
-    """The saved design that this cluster is an export of."""
+    """The design that this cluster is an export of."""
 
     @property
     def id(self) -> str:
@@ -192,7 +192,8 @@ def _get_recovery_name(recovery: RecoveredDesign) -> str:
 def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry]) -> StartItem:
     source = cluster.source
     export_of = next(
-        (e.name for e in saved if e.design and e.design.name == cluster.exported_name), ""
+        (e.name for e in saved if e.design and e.design.name == cluster.exported_name),
+        printable(cluster.exported_name, 200),
     )
     if isinstance(source, AdvisorError):
         note = f"✖ {source.message.splitlines()[0]}"

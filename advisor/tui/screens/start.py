@@ -85,8 +85,10 @@ class StartScreen(WizardScreen[None]):
         Binding("q", "app.leave", "Quit", id="start.quit"),
     ]
 
-    def __init__(self, opening: WizardContext, designs: SavedDesigns) -> None:
+    def __init__(self, opening: WizardContext, designs: SavedDesigns, saved_name: str = "") -> None:
+        """The cursor starts on the design ``saved_name``."""
         super().__init__()
+        self._first_name = saved_name
         self._opening, self._designs = opening, designs
         self._list = StartList()
         self._timer: Timer | None = None
@@ -105,7 +107,7 @@ class StartScreen(WizardScreen[None]):
 
     def on_mount(self) -> None:
         """Fill the list, and search the working directory meanwhile."""
-        self.fill()
+        self.fill(self._first_name)
         self._find_clusters()
 
     # The user did not ask for this search, so a failure of it must not end the wizard.

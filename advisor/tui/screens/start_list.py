@@ -87,7 +87,7 @@ class StartList(OptionList):
             yield Option(self._render_item(item), id=item.id)
 
     def _render_item(self, item: StartItem) -> Content:
-        # The row of its design has the price of an export.
+        # An export lacks the workload, so its price would contradict that of its design.
         price = " " if item.is_broken or item.export_of else f" {self._prices.get(item.id, ''):>8} "
         text = item.name.ljust(self._name_widths[item.origin]) + price
         if item.origin in _ACTIONS:  # its name may run on into the price column

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 _LABEL_WIDTH: Final = 16
 _EXPORT_NOTE: Final = (
-    "An export of the saved design {}. These figures come from the files alone, which lack "
+    "An export of the design {}. These figures come from the files alone, which lack "
     "answers such as the workload and its traffic."
 )
 _EXPLANATIONS: Final[dict[str, str]] = {
