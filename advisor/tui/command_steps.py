@@ -37,13 +37,13 @@ def split_blocks(steps: Iterable[str]) -> list[CommandBlock]:
 
 
 def list_block_titles(blocks: Iterable[CommandBlock]) -> list[str]:
-    """Return the step of each block, numbered from its second block. Empty before any step."""
+    """Return the step that each block starts, or its part of it. Empty before any step."""
     titles, step, count = [], "", 0
     for block in blocks:
         if headings := [line for line in block.prose if isinstance(line, Heading)]:
             step, count = headings[-1], 0
         count += 1
-        titles.append(f"{step} ({count})" if step and count > 1 else step)
+        titles.append(f"Part {count} of that step" if step and count > 1 else step)
     return titles
 
 

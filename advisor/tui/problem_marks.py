@@ -29,6 +29,12 @@ PROBLEM_SYMBOLS: Final = {
     ProblemKind.SAVING: ("$", SUCCESS),
     ProblemKind.WAIVED: (WAIVED, MUTED),
 }
+_SYMBOL_MEANINGS: Final = {
+    ProblemKind.OUTAGE: "outage risk",
+    ProblemKind.ERROR: "error",
+    ProblemKind.WARNING: "warning",
+    ProblemKind.ADVICE: "advice",
+}
 _SECTIONS: Final = {API: "control_plane", EGRESS: "network", INGRESS: "load_balancing"}
 """Where a function of the cluster is decided. The others depend on the nodes."""
 
@@ -74,3 +80,13 @@ def render_problem_counts(problems: Iterable[Problem | ProblemMark]) -> Content:
     counts = Counter(PROBLEM_SYMBOLS[p.kind] for p in problems if p.kind < ProblemKind.SAVING)
     parts = (Content.styled(f"{glyph}{count}", style) for (glyph, style), count in counts.items())
     return Content(" ").join(parts)
+
+
+def render_legend(problems: Iterable[Problem]) -> Content:
+    """Say what the symbols mean with which ``problems`` are counted."""
+    used = {PROBLEM_SYMBOLS[problem.kind] for problem in problems}
+    return Content("").join(
+        Content.assemble("  ", PROBLEM_SYMBOLS[kind], (f" {meaning}", f"not bold {MUTED}"))
+        for kind, meaning in _SYMBOL_MEANINGS.items()
+        if PROBLEM_SYMBOLS[kind] in used
+    )

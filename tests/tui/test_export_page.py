@@ -65,7 +65,7 @@ async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
     async with app.run_test(size=(120, 50)) as pilot:
         user = await open_export(pilot)
         screen = await user.wait_for("Fill in 6 placeholders")
-        assert re.search(r"≠ Control plane node count +saves \$188", screen)
+        assert re.search(r"≠ Control plane node count +\$188 less", screen)
         assert re.search(r"\[x\] Fluent Bit +logs +\$\d+ ", screen)
         assert re.search(r"\[x\] Velero +backups +usage", screen)
         for expected in ("Architecture", "missed", "Cilium", "README.md"):

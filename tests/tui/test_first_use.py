@@ -1,19 +1,22 @@
 """A newcomer can enter what they have, and two screens never disagree about a design."""
 
 import re
+from datetime import UTC, datetime
 
 import pytest
 
 from advisor import api, presets
-from advisor.actions.local_clusters import find_local_clusters
+from advisor.actions.local_clusters import LocalCluster, find_local_clusters
 from advisor.actions.new_design import parse_vpc
 from advisor.errors import AdvisorError
 from advisor.formats import writing
-from advisor.inputs import InputOptions
+from advisor.inputs import InputKind, InputOptions, LoadedDesign
 from advisor.plan.address_table import build_address_table
 from advisor.recommend.answers import get_question
 from advisor.session import apply_changes
+from advisor.store.recovery import RecoveryStore
 from advisor.tui.picture.addresses import render_address_plan
+from advisor.tui.start_items import list_start_items
 from advisor.tui.subnet_needs import describe_subnet_needs
 from tests.support.screen import wait_for_problems
 from tests.tui.test_new_design import app, context, searches  # noqa: F401
@@ -48,6 +51,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         await user.press("o", then="Type a CIDR")
         await user.press("enter", then="that you were allocated")
         assert f"What do you need in {CIDR}?" in await user.enter(CIDR)
+        await user.wait_for("so 100.64.0.0/16 is added to the VPC.")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
         app.work.answer(get_question("pods"), 1000)
@@ -65,7 +69,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
 
 @pytest.mark.slow
 async def test_one_nat_gateway_reads_the_same_everywhere(app):
-    async with app.run_test(size=(80, 24)) as pilot:
+    async with app.run_test(size=(80, 24), notifications=True) as pilot:
         user = Walker(pilot)
         await user.press("enter", then="What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
@@ -80,14 +84,42 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app):
         assert "2 Problems" not in await user.open("pods"), "a digit would be typed"
         text = await user.press("escape", then="2 Problems")
         counts = re.search(r"Problems ((?:\S\d+ )+)", text)[1]
-        assert "o Designs" in text
+        assert re.search("d Duplicate +c Compare +o Designs", text)
+        await user.press("2", then="! outage risk  ▲ warning")
         await user.press("s", then="Save the design")
         await user.enter("shop")
-        app.clear_notifications()
+        await user.wait_for("Saved: ")
+        await user.press("c", then="eks-standard", without="Saved: ")
+        await user.press("escape", without="eks-standard")
         await user.press("o", then="Saved designs")
-        app.screen.fill("shop")
         await user.wait_for(f"Problems        {counts}")
         await user.press("r", then="This renames the saved design", without="deployed")
+
+
+@pytest.mark.slow
+async def test_find_opens_what_it_shows_and_completes_no_step(app):
+    async with app.run_test(size=(120, 40)) as pilot:
+        user = Walker(pilot)
+        await user.press("enter", then="What do you need?")
+        await user.press("enter " * 5, then="Recommended", without="Searching")
+        await user.press("enter", then="Number of Availability Zones")
+        await user.press("enter", then="✓ Region and AZs")
+        await user.press("slash")
+        await user.type("maximum node count")
+        assert re.search(r"Maximum node count \(workers\) +18 ", await user.wait_for("(workers)"))
+        await user.press("enter", then="▸ Nodes")
+        assert user.pane.current.key == "pool-max@workers"
+        await user.press("escape slash")
+        text = await user.enter("size")
+        assert user.pane.current.key == "pods"
+        assert "✓ Nodes" not in text
+
+
+def test_the_export_of_an_unsaved_design_is_listed_as_an_export(store):
+    source = LoadedDesign(InputKind.PRESET, presets.load("ha-kops"), None)
+    cluster = LocalCluster("kp", source, "kp-kops", False, exported_name="kp")
+    items = list_start_items(store, RecoveryStore(store.root), datetime.now(UTC), [cluster])
+    assert [item.export_of for item in items if item.source] == ["kp"]
 
 
 @pytest.mark.slow
@@ -105,11 +137,12 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         await user.press("w", then="Name the cluster")
         await user.enter("kp")
         await user.wait_for("kp-kops")
-        text = await user.press("enter", then="Step 3: Install the add-ons (2)")
+        text = await user.press("enter", then="Part 2 of that step")
+        assert "Step 3: Install the add-ons" in text
         assert "Copy block" not in text
         await user.press("s", then="kp  saved")
         await user.press("o", then="export of kp, kp-kops/kp.yaml")
-        await user.press("down down", then="An export of the saved design kp.")
+        await user.press("down down", then="An export of the design kp.")
 
 
 @pytest.mark.slow

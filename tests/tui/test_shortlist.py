@@ -14,8 +14,9 @@ from advisor.actions.problems import ProblemKind, iter_problem_lists
 from advisor.model import paths
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
 from advisor.recommend import cost_change
+from advisor.recommend.answers import get_question
 from advisor.report.layout.amounts import format_dollars
-from advisor.report.new_design import explain_suggestion, label_suggestion
+from advisor.report.new_design import describe_address_fit, explain_suggestion, label_suggestion
 from advisor.session import Session
 from advisor.tui.problems.details import render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
@@ -137,7 +138,7 @@ def test_export_says_in_words_what_an_answer_adds():
     session = open_suggestion(suggest("production", 10)[1]["Self-managed with kops"])
     (departure,) = session.list_departures()
     row = build_departure_row(departure, preview(session, "control-plane", True))
-    assert re.fullmatch(r"adds \$2\d\d", row.value.plain)
+    assert re.fullmatch(r"\$2\d\d more", row.value.plain)
     assert re.search(r"Also changes .{,200} and \d+ other settings", row.about.plain)
     for addon in build_addon_checklist(session.design, session.catalog).optional:
         assert "{" not in build_addon_row(addon).about.plain
@@ -158,3 +159,31 @@ def test_eks_shows_no_etcd_members():
 )
 def test_rule_text_names_fields_by_their_titles(text, shown):
     assert render_rule_text(text).plain == shown
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("pods", "cidr", "notice"),
+    [
+        (100, "10.42.0.0/16", ""),
+        (100, "10.42.7.0/24", r"EKS pods .* 100\.64\.0\.0/16 is added to the VPC\."),
+        (8000, "10.42.7.0/24", r"At maximum size, the subnets lack .* a /24 node subnet .*"),
+    ],
+)
+def test_the_first_screen_says_how_the_design_fits_the_cidr(pods, cidr, notice):
+    answers = NewDesignAnswers(
+        Environment.PRODUCTION, pods, None, "eu-central-1", NetworkAccess.PUBLIC, vpc_cidr=cidr
+    )
+    suggestions = suggest_designs(answers, get_context().judgement)
+    assert re.fullmatch(notice, describe_address_fit(suggestions))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "looks_cheaper"), [("EKS with Karpenter", True), ("EKS with node groups", False)]
+)
+def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
+    advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
+    alternative = advice.recommendation.runner_up
+    assert ("(-$" in alternative) is looks_cheaper
+    assert ("another node autoscaler" in alternative) is looks_cheaper

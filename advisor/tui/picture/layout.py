@@ -130,7 +130,10 @@ class _Layout:
         architecture = self._picture.architecture
         lines = [_draw_outcome(outcome) for outcome in architecture.outcomes]
         if _Detail.NETWORK in details:
-            lines.append(Content.styled(f"{architecture.region} · {architecture.vpc}", MUTED))
+            place = f"{architecture.region} · {architecture.vpc}"
+            lines.append(
+                Content.styled(place if len(place) <= self._width else architecture.vpc, MUTED)
+            )
         if _Detail.MARGINS in details:
             lines.append(Content())
         heading = Content.styled("$/month".rjust(_COST_WIDTH + self._change_width), MUTED)
@@ -195,7 +198,9 @@ class _Layout:
             names.append(Content.styled(f"{sign}{name}", style))
         label, software = Content("In the cluster  "), Content.styled(" · ", FAINT).join(names)
         indent = min(self._label_width + 1, self._width - software.cell_length)
-        return label.pad_right(max(0, indent - len(label))) + software
+        if indent < len(label):  # the names say more than their label
+            return software
+        return label.pad_right(indent - len(label)) + software
 
     def _draw_totals(self, hidden: Sequence[Row]) -> Iterator[Content]:
         rows = self._picture.rows

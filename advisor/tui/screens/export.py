@@ -194,7 +194,10 @@ class ExportView(RowPage):
         sections = (
             ("Tool", self._iter_tool_rows()),
             ("Before you deploy", self._iter_open_rows()),
-            ("Not as recommended" if review.departures else "Answers", self._iter_departure_rows()),
+            (
+                "Chosen over the recommendation" if review.departures else "Answers",
+                self._iter_departure_rows(),
+            ),
             ("Add-ons", () if review.export.is_edit else self._iter_addon_rows()),
             ("Files", self._iter_file_rows()),
         )

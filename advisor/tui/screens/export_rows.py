@@ -89,7 +89,7 @@ def _describe_extra_cost(departure: Departure) -> str:
     usd = departure.change_usd
     if usd is None or not round(usd):
         return describe_extra_cost(departure)
-    return f"{'adds' if usd < 0 else 'saves'} {format_dollars(abs(usd))}"
+    return f"{format_dollars(abs(usd))} {'more' if usd < 0 else 'less'}"
 
 
 def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chosen: bool) -> PageRow:

@@ -26,6 +26,7 @@ from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.diffs import name_changed_files, render_diff
 from advisor.tui.file_fixes import CheckedFix, check_fix_in_file, find_applied_part
+from advisor.tui.problem_marks import render_legend
 from advisor.tui.problems.details import (
     render_background,
     render_change,
@@ -183,7 +184,8 @@ class ProblemsView(Vertical):
         if event.search is self._search:
             self._search = None
             failure = f" · incomplete: {event.problem.message}" if event.problem else ""
-            self.list.border_title = Content.assemble(_TITLE, (failure, f"not bold {WARNING}"))
+            note = Content.styled(failure, f"not bold {WARNING}") or render_legend(self._problems)
+            self.list.border_title = Content(_TITLE) + note
 
     def select(self, rule: str) -> None:
         """Move the cursor to the row that reports ``rule``, as soon as it is listed."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from textual import events
@@ -94,22 +94,27 @@ class ViewBar(Widget):
 
     def _list_parts(self) -> list[tuple[str, Content]]:
         """Return the texts from left to right, each with the view or action that it stands for."""
-        tabs = [(view, Content.assemble(*self._tab(view))) for view in VIEWS]
+        tabs = [(view, self._render_tab(view)) for view in VIEWS]
         actions = [(action, self._render_action(action)) for action in _DESIGN_ACTIONS]
-        while actions:
-            gap = self.size.width - sum(text.cell_length for _, text in (*tabs, *actions))
-            if gap >= 0:
-                return [*tabs, ("", Content(" " * gap)), *actions]
+        if self._count_free_columns((*tabs, *actions)) >= len(tabs) + len(actions):
+            tabs = [(view, text + " ") for view, text in tabs]
+            actions = [(action, Content(" ") + text) for action, text in actions]
+        while actions and self._count_free_columns((*tabs, *actions)) < 0:
             del actions[0]
-        return tabs
+        gap = Content(" " * self._count_free_columns((*tabs, *actions)))
+        return [*tabs, ("", gap), *actions]
+
+    def _count_free_columns(self, parts: Iterable[tuple[str, Content]]) -> int:
+        return self.size.width - sum(text.cell_length for _, text in parts)
 
     def _render_action(self, action: str) -> Content:
         key = self._action_keys.get(action, " ")
+        space = "" if action == next(iter(_DESIGN_ACTIONS)) else " "  # a tab ends with one
         return Content.assemble(
-            (f"  {key} ", "bold $text-primary"), (_DESIGN_ACTIONS[action], "$foreground-muted")
+            (f"{space}{key} ", "bold $text-primary"), (_DESIGN_ACTIONS[action], "$foreground-muted")
         )
 
-    def _tab(self, view: str) -> list[Content]:
+    def _render_tab(self, view: str) -> Content:
         title = VIEWS[view]
         style = "$foreground-muted"
         if view == self._current:
@@ -123,7 +128,7 @@ class ViewBar(Widget):
         label = Content.assemble((f" {key} ", key_style), (f"{title} ", style))
         if note := self._notes.get(view):
             label += (note + " ").stylize_before(style)
-        return [label, Content(" ")]
+        return label
 
     def on_click(self, event: events.Click) -> None:
         """Switch to the clicked tab, or run the clicked action."""
