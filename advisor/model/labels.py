@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from typing import Final
 
+SYSTEM_TAINT: Final = "CriticalAddonsOnly"
 SYSTEM_LABEL: Final = {"node-role": "system"}
 """Marks the On-Demand nodes that add-ons prefer to Spot nodes and to nodes that scale to zero."""
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
+from advisor.model.labels import SYSTEM_LABEL, SYSTEM_TAINT
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind, Tool
 from advisor.plan.layout import count_per_zone, pool_zones
 from advisor.plan.zone_capacity import needs_spare_nodes
@@ -121,13 +122,24 @@ def count_reclaimed_nodes(pool: NodePool, size: int, design: Design) -> int:
     return -(-spot // len(set(pool.instance_types)))
 
 
-def is_system_group(pool: NodePool) -> bool:
-    """Return whether a node group is reserved for the add-ons that the other nodes depend on."""
-    return (
-        pool.always_on
-        or "system" in (pool.labels.get("node-role"), *pool.name.split("-"))
-        or any(taint.key == "CriticalAddonsOnly" for taint in pool.taints)
-    )
+def hosts_addons(pool: NodePool) -> bool:
+    """Return whether the add-ons rely on a node group, which may run the workload too."""
+    return pool.always_on or _has_system_label(pool) or _has_system_name_or_taint(pool)
+
+
+def is_reserved_for_addons(pool: NodePool, design: Design) -> bool:
+    """Return whether this is a system node group, so that the workload is meant for the others."""
+    # On-Demand workers beside a Spot group have the system label too, but they scale.
+    is_fixed = pool.min == pool.max and _has_system_label(pool)
+    return len(design.nodes.pools) > 1 and (is_fixed or _has_system_name_or_taint(pool))
+
+
+def _has_system_label(pool: NodePool) -> bool:
+    return SYSTEM_LABEL.items() <= pool.labels.items()
+
+
+def _has_system_name_or_taint(pool: NodePool) -> bool:
+    return "system" in pool.name.split("-") or any(t.key == SYSTEM_TAINT for t in pool.taints)
 
 
 def uses_node_pools(pool: NodePool, design: Design) -> bool:

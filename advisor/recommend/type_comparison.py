@@ -10,6 +10,7 @@ from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.plan.addresses import count_missing_addresses
+from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.required_sizes import must_keep_spare_nodes
 from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.given import cluster_exists
@@ -18,7 +19,6 @@ from advisor.recommend.nodes import choose_instance_types
 from advisor.recommend.option_rows import OptionRow
 from advisor.sizing.allowances import add_memory_margin, leaves_little_memory
 from advisor.sizing.counts import price_node_groups
-from advisor.sizing.group_roles import is_for_addons
 from advisor.sizing.group_sizing import MAX_SMALL_NODES, GroupSizer
 from advisor.sizing.nearest_types import list_nearest_types, replace_instance_type
 from advisor.sizing.node_split import NodeSplit, PodBasis, find_group_pods, split_node
@@ -133,7 +133,9 @@ def _explain_saving(own: RankedType, other: RankedType, catalog: Catalog) -> Dra
         )
     if own.usd > other.usd and share:
         return Drawback("Spot price", "It saves only at the current Spot prices, which change.")
-    workers = (pool for pool in own.design.nodes.pools if not is_for_addons(pool, own.design))
+    workers = (
+        pool for pool in own.design.nodes.pools if not is_reserved_for_addons(pool, own.design)
+    )
     if share and len({pool.instance_types[0] for pool in workers if not pool.taints}) > 1:
         return Drawback(
             "Mixed types",

@@ -13,7 +13,7 @@ from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import pool_zones
 from advisor.plan.node_facts import list_unknown_pool_fields
-from advisor.plan.node_groups import is_system_group
+from advisor.plan.node_groups import hosts_addons
 from advisor.plan.node_templates import build_node_template
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.required_sizes import is_workload_assumed
@@ -50,9 +50,9 @@ class GroupUsage(NamedTuple):
         return f"nodes.pools[{self.pool.name}].{field}"
 
     @property
-    def is_system(self) -> bool:
-        """Whether the group is reserved for the add-ons that the other nodes depend on."""
-        return is_system_group(self.pool)
+    def hosts_addons(self) -> bool:
+        """Whether the add-ons rely on the group."""
+        return hosts_addons(self.pool)
 
     @property
     def holds_data(self) -> bool:

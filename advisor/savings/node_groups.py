@@ -106,7 +106,12 @@ def _propose_spot(design: Design, group: GroupUsage, catalog: Catalog) -> Candid
         return None
     if pool.warm_pool or pool.efa or not current.spot_supported:
         return None
-    if group.is_system or group.holds_data or pool.desired == 1 or _runs_karpenter(design, group):
+    if (
+        group.hosts_addons
+        or group.holds_data
+        or pool.desired == 1
+        or _runs_karpenter(design, group)
+    ):
         return None
     # Without the pods, local disks or a taint suggest a database or monitoring, except for jobs.
     is_reserved = bool(pool.taints) and _JOB_WORDS.isdisjoint(pool.name.split("-"))
@@ -139,7 +144,7 @@ def _propose_scale_to_zero(
     design: Design, group: GroupUsage, groups: Sequence[GroupUsage]
 ) -> Candidate | None:
     pool = group.pool
-    if pool.kind in NODE_POOL_KINDS or group.is_system or group.holds_data:
+    if pool.kind in NODE_POOL_KINDS or group.hosts_addons or group.holds_data:
         return None
     if not any(other is not group and _takes_any_pod(other) for other in groups):
         return None  # the add-ons need a node

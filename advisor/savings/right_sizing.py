@@ -64,7 +64,7 @@ def _warn_of_missing_pods(
 
 def _can_resize(design: Design, group: GroupUsage) -> bool:
     pool = group.pool
-    if follows_pods(pool, design) or group.is_system or group.instance.instance_store_gb:
+    if follows_pods(pool, design) or group.hosts_addons or group.instance.instance_store_gb:
         return False
     if "min" in group.unknown_fields or group.lacks_its_pods:  # either may need today's nodes
         return False

@@ -12,7 +12,7 @@ from advisor.model.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import Environment, OperatingSystem, PoolKind
 from advisor.plan.capacity import ClusterCapacity, PoolCapacity, compute_cluster_capacity
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import has_placeholder_pods, is_system_group
+from advisor.plan.node_groups import has_placeholder_pods, is_reserved_for_addons
 from advisor.plan.node_pools import list_node_pools
 from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.scheduling import PodSet, count_pods_per_node
@@ -21,17 +21,9 @@ FEWEST_NODES: Final = 2
 """With one node, every node replacement stops all pods."""
 
 
-def is_for_addons(group: NodePool, design: Design) -> bool:
-    """Return whether the workload is meant for other groups than this one."""
-    # On-Demand workers beside a Spot group have the system label too, but they scale.
-    unlabeled = group.model_copy(update={"labels": {}})
-    is_system = is_system_group(group if group.min == group.max else unlabeled)
-    return is_system and len(design.nodes.pools) > 1
-
-
 def rank_group_role(group: NodePool, design: Design, catalog: Catalog) -> int:
     """Return 0 for general workers, 1 for a group for particular pods, and 2 for a system group."""
-    if is_for_addons(group, design):
+    if is_reserved_for_addons(group, design):
         return 2
     kind = catalog.instance_type(group.instance_types[0])
     is_plain = group.kind != PoolKind.FARGATE and group.os == OperatingSystem.LINUX

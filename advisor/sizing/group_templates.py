@@ -9,7 +9,7 @@ from advisor.cost.rates import COMMITMENT_YEARS
 from advisor.decisions.autoscaler_switch import get_default_node_group_kind
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Purchases
-from advisor.model.labels import SYSTEM_LABEL
+from advisor.model.labels import SYSTEM_TAINT
 from advisor.model.shapes import LARGEST_POD
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
@@ -20,10 +20,10 @@ from advisor.model.vocabulary import (
     Purchase,
     TaintEffect,
 )
+from advisor.plan.node_groups import is_reserved_for_addons
 
 _SYSTEM_ROOT_GIB: Final = 32
 _SYSTEM_EXPECTED_ROOT_GIB: Final = 20
-_SYSTEM_TAINT: Final = "CriticalAddonsOnly"
 _KINDS_BY_ENGINE: Final = {
     NodeAutoscaler.KARPENTER: PoolKind.KARPENTER,
     NodeAutoscaler.AUTO_MODE: PoolKind.AUTO_MODE,
@@ -51,6 +51,7 @@ def derive_group_templates(design: Design, catalog: Catalog) -> GroupTemplates:
     pools = design.nodes.pools
     ec2 = [pool for pool in pools if pool.kind != PoolKind.FARGATE]
     special = [pool.name for pool in ec2 if _is_special(pool, catalog)]
+    reserved = [pool.name for pool in ec2 if is_reserved_for_addons(pool, design)]
     kept = tuple(
         pool
         for pool in pools
@@ -61,7 +62,11 @@ def derive_group_templates(design: Design, catalog: Catalog) -> GroupTemplates:
     default_kind = get_default_node_group_kind(design.provisioner.tool, managed)
     source = min(
         (pool for pool in ec2 if pool.os == OperatingSystem.LINUX),
-        key=lambda pool: (pool.name in special, _is_system(pool), pool.kind not in NODE_POOL_KINDS),
+        key=lambda pool: (
+            pool.name in special,
+            pool.name in reserved,
+            pool.kind not in NODE_POOL_KINDS,
+        ),
         default=NodePool(name="workers", image_family=_choose_default_image(design)),
     )
     is_plain = source in ec2 and source.kind not in NODE_POOL_KINDS and not source.spot_percent
@@ -73,7 +78,7 @@ def derive_group_templates(design: Design, catalog: Catalog) -> GroupTemplates:
     if kind == PoolKind.AUTO_MODE:
         return GroupTemplates(workers, workers.model_copy(update={"name": "system"}), kept)
     # A group of one family can keep a narrower commitment of the same term.
-    own = (p.purchase for p in ec2 if _is_system(p) and kind in NODE_POOL_KINDS)
+    own = (p.purchase for p in ec2 if p.name in reserved and kind in NODE_POOL_KINDS)
     same_term = (each for each in own if _cover_every_family(each) == workers.purchase)
     system = _copy_settings(
         source,
@@ -120,15 +125,10 @@ def _is_special(pool: NodePool, catalog: Catalog) -> bool:
     kind = catalog.instance_type(pool.instance_types[0])
     return (
         any(
-            taint.key != _SYSTEM_TAINT and taint.effect != TaintEffect.PREFER_NO_SCHEDULE
+            taint.key != SYSTEM_TAINT and taint.effect != TaintEffect.PREFER_NO_SCHEDULE
             for taint in pool.taints
         )
         or pool.os != OperatingSystem.LINUX
         or pool.efa
         or bool(kind and kind.accelerator_kind)
     )
-
-
-def _is_system(pool: NodePool) -> bool:
-    is_fixed = pool.min == pool.max and SYSTEM_LABEL.items() <= pool.labels.items()
-    return is_fixed or pool.name == "system" or any(t.key == _SYSTEM_TAINT for t in pool.taints)

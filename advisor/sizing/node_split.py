@@ -16,11 +16,12 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, PoolKind
 from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.facts import is_limited_by_addresses
+from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.node_templates import build_node_template
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.required_sizes import is_workload_assumed
 from advisor.scheduling import NodeTemplate, PodSet, Resources, count_pods_per_node, is_eligible
-from advisor.sizing.group_roles import is_for_addons, list_dedicated_groups
+from advisor.sizing.group_roles import list_dedicated_groups
 from advisor.sizing.node_fill import NodeFill, fill_node, sum_requests
 
 
@@ -85,7 +86,7 @@ def find_group_pods(design: Design, group: NodePool, catalog: Catalog) -> GroupP
     if is_workload_assumed(design):
         return GroupPods(PodBasis.UNKNOWN_WORKLOAD)
     pods, unknown = collect_cluster_pods(design, catalog), GroupPods(PodBasis.UNKNOWN_SHARE)
-    if is_for_addons(group, design):
+    if is_reserved_for_addons(group, design):
         addons = () if is_imported(design) else pods.now[: pods.addon_count]
         return GroupPods(PodBasis.ADDONS, addons) if addons else unknown
     template = build_node_template(group, design, catalog, pods)

@@ -21,7 +21,7 @@ from advisor.model.vocabulary import (
     PoolKind,
 )
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import is_system_group
+from advisor.plan.node_groups import hosts_addons
 
 _ALL_SPOT: Final = 100
 _SAME_SIZE: Final = Decimal("0.95")
@@ -62,7 +62,7 @@ def _has_on_demand_host(design: Design, catalog: Catalog) -> bool:
 
 def _can_host_addons(pool: NodePool, instance: InstanceType | None) -> bool:
     is_reserved = bool(pool.taints or (instance and instance.accelerator_kind))
-    return pool.os == OperatingSystem.LINUX and (is_system_group(pool) or not is_reserved)
+    return pool.os == OperatingSystem.LINUX and (hosts_addons(pool) or not is_reserved)
 
 
 def find_other_architecture(transition: Transition) -> Iterator[Loss]:
