@@ -26,8 +26,8 @@ def has_heavy_cross_az_traffic(design: Design) -> bool:
     return is_heavy and count_node_zones(design) > 1
 
 
-def uses_existing_vpc(design: Design) -> bool:
-    """Return whether the design names a VPC."""
+def has_vpc_id(design: Design) -> bool:
+    """Return whether the design names a VPC. Subnet IDs alone raise no further question."""
     return design.network.vpc_id is not None
 
 
@@ -77,8 +77,8 @@ _SHAPING_QUESTIONS: Final[Mapping[str, Condition]] = {
     "etcd-members": always_applies,
     "node-subnets": lambda design: not has_private_nodes(design),
     "peer-ranges": _is_reached_from_another_network,
-    "vpc-range": uses_existing_vpc,
-    "subnets": uses_existing_vpc,
+    "vpc-range": has_vpc_id,
+    "subnets": has_vpc_id,
     "zone-aware-routing": has_heavy_cross_az_traffic,
     "secondary-ranges": has_subnet_outside_primary_cidr,
     "pod-subnet-range": lambda design: design.network.pod_vpc_cidr is not None,

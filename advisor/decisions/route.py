@@ -15,7 +15,7 @@ from advisor.decisions.main_questions import (
     has_heavy_cross_az_traffic,
     has_nlb,
     has_subnet_outside_primary_cidr,
-    uses_existing_vpc,
+    has_vpc_id,
 )
 from advisor.decisions.zone_count import count_node_zones
 from advisor.model.design import Design
@@ -57,7 +57,7 @@ ROUTE: Final = (
 )  # fmt: skip
 
 _FOLLOW_UPS: Final[Mapping[str, Condition]] = {
-    "subnets": uses_existing_vpc,
+    "subnets": has_vpc_id,
     "secondary-ranges": has_subnet_outside_primary_cidr,
     "pod-subnet-range": lambda design: design.network.pod_vpc_cidr is not None,
     "private-path": lambda design: not design.control_plane.endpoint.public,

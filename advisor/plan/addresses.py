@@ -69,6 +69,11 @@ class ZoneAddresses(NamedTuple):
         """The addresses that the cluster takes."""
         return self.fixed + self.growing
 
+    @property
+    def missing(self) -> int:
+        """The addresses that the cluster needs beyond the free ones."""
+        return max(0, self.needed - self.free)
+
 
 @dataclass(frozen=True, slots=True)
 class AddressPlan:
@@ -113,7 +118,7 @@ class AddressPlan:
     @property
     def missing(self) -> int:
         """The addresses that are missing at maximum size."""
-        return sum(max(0, zone.needed - zone.free) for zone in self.zones)
+        return sum(zone.missing for zone in self.zones)
 
 
 def _measure_headroom(zone: ZoneAddresses) -> float:
@@ -150,7 +155,7 @@ def list_zone_addresses(design: Design, catalog: Catalog) -> tuple[ZoneAddresses
 def count_missing_addresses(design: Design, catalog: Catalog) -> int:
     """Return the addresses that are known to be missing at maximum size."""
     zones = list_zone_addresses(design, catalog) or ()
-    return sum(max(0, zone.needed - zone.free) for zone in zones)
+    return sum(zone.missing for zone in zones)
 
 
 def _iter_zone_addresses(

@@ -7,9 +7,6 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from advisor.addons.capacity import uses_karpenter as karpenter
-from advisor.formats.aws.writing.features import (
-    uses_existing_vpc,
-)
 from advisor.formats.aws.writing.iam_policies import (
     build_allow_statement,
 )
@@ -37,6 +34,7 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
+from advisor.plan.provisioning import vpc_exists
 
 ETCD_IMAGE: Final = "quay.io/coreos/etcd"
 _COPY_IMAGE: Final = "public.ecr.aws/aws-cli/aws-cli:latest"
@@ -140,7 +138,7 @@ def build_karpenter_manifests(draft: CapaDraft) -> Documents:
 def _build_subnet_selector_terms(draft: CapaDraft, pool: NodePool) -> list[dict[str, Any]]:
     """Select new subnets by discovery tag, and existing subnets by ID."""
     design = draft.design
-    if not uses_existing_vpc(design):
+    if not vpc_exists(design):
         return [{"tags": {DISCOVERY_TAG: draft.cluster}}]
     zones = pool_zones(pool, design)
     found = list_existing_subnets(design, private=has_private_nodes(design))

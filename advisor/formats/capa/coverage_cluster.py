@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.aws.writing.features import uses_existing_vpc
 from advisor.formats.capa import self_managed
 from advisor.formats.capa.draft import (
     CapaDraft,
@@ -54,7 +53,7 @@ from advisor.model.vocabulary import (
     VolumeType,
 )
 from advisor.plan.layout import count_stacked_control_plane_nodes
-from advisor.plan.provisioning import has_public_endpoint
+from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
 
 _KCP: Final = "KubeadmControlPlane.spec"
@@ -431,7 +430,7 @@ def get_network_spec_path(draft: CapaDraft) -> str:
 def _build_vpc_coverage(draft: CapaDraft) -> CoverageTable:
     design = draft.design
     at = get_network_spec_path(draft)
-    exists = uses_existing_vpc(design)
+    exists = vpc_exists(design)
     dns = not_expressible("CAPA always enables this DNS setting in a VPC that it creates")
     more = expressed(f"{at}.vpc.secondaryCidrBlocks")
     if exists:
@@ -519,7 +518,7 @@ def _build_subnet_coverage(draft: CapaDraft) -> CoverageTable:
 
 
 def _build_egress_coverage(draft: CapaDraft) -> CoverageTable:
-    exists = uses_existing_vpc(draft.design)
+    exists = vpc_exists(draft.design)
     return {
         "network.nat.mode": INFORMS if exists else lambda field: _assess_nat_mode(field, draft),
         "network.nat.gateway_id": only_when(

@@ -13,7 +13,6 @@ from advisor.formats.aws.writing.features import (
     get_control_plane_log_retention,
     get_kubernetes_minor,
     get_secrets_key_arn,
-    uses_existing_vpc,
 )
 from advisor.formats.aws.writing.installation import (
     format_kubeconfig_command,
@@ -68,6 +67,7 @@ from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.versions import resolve_kubernetes_patch_version
 from advisor.model.vocabulary import EksAuthMode
 from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.provisioning import vpc_exists
 from advisor.rules.functions import get_minor_version
 from advisor.versions import minor_version
 
@@ -331,7 +331,7 @@ def build_node_access_entry_command(draft: CapaDraft) -> Iterator[str]:
 
 def build_vpc_endpoint_commands(draft: CapaDraft) -> dict[str, str]:
     """Return the command that creates each service's VPC endpoint, which CAPA does not create."""
-    if uses_existing_vpc(draft.design):
+    if vpc_exists(draft.design):
         return {}
     commands = {}
     region = draft.design.placement.region

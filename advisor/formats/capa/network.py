@@ -13,7 +13,6 @@ from typing import Any, Final
 from advisor.addons.capacity import uses_karpenter
 from advisor.addons.cluster import NODE_EXPORTER_PORT, runs_prometheus
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.features import uses_existing_vpc
 from advisor.formats.aws.writing.karpenter import DISCOVERY_TAG
 from advisor.formats.capa.draft import (
     CapaDraft,
@@ -29,6 +28,7 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import WITHOUT_NAT
 from advisor.model.vocabulary import Cni, Encryption, SubnetRole
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
+from advisor.plan.provisioning import vpc_exists
 from advisor.versions import parse_major_minor
 
 _FIRST_WITH_IPV6: Final = (1, 21)
@@ -56,7 +56,7 @@ _IPSEC: Final[Rule] = ("IPsec", "50", -1, -1)
 def reject_unsupported_network(design: Design) -> None:
     """Raise ``ExportError`` if CAPA can neither create nor reuse the design's network."""
     _check_ipv6_support(design)
-    if uses_existing_vpc(design):
+    if vpc_exists(design):
         _check_existing_vpc(design)
         return
     planned = subnets(design)
@@ -164,7 +164,7 @@ def _build_vpc_spec(draft: CapaDraft) -> dict[str, Any]:
         for each in deduplicate(wanted.additional_vpc_cidrs)
         if ":" not in each
     ]
-    if uses_existing_vpc(draft.design):
+    if vpc_exists(draft.design):
         reason = "Existing VPC. CAPA does not create or change its network resources."
         return drop_none_values(
             {

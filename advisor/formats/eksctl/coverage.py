@@ -15,7 +15,6 @@ from advisor.formats.aws.writing.features import (
     get_control_plane_log_retention,
     get_kubernetes_minor,
     get_secrets_key_arn,
-    uses_existing_vpc,
 )
 from advisor.formats.aws.writing.karpenter import choose_karpenter_version
 from advisor.formats.coverage import (
@@ -54,7 +53,7 @@ from advisor.model.vocabulary import (
     Tool,
 )
 from advisor.plan.eksctl_network import has_vpc_in_network_stack, is_fully_private
-from advisor.plan.provisioning import has_public_endpoint
+from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 
 
 def build_coverage_table(draft: EksctlExportContext) -> CoverageTable:
@@ -73,7 +72,7 @@ def build_coverage_table(draft: EksctlExportContext) -> CoverageTable:
 
 
 def _build_placement_coverage(draft: EksctlExportContext) -> CoverageTable:
-    zones = INFORMS if uses_existing_vpc(draft.design) else expressed("availabilityZones")
+    zones = INFORMS if vpc_exists(draft.design) else expressed("availabilityZones")
     if has_vpc_in_network_stack(draft.design):
         zones = expressed("vpc.subnets")
     return {

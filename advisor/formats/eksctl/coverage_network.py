@@ -7,7 +7,7 @@ from typing import Final
 from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
 from advisor.formats.aws.writing.coverage import build_pod_network_coverage
 from advisor.formats.aws.writing.coverage_pod_subnets import build_pod_subnet_coverage
-from advisor.formats.aws.writing.features import allows_hybrid_nodes, uses_existing_vpc
+from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.coverage import (
     INFORMS,
     CoverageTable,
@@ -36,7 +36,12 @@ from advisor.plan.eksctl_network import (
     list_required_endpoints,
 )
 from advisor.plan.layout import zones_in_use
-from advisor.plan.provisioning import get_effective_nat_mode, nat_zones, with_provisioner
+from advisor.plan.provisioning import (
+    get_effective_nat_mode,
+    nat_zones,
+    vpc_exists,
+    with_provisioner,
+)
 
 _OTHER_CNI_NOTE: Final = (
     "eksctl bootstraps nodes only with the Amazon VPC CNI; to use another CNI, create the "
@@ -81,7 +86,7 @@ def _build_network_stack_coverage(draft: EksctlExportContext) -> CoverageTable:
 
 
 def _build_addressing_coverage(draft: EksctlExportContext) -> CoverageTable:
-    exists = uses_existing_vpc(draft.design)
+    exists = vpc_exists(draft.design)
     dns = not_expressible("eksctl always enables this DNS setting in a VPC that it creates")
     six = uses_ipv6(draft.design)
     return {
@@ -132,7 +137,7 @@ def _build_addressing_coverage(draft: EksctlExportContext) -> CoverageTable:
 def _build_subnet_coverage(draft: EksctlExportContext) -> CoverageTable:
     planned = approximated("vpc.cidr", "eksctl calculates the subnets from the VPC CIDR")
     table: dict[str, Verdict | VerdictFunction] = dict.fromkeys(("zone", "role", "cidr"), planned)
-    if uses_existing_vpc(draft.design):
+    if vpc_exists(draft.design):
         places = {"zone": "az", "role": "", "cidr": "id", "id": "id"}
         table = {
             name: _make_existing_subnet_assessor(draft, target) for name, target in places.items()
@@ -184,7 +189,7 @@ def _build_egress_coverage(draft: EksctlExportContext) -> CoverageTable:
         "network.nat.gateway_id": only_when(
             bool,
             INFORMS
-            if uses_existing_vpc(draft.design)
+            if vpc_exists(draft.design)
             else not_expressible(
                 "eksctl cannot use an existing NAT gateway in a VPC that it creates"
             ),
@@ -203,7 +208,7 @@ def _build_egress_coverage(draft: EksctlExportContext) -> CoverageTable:
 
 def _assess_nat_mode(field: Field, draft: EksctlExportContext) -> Verdict:
     design = draft.design
-    if uses_existing_vpc(design):
+    if vpc_exists(design):
         return INFORMS
     target = "vpc.nat.gateway"
     if uses_ipv6(design):

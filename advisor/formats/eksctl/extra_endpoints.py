@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.aws.writing.features import uses_existing_vpc
 from advisor.formats.eksctl.network import list_existing_subnets
 from advisor.model.design import Design
 from advisor.plan.eksctl_network import (
@@ -15,7 +14,7 @@ from advisor.plan.eksctl_network import (
     is_vpc_provided,
     list_required_endpoints,
 )
-from advisor.plan.provisioning import uses_existing_endpoints
+from advisor.plan.provisioning import uses_existing_endpoints, vpc_exists
 
 GATEWAYS: Final = ("s3", "dynamodb")
 """Services that use gateway endpoints, which are routes instead of network interfaces."""
@@ -34,7 +33,7 @@ def list_extra_interface_endpoints(design: Design) -> tuple[str, ...]:
     """Return the interface endpoints that eksctl does not create. They need private subnets."""
     if has_vpc_in_network_stack(design) or uses_existing_endpoints(design):
         return ()
-    if uses_existing_vpc(design) and not list_existing_subnets(design, private=True):
+    if vpc_exists(design) and not list_existing_subnets(design, private=True):
         return ()
     made = (*REQUIRED_ENDPOINTS, *OPTIONAL_ENDPOINTS) if is_fully_private(design) else ()
     return tuple(

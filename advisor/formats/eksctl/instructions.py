@@ -27,7 +27,6 @@ from advisor.formats.aws.writing.features import (
     get_kubernetes_minor,
     has_pod_iam_roles,
     list_node_group_pools,
-    uses_existing_vpc,
 )
 from advisor.formats.aws.writing.in_cluster import order_companion_files
 from advisor.formats.aws.writing.installation import (
@@ -93,7 +92,7 @@ from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import NODE_POOL_KINDS, EksAuthMode, Interruption
 from advisor.plan.eksctl_network import is_fully_private, needs_network_stack
 from advisor.plan.pod_subnets import list_vpc_cidrs, uses_pod_node_class
-from advisor.plan.provisioning import has_public_endpoint
+from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 
 _FIND_CREATOR: Final = "cidr=${CREATOR_CIDR:-$(curl -fsS https://checkip.amazonaws.com)/32}"
 _ADMIT_CREATOR: Final = (
@@ -158,7 +157,7 @@ def _starts_with_temporary_endpoint(design: Design) -> bool:
     endpoint of a fully private cluster by itself, by default to everyone (ValidatePrivateCluster).
     """
     is_closed = not has_public_endpoint(design) or is_fully_private(design)
-    return is_closed and not uses_existing_vpc(design)
+    return is_closed and not vpc_exists(design)
 
 
 def _needs_endpoints_stack(design: Design) -> bool:

@@ -17,7 +17,7 @@ from advisor.formats.aws.network_stack_names import (
     VPC_CIDR_PLACEHOLDER,
 )
 from advisor.formats.aws.writing.api_access import list_api_clients
-from advisor.formats.aws.writing.features import allows_hybrid_nodes, uses_existing_vpc
+from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.aws.writing.pod_networking import validate_pod_subnets
 from advisor.formats.aws.writing.stack_network import name_subnets
 from advisor.formats.eksctl.capabilities import uses_private_subnets
@@ -50,6 +50,7 @@ from advisor.plan.provisioning import (
     keeps_nat_beside_public_nodes,
     list_eksctl_endpoints,
     uses_existing_endpoints,
+    vpc_exists,
 )
 
 VPC_PREFIX_RANGE: Final = (16, 24)
@@ -192,7 +193,7 @@ def _build_vpc_cidr(draft: EksctlExportContext) -> Any:
     if needs_network_stack(draft.design):
         reason = f"{RENDER_SCRIPT} fills in the outputs of {NETWORK_STACK_FILE}."
         return draft.with_comment(VPC_CIDR_PLACEHOLDER, "", reason)
-    if uses_existing_vpc(draft.design):
+    if vpc_exists(draft.design):
         return None
     reason = "eksctl splits this CIDR into 8 equal blocks for subnets (16 with more than four AZs)."
     return draft.with_comment(draft.design.network.vpc_cidr, "network.vpc_cidr", reason)

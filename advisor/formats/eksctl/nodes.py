@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.addons.capacity import uses_karpenter
 from advisor.formats.aws.writing.fargate import list_addon_profiles
-from advisor.formats.aws.writing.features import ComputeForm, uses_existing_vpc
+from advisor.formats.aws.writing.features import ComputeForm
 from advisor.formats.aws.writing.karpenter import (
     DISCOVERY_TAG,
     build_ec2_node_class,
@@ -34,6 +34,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.plan.eksctl_network import has_vpc_in_network_stack
 from advisor.plan.layout import pool_zones
+from advisor.plan.provisioning import vpc_exists
 
 
 def build_fargate_profiles(draft: EksctlExportContext) -> list[dict[str, Any]] | None:
@@ -128,7 +129,7 @@ def _build_subnet_selector_terms(
     if has_vpc_in_network_stack(design):
         return build_subnet_selector_terms(design, pool_zones(pool, design))
     private = has_private_nodes(design)
-    if uses_existing_vpc(design):
+    if vpc_exists(design):
         zones = pool_zones(pool, design)
         return [
             {"id": s.id} for s in list_existing_subnets(design, private=private) if s.zone in zones

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from advisor.formats.aws.writing.features import allows_hybrid_nodes, uses_existing_vpc
+from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.exporting.private_api import is_api_private, list_private_api_cidrs
 from advisor.model.api_clients import get_api_client_field, list_api_client_cidrs
 from advisor.model.design import Design
 from advisor.model.vocabulary import PrivatePath
-from advisor.plan.provisioning import has_public_endpoint
+from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 
 _CONNECTIONS: Final = {
     PrivatePath.VPN: "VPN",
@@ -82,9 +82,7 @@ def describe_private_endpoint(design: Design) -> list[str]:
     if not is_api_private(design):
         return []
     connect = (
-        ""
-        if uses_existing_vpc(design)
-        else f" Connect your {_name_connection(design)} to the new VPC."
+        "" if vpc_exists(design) else f" Connect your {_name_connection(design)} to the new VPC."
     )
     note = (
         f"The API endpoint is private.{connect} Continue on a host in {_name_networks(design)} "
@@ -101,7 +99,7 @@ def describe_api_host(design: Design) -> list[str]:
 
 def describe_disconnection(design: Design) -> list[str]:
     """Return the note about the user's own resources that would block the deletion of the VPC."""
-    if not is_api_private(design) or uses_existing_vpc(design):
+    if not is_api_private(design) or vpc_exists(design):
         return []
     note = (
         f"Remove your {_name_connection(design)} from the VPC, because it blocks the deletion. "

@@ -78,12 +78,6 @@ def needs_network_addons(design: Design) -> bool:
     return not uses_auto_mode(design) or bool(list_node_group_pools(design))
 
 
-def uses_existing_vpc(design: Design) -> bool:
-    """Whether the cluster is deployed in an existing VPC."""
-    network = design.network
-    return network.vpc_id is not None or any(subnet.id for subnet in network.subnets)
-
-
 def uses_external_dns_addon(design: Design) -> bool:
     """Whether external-dns runs as an EKS add-on, which requires EKS Pod Identity.
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.features import needs_network_addons, uses_existing_vpc
+from advisor.formats.aws.writing.features import needs_network_addons
 from advisor.formats.exporting.draft import has_private_nodes
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import PodSubnet
@@ -24,6 +24,7 @@ from advisor.plan.pod_subnets import (
     list_vpc_cidrs,
     supports_pod_subnets,
 )
+from advisor.plan.provisioning import vpc_exists
 from advisor.plan.reserved_enis import uses_eni_configs
 
 POD_SUBNET_TAG: Final = "kubernetes.io/role/pod"
@@ -37,7 +38,7 @@ POD_CIDR_COMMENT: Final = (
 
 def extends_existing_vpc(design: Design) -> bool:
     """Return whether pod subnets are added to a VPC that another team may own."""
-    return uses_existing_vpc(design) and bool(list_new_pod_subnets(design))
+    return vpc_exists(design) and bool(list_new_pod_subnets(design))
 
 
 def validate_pod_subnets(design: Design) -> None:
@@ -50,7 +51,7 @@ def validate_pod_subnets(design: Design) -> None:
             f"Cannot split {network.pod_vpc_cidr} (network.pod_vpc_cidr) into one subnet per AZ.",
             hint="Use a larger IPv4 CIDR, such as 100.64.0.0/16.",
         )
-    if any(subnet.id for subnet in pod_subnets) and not uses_existing_vpc(design):
+    if any(subnet.id for subnet in pod_subnets) and not vpc_exists(design):
         raise ExportError(
             "Cannot use existing pod subnets (network.pod_subnets) in a new VPC.",
             hint="Set network.vpc_id, or remove the IDs of the pod subnets.",
@@ -101,7 +102,7 @@ def build_pod_subnet_tags(design: Design) -> dict[str, str]:
 
 def list_endpoint_client_cidrs(design: Design) -> tuple[str, ...]:
     """Return the CIDRs that interface endpoints admit. Inside the VPC, pods keep their address."""
-    if not uses_existing_vpc(design):
+    if not vpc_exists(design):
         return list_vpc_cidrs(design)
     node_cidrs = [subnet.cidr for subnet in subnets(design)]
     return deduplicate([*node_cidrs, *(subnet.cidr for subnet in list_pod_subnets(design))])
