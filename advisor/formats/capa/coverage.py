@@ -15,10 +15,8 @@ from advisor.formats.capa import self_managed
 from advisor.formats.capa.companion_files import (
     uses_karpenter,
 )
-from advisor.formats.capa.coverage_cluster import (
-    build_control_plane_coverage,
-    build_network_coverage,
-)
+from advisor.formats.capa.coverage_cluster import KUBEADM_SPEC, build_control_plane_coverage
+from advisor.formats.capa.coverage_network import build_network_coverage
 from advisor.formats.capa.coverage_nodes import build_node_coverage
 from advisor.formats.capa.draft import (
     CapaDraft,
@@ -188,7 +186,6 @@ def _assess_karpenter_host(field: Field) -> Verdict:
 
 
 _EKS: Final = "AWSManagedControlPlane.spec"
-_KUBEADM: Final = "KubeadmControlPlane.spec.kubeadmConfigSpec"
 _ADDON: Final = f"{_EKS}.addons"
 _CNIS_WITH_NETWORK_POLICY: Final = (Cni.CILIUM, Cni.CILIUM_ENI, Cni.CALICO)
 
@@ -243,7 +240,7 @@ def _build_identity_coverage(draft: CapaDraft) -> CoverageTable:
                 "policies for authorization"
             )
             if managed
-            else expressed(f"{_KUBEADM}.clusterConfiguration.apiServer"),
+            else expressed(f"{KUBEADM_SPEC}.clusterConfiguration.apiServer"),
         ),
         "identity.eks_auth_mode": expressed(f"{_EKS}.accessConfig.authenticationMode")
         if managed
@@ -270,7 +267,7 @@ def _build_identity_coverage(draft: CapaDraft) -> CoverageTable:
 
 def _assess_self_hosted_oidc_issuer(draft: CapaDraft) -> Verdict:
     if self_managed.get_oidc_issuer_url(draft):
-        return expressed(f"{_KUBEADM}.clusterConfiguration.apiServer")
+        return expressed(f"{KUBEADM_SPEC}.clusterConfiguration.apiServer")
     return not_expressible(
         "IRSA needs an S3 bucket for the OIDC signing keys; set identity.discovery_store"
     )
@@ -314,14 +311,14 @@ def _build_security_coverage(draft: CapaDraft) -> CoverageTable:
         else only_when(
             bool,
             expressed(
-                f"{_KUBEADM}.files",
+                f"{KUBEADM_SPEC}.files",
                 "the encryption key is stored in a Secret in the management cluster",
             ),
         ),
         "security.kms_key": lambda field: _assess_kms_key(field, draft),
         "security.audit_log": only_when(
             bool,
-            INFORMS if managed else expressed(f"{_KUBEADM}.clusterConfiguration.apiServer"),
+            INFORMS if managed else expressed(f"{KUBEADM_SPEC}.clusterConfiguration.apiServer"),
         ),
         "security.ssh_cidrs": only_when(
             len,
