@@ -34,9 +34,18 @@ def validate_new_name(name: str) -> None:
         )
 
 
-def copy_design(design: Design, name: str, *, keep_description: bool) -> Design:
-    """Copy a design under a new name. Its description is its title, story and sources."""
-    changes: dict[str, object] = {"name": name}
+def copy_design(
+    design: Design, name: str, *, keep_description: bool, rename_imported: bool = True
+) -> Design:
+    """Copy a design under a new name.
+
+    Args:
+        keep_description: Whether its title, story and sources stay.
+        rename_imported: Whether the copy of an import is a second cluster. Otherwise it is a
+            variant of the running one, which a new name would replace.
+    """
+    is_renamed = rename_imported or design.origin.tool is None
+    changes: dict[str, object] = {"name": name} if is_renamed else {}
     if not keep_description:
         changes |= {"title": "", "story": "", "sources": []}
     return apply_changes(design, changes)

@@ -44,8 +44,7 @@ class SavedDesigns:
         saved, data = self._store.read(name)
         design = parse_saved_design(saved, data)
         self.claim_name(new_name)
-        if design.origin.tool is None:
-            design = copy_design(design, new_name, keep_description=True)
+        design = copy_design(design, new_name, keep_description=True, rename_imported=False)
         text = write_keeping_comments(design, data.decode(errors="replace"))
         self._store.save(new_name, text, copy_of=saved.path)
         self.register_copy(name, new_name)

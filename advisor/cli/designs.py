@@ -127,7 +127,11 @@ def rename(design: str, new_name: str) -> None:
 @click.argument("design", type=DESIGN)
 @click.argument("new_name")
 def duplicate(design: str, new_name: str) -> None:
-    """Copy DESIGN (a saved design, a preset or a path) and save it as NEW_NAME."""
+    """Copy DESIGN (a saved design, a preset or a path) and save it as NEW_NAME.
+
+    The copy describes a second cluster named NEW_NAME, even if DESIGN was imported. To try changes
+    to an imported cluster under its own name, duplicate it in the wizard.
+    """
     save_copy(design, new_name)
 
 

@@ -78,15 +78,17 @@ def save_copy(
     store = DesignStore()
     resolved = resolve_design(source, CommonOptions().input_options(), store=store)
     report_input(resolved)
+    is_preset = resolved.kind is InputKind.PRESET
+    # Scripts deploy the copy beside its original, so the two must not share a cluster name.
     design = copy_design(
-        resolved.design(), name, keep_description=resolved.kind is not InputKind.PRESET
+        resolved.design(), name, keep_description=not is_preset, rename_imported=True
     )
-    is_new_preset = is_new and resolved.kind is InputKind.PRESET
+    is_new_preset = is_new and is_preset
     design = adapt_design(design, region, workload, manifests, takes_newest_version=is_new_preset)
     if is_new_preset:
         design = mark_default_estimates(design, load_price_catalog())
     command = "k8s-advisor open" if name in COMMANDS else "k8s-advisor"
-    original = "" if resolved.kind is InputKind.PRESET else resolved.data.decode(errors="replace")
+    original = "" if is_preset else resolved.data.decode(errors="replace")
     saved = store.save(name, write_keeping_comments(design, original))
     print_status(f"Saved {saved.path}. Open it with: {command} {name}")
 

@@ -13,6 +13,7 @@ import yaml
 from advisor import presets
 from advisor.cli import COMMANDS
 from advisor.errors import ExitCode
+from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import remove_record
 from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
@@ -61,6 +62,13 @@ def test_a_design_cannot_take_the_name_of_a_preset(run: Run, home: Path, command
 def test_a_design_with_the_name_of_a_command_is_opened_by_open(run: Run) -> None:
     done = run("new", "check")
     assert "k8s-advisor open check" in done.err
+
+
+def test_a_duplicate_of_an_import_is_a_second_cluster(run: Run, home: Path) -> None:
+    store = DesignStore(home)
+    store.save("live", apply_changes(presets.load("eks-standard"), {"origin.tool": "eksctl"}))
+    assert run("designs", "duplicate", "live", "second").code == ExitCode.OK
+    assert store.load("second").design.name == "second"
 
 
 def test_the_life_of_a_design(run: Run, home: Path) -> None:
