@@ -21,6 +21,7 @@ from textual.app import SystemCommand
 from textual.binding import Binding, BindingType
 from textual.content import Content
 from textual.timer import Timer
+from textual.widget import Widget
 
 from advisor import presets
 from advisor.errors import AdvisorError, ExitCode
@@ -193,6 +194,8 @@ class AdvisorApp(BaseApp[WizardResult]):
             return False
         if not self.screen.is_mounted:  # a key that was typed ahead of the screen that it is for
             return self.screen.call_later(self.run_action, action, default_namespace, namespaces)
+        if action in ("page_up", "page_down") and _lacks_layout(default_namespace):
+            return False  # an OptionList of Textual 8 would raise KeyError
         return await super().run_action(action, default_namespace, namespaces)
 
     # --- start and end --------------------------------------------------------------------------
@@ -512,6 +515,10 @@ class AdvisorApp(BaseApp[WizardResult]):
             from advisor.tui.view_commands import list_inactive_view_commands
 
             yield from list_inactive_view_commands(screen)
+
+
+def _lacks_layout(node: DOMNode | None) -> bool:
+    return isinstance(node, Widget) and not node.scrollable_content_region
 
 
 def _summarize_notes(notes: Sequence[str]) -> str:

@@ -107,3 +107,14 @@ async def test_the_search_knows_every_key_of_the_design(
         assert named - NEED_A_CONTEXT <= set(offered)
         offered["All scenarios"].callback()
         assert "Failure scenarios of" in await until(pilot, lambda text: "scenarios of" in text)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("action", ["page_up", "page_down"])
+async def test_paging_a_list_that_has_no_layout_yet_does_nothing(wizard, action) -> None:
+    app = wizard()
+    async with app.run_test(size=SIZE) as pilot:
+        await settled(pilot)
+        steps = app.screen.query_one("#rail")  # hidden until it gets the focus
+        await steps.run_action(action)
+        assert steps.highlighted == 0

@@ -140,7 +140,7 @@ class Detailed(Vertical, can_focus=False):
 
     def action_walk(self, how: str) -> None:
         """Move the cursor with the vi keys."""
-        getattr(self._list, f"action_{how}")()
+        self.call_next(self._list.run_action, how)
 
 
 def build_heading_row(row_id: str, text: str, right: str = "") -> DetailRow:
