@@ -107,3 +107,10 @@ def test_no_label_is_cut_beside_the_problems(describe):
     lines = draw(describe("eks-standard"), width=60, height=30)
     assert find_line(lines, "Private subnet")
     assert find_line(lines, "CloudWatch Logs")
+
+
+@pytest.mark.parametrize("nodes", [50, 500, 5000])
+def test_large_amounts_are_not_cut(describe, nodes):
+    large = describe("ha-kops", {"nodes.pools[0].max": nodes, "nodes.pools[0].desired": nodes})
+    total = find_line(draw(large, describe("ha-kops"), width=74), "Total")
+    assert re.fullmatch(r"Total +\+\d+(,\d{3})+ +\d+(,\d{3})+", total)

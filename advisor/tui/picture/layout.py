@@ -117,8 +117,13 @@ class _Layout:
 
     def __init__(self, picture: Picture, width: int) -> None:
         self._picture, self._width = picture, width
-        self._change_width = _CHANGE_WIDTH if width >= _WIDTH_WITH_CHANGES else 0
-        room = width - _COST_WIDTH - self._change_width
+        changes = [row.change_usd for row in picture.rows]
+        widest_change = len(f"{round(sum(map(abs, changes), Decimal(0))):+,}")
+        has_changes = width >= _WIDTH_WITH_CHANGES
+        self._change_width = max(_CHANGE_WIDTH, widest_change) if has_changes else 0
+        total = format_cost(picture.rows, is_partial=picture.architecture.is_lower_bound)
+        self._cost_width = max(_COST_WIDTH, len(total) + 1)
+        room = width - self._cost_width - self._change_width
         count = max(1, len(picture.columns))
         narrowest, widest = _LABEL_WIDTHS
         label = min(widest, max(min(narrowest, room - 5 * count), room - 12 * max(3, count)))
@@ -136,7 +141,7 @@ class _Layout:
             )
         if _Detail.MARGINS in details:
             lines.append(Content())
-        heading = Content.styled("$/month".rjust(_COST_WIDTH + self._change_width), MUTED)
+        heading = Content.styled("$/month".rjust(self._cost_width + self._change_width), MUTED)
         lines.append(self._align(self._explain_mark(), self._zones.draw_top()) + heading)
         lines += self._draw_zonal_rows([row for row in rows if row.is_zonal], details)
         if _Detail.BOTTOM in details:
@@ -221,7 +226,7 @@ class _Layout:
     def _draw_cost(self, change_usd: Decimal, cost: str) -> Content:
         change = f"{round(change_usd):+,}" if round(change_usd) and self._change_width else ""
         return Content.assemble(
-            (change.rjust(self._change_width), CHANGED), cost.rjust(_COST_WIDTH)
+            (change.rjust(self._change_width), CHANGED), cost.rjust(self._cost_width)
         )
 
     def _align(self, label: Content, middle: Content) -> Content:
