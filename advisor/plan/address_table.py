@@ -139,7 +139,7 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
     return (
-        f"About {capacity.pods:,} pods fit, with their spare capacity: {nodes} "
+        f"With these instance types and spare nodes, about {capacity.pods:,} pods fit on {nodes} "
         f"(planned: up to {most:,}). {first}"
     )
 
@@ -159,9 +159,14 @@ def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog
     if plan.missing:
         return f"At maximum size, the subnets lack {_format_addresses(plan.missing)}. {request}"
     missing = sum(max(0, plan.count_recommended(zone) - zone.free) for zone in plan.zones)
-    purpose = "growth and an AZ outage" if design.goals.survive_zone_loss else "growth"
     lacking = _format_addresses(missing)
-    return f"The maximum size fits. Headroom for {purpose} needs {lacking} more. {request}"
+    if not design.goals.survive_zone_loss:
+        fit = "The maximum size fits. Optional headroom for growth"
+    elif plan.spare_ratio >= 1:
+        fit = "The maximum size fits, also with an AZ down. Optional headroom for growth"
+    else:
+        fit = "The maximum size fits only with all AZs up. Headroom for an AZ outage and growth"
+    return f"{fit} needs {lacking} more. {request}"
 
 
 def _format_addresses(count: int) -> str:

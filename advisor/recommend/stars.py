@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
+from advisor.model.vocabulary import NodeAutoscaler
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.cost_change import compute_node_cost_change
 from advisor.recommend.option_rows import OptionRow
@@ -35,7 +36,7 @@ def recommend_choice(
             rival = row
             alternative = f"Choose {row.name}{f' ({price})' if price else ''} if {condition}."
             if decision.path in CONTROL_PLANE_FIELDS and _saves_only_on_nodes(row, winner):
-                alternative += " It costs less only because it gets another node autoscaler."
+                alternative += " It costs less only because it drops Karpenter's system nodes."
             break
     return Recommendation(
         value=winner.option.value,
@@ -54,6 +55,7 @@ def _saves_only_on_nodes(row: OptionRow, winner: OptionRow) -> bool:
     before, after = winner.evaluation, row.evaluation
     if before is None or after is None:
         return False
-    if before.design.autoscaling.engine is after.design.autoscaling.engine:
+    old, new = before.design.autoscaling.engine, after.design.autoscaling.engine
+    if old is not NodeAutoscaler.KARPENTER or new is old:
         return False
     return compute_node_cost_change(before, after) < after.bill.total - before.bill.total < 0

@@ -118,10 +118,10 @@ def find_drawback(
 def _explain_little_memory(own: RankedType, catalog: Catalog) -> Drawback:
     if add_memory_margin(own.design, catalog, [own.pool.name]) is own.design:
         sentence = "It has little memory to spare if the pods need more than estimated."
-    else:
-        nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-        sentence = f"It takes {nodes}, in case the pods need a third more memory than estimated."
-    return Drawback("Little memory", sentence)
+        return Drawback("Little memory", sentence)
+    nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
+    sentence = f"It takes {nodes}, in case the pods need a third more memory than estimated."
+    return Drawback("Memory margin", sentence)
 
 
 def _explain_saving(own: RankedType, other: RankedType, catalog: Catalog) -> Drawback | None:

@@ -186,4 +186,4 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
     alternative = advice.recommendation.runner_up
     assert ("(-$" in alternative) is looks_cheaper
-    assert ("another node autoscaler" in alternative) is looks_cheaper
+    assert ("drops Karpenter's system nodes" in alternative) is looks_cheaper

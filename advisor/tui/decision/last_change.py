@@ -79,7 +79,7 @@ def _describe_address_room(before: Evaluation, after: Evaluation, catalog: Catal
         return ""
     if plan.missing:
         return f"{plan.missing:,} too few"
-    return "enough" if plan.has_reserve else "enough, but little headroom"
+    return "enough" if plan.has_reserve else "enough, with little room to grow"
 
 
 def _is_route_choice(change: FieldChange, after: Evaluation) -> bool:
