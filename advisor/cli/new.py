@@ -89,7 +89,7 @@ def save_copy(
         design = mark_default_estimates(design, load_price_catalog())
     command = "k8s-advisor open" if name in COMMANDS else "k8s-advisor"
     original = "" if is_preset else resolved.data.decode(errors="replace")
-    saved = store.save(name, write_keeping_comments(design, original))
+    saved = store.save(name, write_keeping_comments(design, original), copy_of=resolved.path)
     print_status(f"Saved {saved.path}. Open it with: {command} {name}")
 
 

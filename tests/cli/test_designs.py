@@ -247,3 +247,10 @@ def test_unsaved_work_follows_a_rename(run):
     autosave.close()
     assert run("designs", "rename", "shop", "web").code == ExitCode.OK
     assert [work.origin for work in recoveries.pending()] == ["web"]
+
+
+def test_a_duplicate_is_as_private_as_its_original(run: Run, home: Path) -> None:
+    original = DesignStore(home).save("private", presets.load("dev")).path
+    original.chmod(0o600)
+    assert run("designs", "duplicate", "private", "second").code == ExitCode.OK
+    assert original.with_stem("second").stat().st_mode & 0o777 == 0o600
