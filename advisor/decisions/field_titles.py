@@ -75,6 +75,7 @@ _TITLES: Final = {
     "storage.binding_mode": "Volume binding mode",
     "storage.default_class": "Default StorageClass",
     "storage.iops_per_volume": "IOPS per volume",
+    "workload.active_connections": "Active connections",
     "workload.applications[].liveness_checks_dependencies": "Dependency checks in liveness probes",
     "workload.applications[].memory_limit": "Memory limits",
     "workload.applications[].pdb_max_unavailable": "PDB maxUnavailable",
@@ -85,8 +86,9 @@ _TITLES: Final = {
     "workload.applications[].runs_on": "Node group restriction",
     "workload.applications[].volume": "Application volume",
     "workload.applications[].zone_spread": "Spreading of replicas across AZs",
+    "workload.new_connections_per_second": "New connections per second",
 }
-"""The fields that the fix of a bundled rule sets or an export notes, and that have no question."""
+"""The fields without a question that a fix sets, an estimate changes or an export notes."""
 
 
 def generalize_path(path: str) -> str:
