@@ -24,7 +24,7 @@ from advisor.plan.demands import (
     name_scarcest_resource,
 )
 from advisor.plan.facts import max_pods
-from advisor.plan.layout import count_per_zone, pool_zones
+from advisor.plan.layout import cache_per_design, count_per_zone, pool_zones
 from advisor.plan.node_facts import lacks_karpenter_node_pools, runs_workload_on_fargate
 from advisor.plan.node_groups import follows_pods
 from advisor.plan.node_templates import build_node_templates, fits_auto_mode_default
@@ -336,6 +336,7 @@ def _list_required_increases(fleet: SizingResult, now: Mapping[str, int]) -> lis
     ]
 
 
+@cache_per_design
 def compute_cluster_capacity(design: Design, catalog: Catalog) -> ClusterCapacity | None:
     """Return the capacity of all EC2 nodes, or None if there are none or a type is unknown."""
     pools = [pool for pool in design.nodes.pools if pool.kind != PoolKind.FARGATE]

@@ -146,7 +146,7 @@ class ShapeBounds:
             )
 
 
-@lru_cache(maxsize=1_024)
+@lru_cache(maxsize=128)  # an entry keeps its pods alive, and is useless once they are rebuilt
 def compute_shape_bounds(pods: ClusterPods, templates: tuple[NodeTemplate, ...]) -> ShapeBounds:
     """Return the bounds of ``pods`` on ``templates``. Most design changes alter neither."""
     return ShapeBounds(pods, templates)

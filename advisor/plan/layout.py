@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import lru_cache, wraps
 from ipaddress import IPv4Network, ip_network
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple, TypeVar, TypeVarTuple
 
 from advisor.model.cidrs import get_prefix_length
 from advisor.model.design import Design
@@ -21,25 +21,28 @@ SMALLEST_LOAD_BALANCER_SUBNET = 27  # ELB User Guide, "Subnets for your load bal
 _SMALLEST_VPC_IN_EIGHTHS = 22
 
 _T = TypeVar("_T")
+_Others = TypeVarTuple("_Others")
 
 
-def cache_per_design(work_out: Callable[[Design], _T]) -> Callable[[Design], _T]:
-    """Cache the result of ``work_out`` for the most recent design.
+def cache_per_design(
+    work_out: Callable[[Design, *_Others], _T],
+) -> Callable[[Design, *_Others], _T]:
+    """Cache the result of ``work_out`` for the most recent design and other arguments.
 
     Plan builders request only the layout they need, because the design search traces which fields
     each builder reads. The tracing proxy changes between calls, so it is never cached.
     """
-    last: tuple[Design, _T] | None = None
+    last: tuple[Design, tuple[*_Others], _T] | None = None
 
     @wraps(work_out)
-    def answer(design: Design) -> _T:
+    def answer(design: Design, *others: *_Others) -> _T:
         nonlocal last
         if type(design) is not Design:
-            return work_out(design)
+            return work_out(design, *others)
         known = last  # another thread may replace the cache entry
-        if known is None or known[0] is not design:
-            known = last = design, work_out(design)
-        return known[1]
+        if known is None or known[0] is not design or known[1] != others:
+            known = last = design, others, work_out(design, *others)
+        return known[2]
 
     return answer
 

@@ -148,7 +148,7 @@ def _count_efa_interfaces(pool: NodePool, kind: InstanceType, design: Design) ->
     return kind.efa_interfaces if pool.efa or may_be_enabled or pool.kind in NODE_POOL_KINDS else 0
 
 
-@lru_cache(maxsize=2_048)
+@lru_cache(maxsize=256)
 def _choose_template(templates: tuple[NodeTemplate, ...], pods: ClusterPods) -> NodeTemplate:
     ready = [_place_daemonsets(template, pods.daemonsets) for template in templates]
     if len(ready) == 1:
