@@ -39,6 +39,8 @@ TO_NUMBER_OF_NODES = b"/minimum node count\r\x1b"
 """The last key leaves the input, which would take + and - as text."""
 _PICTURE = re.compile(rb"Total")
 """The last line of the picture, which is painted after the table."""
+_PICTURE_WITH_NODES = re.compile(re.escape(WIZARD_PAINTED) + rb".*Total", re.DOTALL)
+"""A key that closes a notification also repaints the last line, but with the old total."""
 
 REST_SECONDS = 5.0
 
@@ -220,7 +222,7 @@ def _answers(home: Path) -> tuple[tuple[float, ...], float]:
             shown.press(bytes((key,)))
             shown.settle()
         for number in range(KEYS):
-            found.append(shown.until(b"-" if number % 2 else b"+", _PICTURE) * 1000)
+            found.append(shown.until(b"-" if number % 2 else b"+", _PICTURE_WITH_NODES) * 1000)
             shown.settle()
         before = shown.busy_seconds()
         time.sleep(REST_SECONDS)
