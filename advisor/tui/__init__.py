@@ -6,6 +6,7 @@ to keep stdout free for an export.
 
 from __future__ import annotations
 
+import gc
 import os
 import sys
 from dataclasses import dataclass, field
@@ -129,6 +130,7 @@ def run(opening: WizardContext) -> WizardResult:
     require_terminal()
     from advisor.tui.app import AdvisorApp
 
+    gc.freeze()  # or a collection scans all that was loaded, just before the first paint
     return AdvisorApp(opening).run_to_end()
 
 

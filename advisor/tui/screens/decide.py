@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Final
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.containers import Horizontal, Vertical
+from textual.content import Content
 
 from advisor.decisions import Step
 from advisor.report.layout.text import format_count
@@ -34,6 +35,7 @@ from advisor.tui.step_questions import (
     list_route_steps,
     map_severity_by_decision,
 )
+from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
 from advisor.tui.widgets.question_list import QuestionList
 from advisor.tui.widgets.question_pane import QuestionPane
@@ -79,7 +81,7 @@ class DecideView(Vertical):
         super().__init__(id=DECIDE)
         self.work, self.look = work, look
         self._opening = opening
-        self.pane = QuestionPane()
+        self.pane = QuestionPane(partial(shorten_option_list, session=work.session))
         self._marked: tuple[Evaluation, list[ProblemMark]] | None = None
         self.rail = Rail()
         self.picture = PreviewPicture(work.quick_evaluation)
@@ -153,8 +155,7 @@ class DecideView(Vertical):
         catalog, session = self._opening.catalog, self.work.session
         marked = map_severity_by_decision(self.work.quick_evaluation.findings.fired)
         questions = build_step_questions(session.design, catalog, step, self.look.sight, marked)
-        shortened = (shorten_option_list(question, session) for question in questions)
-        return [add_answer_status(question, session) for question in shortened]
+        return [add_answer_status(question, session) for question in questions]
 
     def _draw_question(self) -> None:
         """Draw what depends on the active question, and start to evaluate its options."""
@@ -162,7 +163,7 @@ class DecideView(Vertical):
         pane, question = self.pane, self.pane.current
         position = pane.questions.index(question) if question else 0
         step = STEP_TITLES[self.look.step]
-        pane.border_title = render_question_title(step, pane.questions, position)
+        set_border_title(pane, render_question_title(step, pane.questions, position))
         self._question_list.show(step, pane.questions, position)
         known, evaluation = self._previewed, self.work.session.evaluation
         if known is None or known[0] != question or known[1] is not evaluation:
@@ -223,8 +224,7 @@ class DecideView(Vertical):
         self.picture.preview(before, shown, label, self.look.step, question_id)
         self._summary.show(shown)
         title = "Requirements" if shown is current else "Requirements (preview)"
-        if self._summary.border_title != title:  # setting it repaints the whole pane
-            self._summary.border_title = title
+        set_border_title(self._summary, Content(title))
         if self.look.view == DECIDE:
             self.summary_bar.show(shown, self.look.change if shown is current else ())
 

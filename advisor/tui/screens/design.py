@@ -21,7 +21,6 @@ from advisor.report.wording.effects import list_effect_phrases
 from advisor.session import compute_effect
 from advisor.store.user_files import POSITION_RECORD, read_record, write_record
 from advisor.tui import messages
-from advisor.tui.file_watch import FileWatch
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.platform_line import format_platform_line
@@ -48,6 +47,7 @@ from advisor.tui.widgets.question_pane import QuestionPane
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
+    from advisor.tui.file_watch import FileWatch
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.screens.problems import ProblemsView
     from advisor.tui.widgets.preview_picture import PreviewPicture
@@ -105,7 +105,8 @@ class DesignScreen(WizardScreen[None]):
         self, work: OpenDesign, opening: WizardContext, view: str = DECIDE, question: str = ""
     ) -> None:
         """Create the screen, which opens on ``view``, or on the ``question`` with that ID."""
-        super().__init__()
+        # A class that is added later restyles every widget.
+        super().__init__(classes="-deciding" if view == DECIDE else None)
         self.work = work
         sight = QuestionFilter(short_path=opening.short_path)
         first = list_route_steps(work.design, sight)[0]
@@ -136,6 +137,8 @@ class DesignScreen(WizardScreen[None]):
         """Subscribe to design changes and draw the initial view."""
         self.work.changed.subscribe(self, self._design_changed)
         if self.work.cluster:
+            from advisor.tui.file_watch import FileWatch  # not needed for a design
+
             self._watch = FileWatch(self, self.work, self.work.cluster)
             self._watch.request_preview()
         if self.work.imported is not None and not self.work.origin:

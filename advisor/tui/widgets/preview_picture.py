@@ -14,6 +14,7 @@ from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import ScenarioId
 from advisor.tui.theme import ERROR
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
+from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 
 if TYPE_CHECKING:
     from advisor.plan.address_table import AddressTable
@@ -133,7 +134,8 @@ class PreviewPicture(ArchitecturePicture):
             result = replace(result, workloads=_name_missing_answer(result.workloads))
             architecture = mark_zone_failure(architecture, zone, result)
             title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
-        self.border_title, self.border_subtitle = title, _HINTS[self.has_failure]
+        set_border_title(self, title)
+        set_border_subtitle(self, Content(_HINTS[self.has_failure]))
         self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, ClassVar, Final
 
@@ -23,6 +23,7 @@ from advisor.tui.route_screens import find_next_row, find_next_screen, find_scre
 from advisor.tui.theme import KEY
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.answer_rows import AnswerRows
+from advisor.tui.widgets.borders import set_border_subtitle
 from advisor.tui.widgets.decision_text import DecisionText
 from advisor.tui.wrapping import fit_whole_phrases
 
@@ -66,8 +67,10 @@ class QuestionPane(Vertical, can_focus=True):
         declare_action("edge(1)", "Last question", "question.last"),
     ]
 
-    def __init__(self) -> None:
+    def __init__(self, prepare: Callable[[WizardQuestion], WizardQuestion]) -> None:
+        """``prepare`` sets the options of a question when it opens, which can be slow."""
         super().__init__(id="questions", classes="pane")
+        self._prepare = prepare
         self.questions: tuple[WizardQuestion, ...] = ()
         self.state = DecisionState()
         self.origin = ""
@@ -169,7 +172,9 @@ class QuestionPane(Vertical, can_focus=True):
             self._effects = Static(id="effects")
             self.mount(self._effects)
         if self._effects is not None and (lines or self._effect_height):
-            self._effects.update(Content("\n").join(lines))
+            self._effects.update(
+                Content("\n").join(lines), layout=len(lines) != self._effect_height
+            )
             self._effects.display = bool(lines)
         self._effect_height = len(lines)
 
@@ -181,6 +186,9 @@ class QuestionPane(Vertical, can_focus=True):
 
     def _open(self, before: WizardQuestion | None) -> None:
         """Show the active question. It keeps its cursor while its options stay the same."""
+        self.questions = tuple(
+            self._prepare(each) if each is self.current else each for each in self.questions
+        )
         question = self.current
         is_same = before is not None and question is not None and before.key == question.key
         self.origin = self.origin if is_same else ""
@@ -231,8 +239,7 @@ class QuestionPane(Vertical, can_focus=True):
             has_next_row=self._has_next_row,
             can_follow=self._can_follow,
         )
-        if keys.markup != self.border_subtitle:  # setting it repaints the whole pane
-            self.border_subtitle = keys
+        set_border_subtitle(self, keys)
 
     def activate(self, position: int, *, at_end: bool = False) -> None:
         """Open the question at ``position``. ``at_end`` highlights a multi-select's last option."""
