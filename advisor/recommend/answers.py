@@ -24,6 +24,7 @@ from advisor.decisions.typed_values import format_answer
 from advisor.errors import AdvisorError, DesignError, NotFoundError, did_you_mean
 from advisor.evaluate import Evaluation
 from advisor.model.changes import apply_changes
+from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
@@ -291,7 +292,10 @@ def record_answer(
         sized |= {pool}
     withdrawals = dict(context.withdrawals)
     others = [(get_question(name), None) for name in _ALSO_RESTORED_BY if name != decision.id]
+    is_derived = context.keeps_answers and has_derived_architecture(before)
     for question, group in ((decision, pool), *others):
+        if is_derived and group is None:  # an earlier answer is derived again, and not restored
+            continue
         old = decisions.get_answer(question, before, group)
         if Answer(question, old, group).holds_in(after):
             continue

@@ -5,10 +5,10 @@ import pytest
 from advisor import presets
 from advisor.model import paths
 from advisor.model.vocabulary import Environment, Tool
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers import Answer, AnswerContext, get_question, record_answer
 from advisor.recommend.estimates import CPU_REQUESTS, estimate_workload
 from advisor.recommend.ordering import COST_TEST, Candidate, choose
-from advisor.session import Session
+from advisor.session import Session, apply_changes
 from tests.support.tables import build_design, named_cases
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.test_stages import DEVELOPMENT, derive
@@ -60,3 +60,11 @@ def test_cost_outranks_operations_above_five_percent(share, decides):
     fee = round(float(cheaper.total) * share / design.nodes.pools[0].desired)
     dearer = Candidate("dearer", evaluate(paths.replace(design, {"workload.node_fee_usd": fee})))
     assert (choose([cheaper, dearer]).failed[dearer] is COST_TEST) is decides
+
+
+def test_derived_design_keeps_no_copy_of_itself_for_each_earlier_answer():
+    before = derive(**SMALL).design
+    after = apply_changes(before, {"workload.pods": 77})
+    answer = Answer(get_question("pods"), 77)
+    assert record_answer(AnswerContext(), answer, before, after).withdrawals
+    assert not record_answer(AnswerContext(keeps_answers=True), answer, before, after).withdrawals
