@@ -1,5 +1,6 @@
 """Hatch build hook that adds the precompiled rules and file checks to the wheel."""
 
+import os
 import subprocess
 import sys
 from tempfile import TemporaryDirectory
@@ -12,14 +13,14 @@ class PrecompileHook(BuildHookInterface):
     """Runs ``tools.precompile`` into a temporary directory, leaving the source tree unchanged."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        self._resolve_module_output = TemporaryDirectory()
+        self._output = TemporaryDirectory()
         if version == "editable":  # a checkout compiles its rules when they change
             return
-        command = [sys.executable, "-B", "-m", "tools.precompile", self._resolve_module_output.name]
-        subprocess.run(command, cwd=self.root, check=True)
-        build_data["force_include"][self._resolve_module_output.name] = (
-            "advisor/bundled/precompiled"
-        )
+        command = [sys.executable, "-B", "-m", "tools.precompile", self._output.name]
+        # pipx sets this variable, which would keep the source tree off the module search path.
+        environment = {**os.environ, "PYTHONSAFEPATH": ""}
+        subprocess.run(command, cwd=self.root, env=environment, check=True)
+        build_data["force_include"][self._output.name] = "advisor/bundled/precompiled"
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
-        self._resolve_module_output.cleanup()
+        self._output.cleanup()
