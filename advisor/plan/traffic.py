@@ -14,8 +14,10 @@ from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.unseen_resources import get_log_destination, is_load_balancer_unseen
 from advisor.model.vocabulary import (
+    Clients,
     LoadBalancerKind,
     Logging,
+    NetworkAccess,
     NodeSubnets,
     Scheme,
     TargetType,
@@ -168,11 +170,18 @@ def _plan_client_egress(design: Design) -> Resource | None:
     Clients of an internal load balancer use private links (VPN, Direct Connect, peering), which are
     outside the cluster and its cost estimate.
     """
-    gb, lb = get_usage(design, "egress_gb_month"), design.load_balancing
-    internal = lb.kind != LoadBalancerKind.NONE and lb.scheme == Scheme.INTERNAL
-    if not gb or internal:
+    gb = get_usage(design, "egress_gb_month")
+    if not gb or _has_only_internal_clients(design):
         return None
     return _plan_internet_transfer("internet-egress", gb, f"{gb} GB of responses to clients")
+
+
+def _has_only_internal_clients(design: Design) -> bool:
+    """Without a load balancer the scheme means nothing, so the stated needs decide."""
+    if design.load_balancing.kind != LoadBalancerKind.NONE:
+        return design.load_balancing.scheme == Scheme.INTERNAL
+    is_private = design.goals.network_access is NetworkAccess.PRIVATE
+    return is_private or design.workload.clients is Clients.INTERNAL
 
 
 def _plan_vendor_log_egress(design: Design) -> Resource | None:
