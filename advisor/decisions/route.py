@@ -19,6 +19,7 @@ from advisor.decisions.main_questions import (
 )
 from advisor.decisions.zone_count import count_node_zones
 from advisor.model.design import Design
+from advisor.model.vocabulary import Scheme
 
 
 class RouteScreen(NamedTuple):
@@ -44,7 +45,9 @@ ROUTE: Final = (
         ("vpc-range", "vpc", "subnets", "secondary-ranges", "peer-ranges", "ip-family",
          "pod-subnet-range", "pod-range", "service-range"),
     ),
-    RouteScreen("API access", ("endpoint-public", "api-scheme", "api-ranges", "private-path")),
+    RouteScreen(
+        "API access", ("endpoint-public", "api-scheme", "api-ranges", "private-path", "api-clients")
+    ),
     RouteScreen("Egress", ("node-subnets", "nat", "nat-gateway")),
     RouteScreen("CNI", ("cni",)),
     RouteScreen(
@@ -56,11 +59,18 @@ ROUTE: Final = (
     RouteScreen("Nodes", ("pools",)),  # no decision: the wizard shows all node groups here
 )  # fmt: skip
 
+
+def _has_no_public_api(design: Design) -> bool:
+    plane = design.control_plane
+    return not plane.endpoint.public or (not plane.managed and plane.api_scheme == Scheme.INTERNAL)
+
+
 _FOLLOW_UPS: Final[Mapping[str, Condition]] = {
     "subnets": has_vpc_id,
     "secondary-ranges": has_subnet_outside_primary_cidr,
     "pod-subnet-range": lambda design: design.network.pod_vpc_cidr is not None,
-    "private-path": lambda design: not design.control_plane.endpoint.public,
+    "private-path": _has_no_public_api,
+    "api-clients": _has_no_public_api,
     "node-subnets": lambda design: not has_private_nodes(design),
     "clients": may_face_internet,
     "client-ip": has_nlb,
