@@ -104,7 +104,9 @@ preferences:
     source: *eks-subnets
 
   - id: nat-in-each-zone
-    when: design.goals.survive_zone_loss || design.goals.environment == "production"
+    when: >-
+      (design.goals.survive_zone_loss || design.goals.environment == "production")
+      && (is_imported || size(plan.worker_zones) > 1)
     prefer: design.network.nat.mode in ["per-zone", "regional", "external", "none"]
     reason: each AZ keeps its egress when another one fails
     source: *eks-subnets

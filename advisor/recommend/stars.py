@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from advisor.cost.charges import Category
+from advisor.cost.parts import split_costs
 from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
-from advisor.model.vocabulary import NodeAutoscaler
 from advisor.recommend.advice import Recommendation
-from advisor.recommend.cost_change import compute_node_cost_change
+from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.preferences import find_reason_to_choose
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
@@ -35,8 +36,8 @@ def recommend_choice(
             price = row.compare_cost_with(winner).describe("/month")
             rival = row
             alternative = f"Choose {row.name}{f' ({price})' if price else ''} if {condition}."
-            if decision.path in CONTROL_PLANE_FIELDS and _saves_only_on_nodes(row, winner):
-                alternative += " It costs less only because it drops Karpenter's system nodes."
+            if decision.path in CONTROL_PLANE_FIELDS:
+                alternative = f"{alternative} {_explain_lower_total(row, winner)}".rstrip()
             break
     return Recommendation(
         value=winner.option.value,
@@ -50,12 +51,18 @@ def recommend_choice(
     )
 
 
-def _saves_only_on_nodes(row: OptionRow, winner: OptionRow) -> bool:
-    """A control plane that costs more can look cheaper when Karpenter's system nodes go."""
+def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
+    """A control plane that costs more can have the lower total, because other parts change too."""
     before, after = winner.evaluation, row.evaluation
-    if before is None or after is None:
-        return False
-    old, new = before.design.autoscaling.engine, after.design.autoscaling.engine
-    if old is not NodeAutoscaler.KARPENTER or new is old:
-        return False
-    return compute_node_cost_change(before, after) < after.bill.total - before.bill.total < 0
+    if before is None or after is None or (row.compare_cost_with(winner).usd or 0) >= 0:
+        return ""
+    parts = split_costs((before.design, after.design), (before.bill, after.bill))
+    changes = {part.label: part.amounts[1] - part.amounts[0] for part in parts}
+    extra = round(sum(changes.pop(part, 0) for part in (Category.CONTROL_PLANE, Category.ETCD)))
+    if extra <= 0:
+        return ""
+    savings = [f"{part} -{format_dollars(-usd)}" for part, usd in changes.items() if usd <= -1]
+    return (
+        f"Its control plane costs {format_dollars(extra)} more. "
+        f"The largest savings are elsewhere: {', '.join(savings[:2])}."
+    )

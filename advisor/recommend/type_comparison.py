@@ -103,7 +103,7 @@ def find_drawback(
     if extra <= 0:
         return _explain_saving(own, other, catalog)
     if leaves_little_memory(option.node.instance, own.design):
-        return _explain_little_memory(own, catalog)
+        return _explain_little_memory(own, other, catalog)
     per_pod, best_per_pod = option.node.usd_per_pod, best.node.usd_per_pod
     if per_pod is None or best_per_pod is None or per_pod >= best_per_pod:
         return None
@@ -115,8 +115,9 @@ def find_drawback(
     )
 
 
-def _explain_little_memory(own: RankedType, catalog: Catalog) -> Drawback:
-    if add_memory_margin(own.design, catalog, [own.pool.name]) is own.design:
+def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog) -> Drawback:
+    has_margin = add_memory_margin(own.design, catalog, [own.pool.name]) is not own.design
+    if not has_margin or own.pool.desired <= other.pool.desired:
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
@@ -171,7 +172,7 @@ def _find_hardware_drawback(
 ) -> Drawback | None:
     kind, best = (catalog.require_instance_type(r.pool.instance_types[0]) for r in (own, other))
     if leaves_little_memory(kind, own.design):
-        return _explain_little_memory(own, catalog)
+        return _explain_little_memory(own, other, catalog)
     if not GroupSizer(own.design, catalog).has_enough_memory(kind.name, own.pool):
         return Drawback("Little memory", "The reserve and DaemonSets leave too little memory.")
     if kind.burstable and not best.burstable:

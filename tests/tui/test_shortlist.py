@@ -186,4 +186,5 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
     alternative = advice.recommendation.runner_up
     assert ("(-$" in alternative) is looks_cheaper
-    assert ("drops Karpenter's system nodes" in alternative) is looks_cheaper
+    reason = r"control plane costs \$2\d\d more.*: System nodes -\$\d+, GuardDuty -\$\d+\.$"
+    assert bool(re.search(reason, alternative)) is looks_cheaper

@@ -66,9 +66,11 @@ def choose_nat(design: Design) -> Iterator[Choice]:
         yield keep(nat.mode.value, "Existing subnets keep their egress. Choose the one they have.")
     elif count_zones(design) == 1:
         mode = single if nat.mode is NatMode.SINGLE else per_zone
-        yield Choice(mode, "In 1 AZ, there is only one gateway either way.", Criterion.EQUIVALENT)
+        reason = "In 1 AZ, there is only one gateway either way."
+        yield Choice(mode, reason, Criterion.EQUIVALENT, rival=NatMode.NONE.value)
     elif count_node_zones(design) == 1:
-        yield Choice(single, "The nodes are in 1 AZ, so one gateway is enough.", Criterion.COST)
+        reason = "The nodes are in 1 AZ, so one gateway is enough."
+        yield Choice(single, reason, Criterion.COST, rival=NatMode.NONE.value)
     elif is_required or is_production(design):
         need = "Egress must survive an AZ outage" if is_required else "This is a production cluster"
         reason = f"{need}. With this option, each AZ keeps its egress when another one fails."

@@ -53,9 +53,8 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            "At normal load, Karpenter's system nodes are an extra cost. With varying demand "
-            f"of {threshold:g} vCPUs or more, it can recover that by fitting nodes to pods. "
-            "The estimate omits this saving."
+            f"{requests}. With varying demand of {threshold:g} or more, Karpenter can save more "
+            "than its system nodes cost. The estimate omits this saving."
         ),
     }
     demand = classify_demand(design, threshold)

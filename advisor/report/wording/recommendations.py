@@ -34,9 +34,10 @@ def describe_departure(departure: Departure) -> str:
 
 def describe_price(row: OptionRow) -> str:
     """Return an option's own price, with what it needs and how the nodes bear on it."""
-    needs = f"needs {row.option.needs}" if row.option.needs and not row.option.switches_to else ""
-    parts = (row.cost_change.describe("/month") or "same cost", needs, row.price_note)
-    return "; ".join(filter(None, parts))
+    price = row.cost_change.describe("/month") or "same cost"
+    if row.option.needs and not row.option.switches_to:
+        price += f" once it has {row.option.needs}"
+    return "; ".join(filter(None, (price, row.price_note)))
 
 
 def describe_net_change(departure: Departure, before: Design, after: Design) -> str:

@@ -66,6 +66,17 @@ class TradeOffTable(OptionTable):
         self._columns += [c for c in (*nodes, *costs, *scenarios, good_for) if c in shown]
         self._scenarios_in_notes -= {name for name, c in by_scenario.items() if c in shown}
 
+    def list_footnotes(self) -> list[Content]:
+        """Also name the options whose outcomes rest on more capacity than their price includes."""
+        names = [
+            self._question.choices[position].label
+            for position, row in sorted(self._rows.items())
+            if round(row.cost_change.nodes_usd) > 0
+        ]
+        note = f"{', '.join(names)} · Rounds up to more node capacity, which the change omits"
+        rounding = [Content.styled(note, MUTED)] if names else []
+        return [*rounding, *super().list_footnotes()]
+
     def _build_notes(self, choice: QuestionChoice, row: OptionRow | None) -> list[Content]:
         if choice.written is None:  # a retired option that the design still has
             return super()._build_notes(choice, row)

@@ -164,9 +164,9 @@ def _iter_line_rows(
 def _get_non_list_price_label(line: Line) -> str:
     """Return the label for a price that is not a list price, or an empty string."""
     origin = line.provenance
-    return (
-        label_price_kind(origin.kind) if origin and origin.kind is not ProvenanceKind.LIST else ""
-    )
+    if origin is None or origin.kind in (ProvenanceKind.LIST, ProvenanceKind.SPOT):
+        return ""  # the description of a line already says that it is Spot
+    return label_price_kind(origin.kind)
 
 
 def _render_line_item_detail(group: Sequence[Line], formula: str, today: date) -> Content:
