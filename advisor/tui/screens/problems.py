@@ -42,6 +42,7 @@ from advisor.tui.problems.rows import (
 from advisor.tui.screens.decide import Row
 from advisor.tui.theme import ERROR, MUTED, WARNING, render_key_hints
 from advisor.tui.timers import call_after
+from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
 from advisor.tui.widgets.problem_list import ProblemList
 from advisor.tui.widgets.summary import SummaryPane
@@ -241,8 +242,7 @@ class ProblemsView(Vertical):
         self.picture.preview(now, after, "with the fix", step)
         self._summary.show(after)
         title = "Requirements" if after is now else "Requirements (preview)"
-        if self._summary.border_title != title:  # setting it repaints the whole pane
-            self._summary.border_title = title
+        set_border_title(self._summary, Content(title))
         if row.id != self._previewed_row:
             self._previewed_row = row.id
             self._change.scroll_home(animate=False)
