@@ -122,7 +122,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
     sentence = f"It takes {nodes}, in case the pods need a third more memory than estimated."
-    return Drawback("More nodes for spare memory", sentence)
+    return Drawback("Nodes for memory", sentence)
 
 
 def _explain_saving(own: RankedType, other: RankedType, catalog: Catalog) -> Drawback | None:
