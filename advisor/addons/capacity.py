@@ -6,7 +6,7 @@ from typing import Final
 
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import is_valid_label_key, is_valid_label_value
+from advisor.model.labels import SYSTEM_TAINT, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import (
     ImageFamily,
     KarpenterHost,
@@ -16,7 +16,7 @@ from advisor.model.vocabulary import (
     TaintEffect,
 )
 
-TOLERATED_BY_KARPENTER: Final = "CriticalAddonsOnly"
+TOLERATED_BY_KARPENTER: Final = SYSTEM_TAINT
 """The only taint key that the Karpenter chart tolerates by default."""
 
 _WITHOUT_INSTANCES: Final = (PoolKind.FARGATE, PoolKind.AUTO_MODE)

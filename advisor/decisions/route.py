@@ -18,8 +18,8 @@ from advisor.decisions.main_questions import (
     has_vpc_id,
 )
 from advisor.decisions.zone_count import count_node_zones
+from advisor.model.api_access import has_public_api
 from advisor.model.design import Design
-from advisor.model.vocabulary import Scheme
 
 
 class RouteScreen(NamedTuple):
@@ -59,18 +59,12 @@ ROUTE: Final = (
     RouteScreen("Nodes", ("pools",)),  # no decision: the wizard shows all node groups here
 )  # fmt: skip
 
-
-def _has_no_public_api(design: Design) -> bool:
-    plane = design.control_plane
-    return not plane.endpoint.public or (not plane.managed and plane.api_scheme == Scheme.INTERNAL)
-
-
 _FOLLOW_UPS: Final[Mapping[str, Condition]] = {
     "subnets": has_vpc_id,
     "secondary-ranges": has_subnet_outside_primary_cidr,
     "pod-subnet-range": lambda design: design.network.pod_vpc_cidr is not None,
-    "private-path": _has_no_public_api,
-    "api-clients": _has_no_public_api,
+    "private-path": lambda design: not has_public_api(design),
+    "api-clients": lambda design: not has_public_api(design),
     "node-subnets": lambda design: not has_private_nodes(design),
     "clients": may_face_internet,
     "client-ip": has_nlb,

@@ -9,6 +9,7 @@ from advisor.addons.capacity import list_system_taints, runs_karpenter_on_fargat
 from advisor.addons.footprint import AddonPods, list_addon_pods
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.labels import SYSTEM_TAINT
 from advisor.model.shapes import LabelRequirement, PodShape, Toleration
 from advisor.plan.layout import cache_per_design
 
@@ -33,7 +34,7 @@ def is_karpenter_controller(name: str) -> bool:
 def list_addon_shapes(design: Design) -> tuple[PodShape, ...]:
     """Return the add-on pods on worker nodes. An import that names no add-ons has only the core."""
     unknown = is_assumed(design.origin.assumed, "observability.metrics")
-    tolerated = ("CriticalAddonsOnly", *(taint.key for taint in list_system_taints(design)))
+    tolerated = (SYSTEM_TAINT, *(taint.key for taint in list_system_taints(design)))
     return tuple(
         _build_shape(pods, tolerated)
         for pods in list_addon_pods(design)

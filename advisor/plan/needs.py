@@ -7,6 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.catalog import Catalog
+from advisor.model.api_access import has_public_api
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, Goals
 from advisor.model.vocabulary import LoadBalancerKind, NetworkAccess, NodeSubnets, Scheme
@@ -57,9 +58,9 @@ def _drop_assumed_needs(design: Design) -> Goals:
 
 def list_internet_exposures(design: Design) -> dict[str, str]:
     """Map each setting that connects the cluster to the internet to a clause that says how."""
-    plane, balancing = design.control_plane, design.load_balancing
+    balancing = design.load_balancing
     exposures = {}
-    if plane.endpoint.public and (plane.managed or plane.api_scheme == Scheme.PUBLIC):
+    if has_public_api(design):
         exposures["control_plane.endpoint.public"] = "the Kubernetes API faces the internet"
     if balancing.kind != LoadBalancerKind.NONE and balancing.scheme == Scheme.PUBLIC:
         exposures["load_balancing.scheme"] = "the ingress load balancer faces the internet"
