@@ -59,7 +59,9 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         table = build_address_table(user.design, catalog)
         assert "Enlarge the VPC CIDR to a /23" in table.shortage
         lines = render_address_plan(table, 120, 30)
-        assert any(line.plain.startswith("The maximum size fits") for line in lines)
+        assert any(
+            line.plain.startswith("The maximum size fits only with all AZs up.") for line in lines
+        )
         await user.press("2")
         assert "…" not in (await wait_for_problems(pilot)).partition("╰")[0]
         app.work.answer(get_question("vpc"), "vpc-0a")
