@@ -52,10 +52,11 @@ _REMOVED_GROUPS: Final = {
     "topology": "Problems lists the failures, and `k8s-advisor whatif` simulates any other",
     "variants": "Problems lists the savings, and `k8s-advisor explore` lists other designs",
 }
-_NEW_DEFAULT_KEYS: Final = frozenset({"1", "2", "3", "4", "a", "d", "delete", "m", "w", "x", "z"})
+_NEW_DEFAULT_KEYS: Final = frozenset({"1", "2", "3", "4", "a", "b", "d", "m", "w", "x", "z"})
 """Earlier releases accepted these for other actions, so a setting wins over their default."""
 _NEWLY_BOUND: Final = frozenset(
     {
+        "compare.pictures",
         "group.types",
         "start.rename",
         "start.undo",
@@ -64,7 +65,13 @@ _NEWLY_BOUND: Final = frozenset(
         "vpc.role",
     }
 )
-"""Earlier releases had no key for these actions, so a setting wins over their default too."""
+"""Earlier releases had no key or another key for these actions, so a setting wins here too."""
+_FORMER_KEYS: Final = {
+    **dict.fromkeys(("group.types", "propose.read_vpc", "question.read_vpc"), "o"),
+    **dict.fromkeys(("group.remove", "role.remove", "start.discard"), "delete"),
+    "question.save_defaults": "d",
+}
+"""Former defaults that another action had too. A setting can bring them back."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -190,9 +197,14 @@ def _find_key_conflicts(
     for mine in commands:
         for other in commands if mine.id in chosen else ():
             shared = set(chosen[mine.id]) & set(chosen.get(other.id, other.keys))
-            shared -= set(mine.keys) & set(other.keys)  # the defaults share it, too
+            shared -= _list_shareable_keys(mine) & _list_shareable_keys(other)
             if other.id != mine.id and shared and _can_be_active_together(mine.owner, other.owner):
                 yield mine.id, other, min(shared)
+
+
+def _list_shareable_keys(command: KeyCommand) -> set[str]:
+    """Two actions can have the same key if it is or was the default of both."""
+    return {*command.keys, _FORMER_KEYS.get(command.id, "")}
 
 
 def _can_be_active_together(one: type[DOMNode], other: type[DOMNode]) -> bool:

@@ -26,9 +26,9 @@ async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wiz
         user = User(pilot)
         await user.wait_for("Requirements 1/")
         user.app.screen.open_question("vpc")
-        await user.wait_for("Press o to read")
+        await user.wait_for("Press b to browse")
         before = user.app.work.design
-        await user.press("o", then="Paste AWS CLI output")
+        await user.press("b", then="Paste AWS CLI output")
         with running(LoopbackServer(LoopbackHandler)) as server:
             for name, value in build_mock_environment(server.url).items():
                 monkeypatch.setenv(name, value)
@@ -43,7 +43,7 @@ async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wiz
         await user.press("tab enter", then="Choose the VPC")
         await user.press("enter", then="[x] [/b]-app-b")
         await user.press("space enter", then="different AZs")
-        await user.press("space down down down r r enter", then=f"private {subnet_id(1)}")
+        await user.press("space down down down right right enter", then=f"private {subnet_id(1)}")
         network = user.app.work.design.network
         assert (network.vpc_id, network.subnets[3].role) == (VPC_ID, "private")
         user.app.work.undo()
@@ -55,7 +55,7 @@ async def test_a_new_design_is_derived_in_the_vpc(wizard, catalog, tmp_path):
         user = User(pilot)
         await user.wait_for("New design")
         await user.press("enter", then="What do you need?")
-        await user.press("o", then="Paste AWS CLI output")
+        await user.press("b", then="Paste AWS CLI output")
         await user.press("f", then="Route tables")
         await user.type(save_replies(tmp_path))
         await user.press("enter enter enter", then="[ ] shop-db-b")

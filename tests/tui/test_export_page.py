@@ -271,7 +271,7 @@ async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(
         assert "API down" in screen
         assert "min/yr" not in screen
         assert "$/month" not in screen, "the differences need the room"
-        screen = await user.press("a", then="$/month")
+        screen = await user.press("space", then="$/month")
         assert screen.count("$/month") == 2, "both architectures"
 
         await pilot.resize_terminal(80, 24)

@@ -47,8 +47,8 @@ def test_a_wrong_vpc_gets_one_line_without_a_field_path(text):
 async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalog):
     async with app.run_test(size=(80, 24)) as pilot:
         user = Walker(pilot)
-        await user.press("enter", then="o VPC or CIDR")
-        await user.press("o", then="Type a CIDR")
+        await user.press("enter", then="b VPC or CIDR")
+        await user.press("b", then="Type a CIDR")
         await user.press("enter", then="that you were allocated")
         assert f"What do you need in {CIDR}?" in await user.enter(CIDR)
         await user.wait_for("so 100.64.0.0/16 is added to the VPC.")
@@ -95,7 +95,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app):
         await user.press("escape", without="eks-standard")
         await user.press("o", then="Saved designs")
         await user.wait_for(f"Problems        {counts}")
-        await user.press("r", then="This renames the saved design", without="deployed")
+        await user.press("right", then="This renames the saved design", without="deployed")
 
 
 @pytest.mark.slow

@@ -38,7 +38,15 @@ async def test_every_screen_has_a_button_and_at_most_eight_keys(tmp_path, size):
         opening.store.save(name, presets.load("eks-standard"))
     app = AdvisorApp(replace(opening, find_clusters=None))
     async with app.run_test(size=size) as pilot:
-        for keys in ("delete", "a", "escape", "c enter", "escape enter", "a", "escape"):
+        for keys in (
+            "x",
+            "home down enter",
+            "escape home",
+            "c enter",
+            "escape enter",
+            "a",
+            "escape",
+        ):
             await pilot.press(*keys.split())
             await check_frame(pilot)
         for _ in range(40):

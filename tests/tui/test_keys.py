@@ -17,6 +17,39 @@ def test_there_are_at_most_36_default_keys() -> None:
     assert len({key for command in list_key_commands() for key in command.keys}) <= 36
 
 
+MEANINGS = {
+    "a": ("all scenarios", "scenarios"),
+    "b": ("browse for a value that is not on screen", "read_vpc types"),
+    "c": ("compare", "compare other"),
+    "d": ("duplicate", "duplicate"),
+    "j": ("down", "down"),
+    "k": ("up", "up"),
+    "m": ("show more", "more"),
+    "o": ("open another design", "file home open"),
+    "q": ("quit, or close a dialog", "quit close leave"),
+    "r": ("redo", "redo"),
+    "s": ("save", "save"),
+    "u": ("undo", "undo"),
+    "w": ("write files", "write"),
+    "x": ("take the row off its list", "discard remove waive"),
+    "y": ("take the recommendation", "recommended"),
+    "z": ("fail an AZ", "fail_zone"),
+    "1": ("Design", "decide"),
+    "2": ("Problems", "problems"),
+    "3": ("Cost", "bill"),
+    "4": ("Export", "export"),
+}
+"""What each letter and digit means, and how the IDs of its actions end."""
+
+
+def test_a_letter_or_digit_means_the_same_on_every_screen() -> None:
+    keys = [(key, each.id) for each in list_key_commands() for key in each.keys if len(key) == 1]
+    assert {key for key, _ in keys} == set(MEANINGS)
+    for key, name in keys:
+        meaning, endings = MEANINGS[key]
+        assert name.partition(".")[2] in endings.split(), f"{key} means {meaning}, not {name}"
+
+
 @pytest.mark.slow
 async def test_a_key_of_a_removed_view_opens_its_successor(wizard) -> None:
     app = wizard(keys={"view": {"findings": "ctrl+f"}, "view.bill": "F5"})
@@ -40,13 +73,34 @@ def test_a_stored_key_wins_over_a_new_default() -> None:
     assert note == "keys.design.undo takes 1 from view.decide (Design)."
 
 
-@pytest.mark.parametrize("wanted", [{"propose.back": "o"}, {"dialog.cancel": "r"}])
+@pytest.mark.parametrize(
+    "wanted",
+    [
+        {"propose.back": "o"},
+        {"propose.back": "b"},
+        {"dialog.cancel": "r"},
+        {"dialog.cancel": "right"},
+        {"design.undo": "b"},
+        {"start.compare": "x"},
+        {"form.confirm": "right"},
+        {"rail.down": "space"},
+    ],
+)
 def test_a_stored_key_wins_over_a_new_action(wanted: dict[str, str]) -> None:
     assert wanted.items() <= build_keymap(wanted)[0].items()
 
 
-def test_a_setting_can_repeat_a_default_that_other_actions_share() -> None:
-    wanted = {"start.file": "o,f", "design.home": "o"}
+@pytest.mark.parametrize(
+    "wanted",
+    [
+        {"start.file": "o,f", "design.home": "o"},
+        {"question.read_vpc": "o", "group.types": "o", "propose.read_vpc": "o"},
+        {"question.save_defaults": "d"},
+        {"start.questions": "a", "start.rename": "r", "compare.pictures": "a", "vpc.role": "r"},
+        {"start.discard": "delete", "group.remove": "x,delete", "role.remove": "x,delete"},
+    ],
+)
+def test_a_setting_can_repeat_a_present_or_former_default(wanted: dict[str, str]) -> None:
     assert build_keymap(wanted) == (wanted, ())
 
 

@@ -125,7 +125,7 @@ async def test_random_keys_cause_no_error_no_lost_edit_and_no_network_call(
 async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, request, seed):
     texts, dice = _save_marked_designs(store), random.Random(seed)
     # Three names of one letter make clashes with saved and deleted designs frequent.
-    moves = ["delete", "delete delete", "u", "down", "home", "end enter down enter escape home"]
+    moves = ["x", "x x", "u", "down", "home", "end enter down enter escape home"]
     for name in "efg":
         moves += [f"r {name} enter escape", f"d {name} enter escape"]
     typed: list[str] = []

@@ -250,6 +250,6 @@ async def test_instance_types_are_chosen_only_on_the_nodes_screen(start):
         assert "d Duplicate" in await user.open("pool-types")
         assert user.pane.current.key == "pools"
         assert "pool-types@workers" not in [each.key for each in user.pane.questions]
-        await user.press("o", then="Instance types")
+        await user.press("b", then="Instance types")
         await user.enter("r6i.2xlarge")
         assert "r6i.2xlarge" in user.design.nodes.pools[0].instance_types

@@ -119,13 +119,13 @@ def test_restoring_replaces_no_design(designs, store):
 @pytest.mark.slow
 async def test_a_deletion_is_undone_at_once_or_after_a_restart(wizard, store):
     async with wizard(None).run_test() as pilot:
-        await pilot.press("r", *"web", "enter")
+        await pilot.press("right", *"web", "enter")
         assert "Cluster name" in await until(pilot, lambda text: "Cluster name" in text)
-        await pilot.press("delete")
+        await pilot.press("x")
         assert "u Undo delete" in await settled(pilot)
         await pilot.press("u")
         assert store.names() == ["web"]
-        await pilot.press("delete")
+        await pilot.press("x")
     assert store.names() == []
     async with wizard(None).run_test() as pilot:
         await pilot.press("end", "enter", "down", "enter")
@@ -169,6 +169,6 @@ async def test_unsaved_changes_go_into_the_copy(wizard, store):
 @pytest.mark.slow
 async def test_read_only_mode_offers_no_change(wizard, store):
     async with wizard(None, read_only=True, store=ReadOnlyStore(store.root)).run_test() as pilot:
-        await pilot.press("delete", "r")
+        await pilot.press("x", "right")
         assert "Rename" not in await settled(pilot)
     assert store.names() == ["shop"]

@@ -194,7 +194,7 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStor
     left.close()
     app = wizard(None)
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("delete", "d")
+        await pilot.press("x", "d")
         assert "Unsaved work" not in await settled(pilot)
     assert RecoveryStore(store.root).pending() == []
 

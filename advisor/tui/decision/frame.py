@@ -30,7 +30,7 @@ _KEYS: Final = {
 }
 _GROUP_KEYS: Final = {
     "edit": ("→", "edit group"),
-    "types": ("o", "other types"),
+    "types": ("b", "browse types"),
     "remove": ("x", "remove"),
 }
 
@@ -103,6 +103,6 @@ def render_question_keys(
         keys.append(("Space", "edit"))
     if origin or is_typing:
         keys.append(("Esc", f"back to {origin}" if origin else "stop typing"))
-    if question.decision is not None and len(keys) < _MOST_KEYS:
-        keys.append(("?", "background"))
-    return render_key_hints(keys)
+    minor = [("/", "save as defaults")] if question.is_on_company_screen else []
+    minor += [("?", "background")] if question.decision is not None else []
+    return render_key_hints([*keys, *minor[: max(0, _MOST_KEYS - len(keys))]])

@@ -47,8 +47,8 @@ def render_lead(
     room = height if question.kind is QuestionKind.MORE else min(4, height)  # it lists questions
     lines = [*note, *wrap_text(why, width, room - len(note))]
     if question.can_read_vpc:
-        offer = " to read the VPC from AWS CLI output or from your account."
-        key = ("o", "bold $text-primary")
+        offer = " to browse the VPCs in AWS CLI output or in your account."
+        key = ("b", "bold $text-primary")
         lines += wrap_text(Content.assemble("Press ", key, offer), width, height - len(lines))
     if question.kind is QuestionKind.SUBNETS:
         subnets = [Content(subnet) for subnet in question.text.split(", ") if subnet]

@@ -43,7 +43,7 @@ class CompareScreen(WizardScreen[None]):
         Binding("escape", "app.pop_screen", "Back", key_display="Esc", id="compare.back"),
         Binding("o", "open", "Open ★", id="compare.open"),
         Binding("m", "more", "More rows", id="compare.more"),
-        Binding("a", "pictures", "Architecture", id="compare.pictures"),
+        Binding("space", "pictures", "Architecture", id="compare.pictures"),
         Binding("c", "app.compare", "Select designs", id="compare.other"),
         Binding("question_mark", "app.keys", "Help", key_display="?", id="compare.help"),
         Binding("q", "app.leave", "Quit", id="compare.quit"),

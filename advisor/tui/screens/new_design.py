@@ -75,7 +75,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
     AUTO_FOCUS = "#field-environment"
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("m", "more", "More settings", id="propose.more"),
-        Binding("o", "read_vpc", "VPC or CIDR", id="propose.read_vpc"),
+        Binding("b", "read_vpc", "VPC or CIDR", id="propose.read_vpc"),
         Binding("question_mark", "details", "Details", id="propose.details"),
         Binding("a", "details", "All scenarios", show=False, id="propose.scenarios"),
         Binding("escape", "back", "Back", key_display="Esc", id="propose.back"),

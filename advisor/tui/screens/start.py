@@ -73,12 +73,12 @@ class StartScreen(WizardScreen[None]):
     AUTO_FOCUS = "#starts"
 
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("a", "new_design", "New design", id="start.questions"),
+        declare_action("new_design", "New design", "start.questions"),
         declare_action("presets", "Presets", "start.new"),
         Binding("o", "app.open_file", "Open a file", id="start.file"),
         Binding("d", "duplicate", "Duplicate", id="start.duplicate"),
-        Binding("r", "rename", "Rename", id="start.rename"),
-        Binding("delete", "delete", "Delete", id="start.discard"),
+        Binding("right", "rename", "Rename", id="start.rename"),
+        Binding("x", "delete", "Delete", id="start.discard"),
         Binding("u", "undo", "Undo delete", id="start.undo"),
         Binding("c", "compare", "Compare", id="start.compare"),
         Binding("question_mark", "app.keys", "Help", key_display="?", id="start.help"),

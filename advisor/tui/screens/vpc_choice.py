@@ -155,13 +155,13 @@ class SubnetChoice(Dialog[bool]):
         CANCEL_BINDING,
         Binding("enter", "confirm", "Use the ticked subnets", priority=True, id="vpc.confirm"),
         Binding("space", "tick", "Tick a subnet", id="vpc.tick"),
-        Binding("r", "change_role", "Change a subnet's role", id="vpc.role"),
+        Binding("right", "change_role", "Change a subnet's role", priority=True, id="vpc.role"),
     ]
 
     def __init__(
         self, vpc: ExistingVpc, catalog: Catalog, accept: Callable[[VpcSelection], object]
     ) -> None:
-        keys = {"Enter": "use these", "Space": "tick", "r": "role", "Tab": "notes", "Esc": "cancel"}
+        keys = {"Enter": "use these", "Space": "tick", "→": "role", "Tab": "notes", "Esc": "cancel"}
         super().__init__(f"{label_vpc(vpc)} in {vpc.region}", keys=keys)
         self._vpc, self._catalog, self._accept = vpc, catalog, accept
         self._ticked = {subnet.id for subnet in preselect_subnets(vpc, catalog)}

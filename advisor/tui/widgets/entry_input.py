@@ -14,7 +14,7 @@ from advisor.tui.widgets.tab_digits import list_leaving_digits
 
 _NAVIGATION_KEYS: Final = frozenset("[]?/")
 """No answer starts with one of these, so they keep their commands until the user types."""
-_ROUTE_KEYS: Final = frozenset("cdmsuwyz")
+_ROUTE_KEYS: Final = frozenset("cdmosuwyz")
 """No CIDR or ID starts with one of these."""
 
 
@@ -104,7 +104,7 @@ class EntryInput(Input):
         if self._is_tab_key(character) or (character == " " and self.is_offered):
             return True
         is_letter = self.question.number and (character or "").isalpha()
-        opens_vpc = self.question.can_read_vpc and character == "o"
+        opens_vpc = self.question.can_read_vpc and character == "b"
         is_route_key = self.question.is_address and character in _ROUTE_KEYS
         is_key = is_letter or opens_vpc or is_route_key or character in _NAVIGATION_KEYS
         return self._is_untouched and is_key

@@ -153,15 +153,15 @@ def _build_address_rows() -> Iterator[FormRow]:
     )
     yield FormRow(
         "VPC",
-        "Type a CIDR, the ID of an existing VPC, or both. Press o to read a VPC and its subnets "
-        "from AWS CLI output or your account.",
+        "Type a CIDR, the ID of an existing VPC, or both. Press b to browse the VPCs and "
+        "subnets in AWS CLI output or your account.",
         _VpcField("vpc_id", parse_vpc, placeholder="CIDR or VPC ID (default: a new VPC)"),
     )
 
 
 class _VpcField(TextField):
     def is_command(self, character: str | None) -> bool:
-        return character == "o"
+        return character == "b"
 
 
 class PathSuggester(Suggester):
