@@ -108,9 +108,11 @@ def write_precompiled(file: Path, sources: Iterable[Path | str], value: Any) -> 
 def _content_digest(payload: bytes, sources: Iterable[Path | str]) -> bytes:
     """Hash names and contents only: installing a wheel changes locations and timestamps."""
     digest = hashlib.sha256(payload)
-    for path in map(Path, sources):
-        content = path.read_bytes()
-        digest.update(f"{path.parts[-2:]} {len(content)}\n".encode() + content)
+    for path in map(str, sources):
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - a Path is slower than the read
+            content = file.read()
+        folder_and_name = path.split(os.sep)[-2:]  # noqa: PTH206
+        digest.update(f"{folder_and_name} {len(content)}\n".encode() + content)
     return digest.hexdigest().encode()
 
 

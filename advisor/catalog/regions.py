@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -23,11 +22,12 @@ from advisor.catalog.prices import (
     apply_negotiated_discount,
     inter_region_item,
 )
+from advisor.patterns import LazyPattern
 
-_INTERRUPTION_DATE = re.compile(r"interruption range.*?(\d{4}-\d{2}-\d{2})")
+_INTERRUPTION_DATE = LazyPattern(r"interruption range.*?(\d{4}-\d{2}-\d{2})")
 """Matches the interruption data's date in a source, if it differs from the price date."""
-_DIRECTION = re.compile(r"north|south|east|west|central")
-_USD_REGION = re.compile(rf"(?!cn-)(?:[a-z]{{2}}|us-gov)-(?:{_DIRECTION.pattern}){{1,2}}-[1-9]")
+_DIRECTION = LazyPattern(r"north|south|east|west|central")
+_USD_REGION = LazyPattern(rf"(?!cn-)(?:[a-z]{{2}}|us-gov)-(?:{_DIRECTION.pattern}){{1,2}}-[1-9]")
 
 
 class ServicePrices:

@@ -19,7 +19,6 @@ from advisor.changes.transition import Transition
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design, is_imported
-from advisor.plan.needs import list_needs
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_regressions
 from advisor.update_behavior import UpdateBehavior
@@ -107,6 +106,8 @@ class Assessment:
     @property
     def breaks_goal(self) -> bool:
         """Whether the design misses a need, a control or a required scenario that it met before."""
+        from advisor.plan.needs import list_needs
+
         before, after, catalog = self.before, self.after, self.before.scenarios.catalog
         if after.loses_control(before):
             return True

@@ -14,9 +14,9 @@ from advisor.decisions.dependent_changes import (
     make_cni_patcher,
     patch_all_node_groups,
 )
-from advisor.decisions.zone_count import find_only_node_zone
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.node_zones import find_only_node_zone
 from advisor.model.vocabulary import (
     Cni,
     IngressController,

@@ -22,17 +22,12 @@ from advisor.decisions.registry import (
     find_decision_by_id,
     registry,
 )
-from advisor.decisions.zone_count import (
-    ZONE_COUNT,
-    build_node_zones_patch,
-    choose_zones,
-    count_node_zones,
-    count_zones,
-)
+from advisor.decisions.zone_count import ZONE_COUNT, build_node_zones_patch, choose_zones
 from advisor.decisions.zone_loss_capacity import ZONE_LOSS_CAPACITY
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.node_zones import count_node_zones, count_zones
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind, Tool
 from advisor.model.zone_goals import get_zone_loss_capacity
 

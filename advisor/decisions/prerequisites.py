@@ -10,10 +10,10 @@ from typing import Final
 
 from advisor.decisions.conditions import has_private_nodes, is_eks, uses_kops
 from advisor.decisions.decision import Decision, Option
-from advisor.decisions.zone_count import count_zones
 from advisor.model import paths
 from advisor.model.design import Design, is_imported
 from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.node_zones import count_zones
 from advisor.model.vocabulary import Cni, NatMode, Tool
 
 _ONLY_ZONAL_NAT: Final = (Tool.KOPS, Tool.EKSCTL, Tool.CAPA)

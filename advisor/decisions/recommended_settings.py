@@ -11,8 +11,8 @@ from typing import Final
 from advisor.decisions.conditions import has_private_nodes, has_vpc_pod_ips, is_eks, uses_kops
 from advisor.decisions.dependent_changes import Patch, merge_unique, patch_all_node_groups
 from advisor.decisions.regulated_settings import build_audit_log_patch
-from advisor.decisions.zone_count import count_zones
 from advisor.model.design import Design
+from advisor.model.node_zones import count_zones
 from advisor.model.vocabulary import (
     Environment,
     LoadBalancerController,

@@ -13,10 +13,12 @@ from advisor.decisions.decision import Decision, Input, Option, Step
 from advisor.decisions.dependent_changes import Patch, get_node_group_field_path
 from advisor.decisions.region_changes import default_zones
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import PoolKind
-
-_FEWEST_FOR_EKS: Final = 2
+from advisor.model.node_zones import (
+    FEWEST_ZONES_FOR_EKS,
+    count_zones,
+    find_only_node_zone,
+    list_movable_groups,
+)
 
 
 def has_third_zone(design: Design) -> bool:
@@ -51,30 +53,10 @@ ZONE_COUNT: Final = Decision(
 )
 
 
-def count_zones(design: Design) -> int:
-    """Return the number of different AZs that the design uses."""
-    return len(set(design.placement.zones))
-
-
-def find_only_node_zone(design: Design) -> str | None:
-    """Return the AZ of all node groups, if the design has a second AZ without nodes."""
-    pinned = {pool.zones for pool in _list_movable_groups(design)}
-    if count_zones(design) != _FEWEST_FOR_EKS:
-        return None
-    return next((zone for zone in design.placement.zones if pinned == {(zone,)}), None)
-
-
-def count_node_zones(design: Design) -> int:
-    """Return the answer to the question. An AZ that only has subnets for EKS does not count."""
-    if design.control_plane.managed and find_only_node_zone(design):
-        return 1
-    return count_zones(design)
-
-
 def choose_zones(design: Design, count: int) -> list[str]:
     """Return the AZs for nodes in ``count`` of them, starting with those that are in use."""
     if design.control_plane.managed and design.placement.outpost is None:
-        count = max(count, _FEWEST_FOR_EKS)
+        count = max(count, FEWEST_ZONES_FOR_EKS)
     candidates = (*design.placement.zones, *default_zones(design.placement.region, count))
     return list(dict.fromkeys(candidates))[:count]
 
@@ -89,12 +71,7 @@ def build_node_zones_patch(design: Design, count: int) -> Patch:
 
 def pin_node_groups(design: Design, zones: list[str]) -> Patch:
     """Build the patch that limits the node groups to ``zones``, or to no AZ in particular."""
-    pools = _list_movable_groups(design)
+    pools = list_movable_groups(design)
     if zones:
         pools += [pool for pool in design.nodes.pools if pool.efa]
     return {get_node_group_field_path(design, pool, "zones"): zones for pool in pools}
-
-
-def _list_movable_groups(design: Design) -> list[NodePool]:
-    """EFA needs one AZ whatever the answer is, and Fargate has no nodes."""
-    return [p for p in design.nodes.pools if not p.efa and p.kind is not PoolKind.FARGATE]

@@ -14,14 +14,16 @@ from collections.abc import Callable, Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import Any, Final, NamedTuple
 
+from advisor.patterns import LazyPattern
+
 UNKNOWN_PART: Final = "${?}"
-PLACEHOLDER: Final = re.compile(r"\$\{[^{}]*\}|\$\([^()]*\)")
+PLACEHOLDER: Final = LazyPattern(r"\$\{[^{}]*\}|\$\([^()]*\)")
 WEB_IDENTITY_ACTION: Final = "sts:AssumeRoleWithWebIdentity"
 TOKEN_AUDIENCE: Final = "sts.amazonaws.com"
 
-_SERVICE_DOMAIN: Final = re.compile(rf"\.(?:amazonaws\.[a-z.]+|{PLACEHOLDER.pattern})$")
-_EKS_ISSUER: Final = re.compile(r"oidc[.-]eks\.([a-z0-9-]+)\.")
-_COMPARISON: Final = re.compile(r"(?:ForAnyValue:|ForAllValues:)?(String|Arn)(Not)?(Equals|Like)")
+_SERVICE_DOMAIN: Final = LazyPattern(rf"\.(?:amazonaws\.[a-z.]+|{PLACEHOLDER.pattern})$")
+_EKS_ISSUER: Final = LazyPattern(r"oidc[.-]eks\.([a-z0-9-]+)\.")
+_COMPARISON: Final = LazyPattern(r"(?:ForAnyValue:|ForAllValues:)?(String|Arn)(Not)?(Equals|Like)")
 
 
 class Principal(NamedTuple):
@@ -112,6 +114,9 @@ def has_placeholder(text: str) -> bool:
 def match_text(pattern: str, text: str, has_wildcards: bool = True) -> bool | None:
     """Return whether a value of a policy matches ``text``. Either can have unknown parts."""
     special = r"\[" if has_wildcards else r"[\[*?]"
+    is_literal = not (has_wildcards and ("*" in pattern or "?" in pattern))
+    if is_literal and not has_placeholder(pattern) and not has_placeholder(text):
+        return text == pattern  # fnmatch would compile a regular expression for each value
 
     def escape(part: str) -> str:
         return re.sub(special, r"[\g<0>]", part)

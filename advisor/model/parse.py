@@ -22,11 +22,12 @@ from advisor.model.text import (
     printable,
     raise_file_too_large,
 )
+from advisor.patterns import LazyPattern
 
 # JSON escapes some characters as surrogate pairs (``\ud83d\ude80``), which YAML does not support.
 # Each half is parsed as a private-use character and joined afterwards, preserving positions.
-_HALF: Final = re.compile(r"\\(?:u[dD]([89a-fA-F][0-9a-fA-F]{2})|.)", re.DOTALL)
-_PAIR: Final = re.compile("([\ue800-\uebff])([\uec00-\uefff])")
+_HALF: Final = LazyPattern(r"\\(?:u[dD]([89a-fA-F][0-9a-fA-F]{2})|.)", re.DOTALL)
+_PAIR: Final = LazyPattern("([\ue800-\uebff])([\uec00-\uefff])")
 _OFFSET: Final = 0x1000
 """The offset from surrogates (U+D800) to the private-use characters that mask them (U+E800)."""
 
@@ -59,13 +60,13 @@ PathPart = str | int
 # Without libyaml, the pure Python loader emits the same events about ten times more slowly.
 _LOADER: Final = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
-_NOT_TEXT: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f]")
-_OTHER_BLANK: Final = re.compile(r":([^\S \t\r\n])")
+_NOT_TEXT: Final = LazyPattern("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f]")
+_OTHER_BLANK: Final = LazyPattern(r":([^\S \t\r\n])")
 """Matches a colon followed by unusual whitespace, such as a no-break space from a web page."""
-_CONFLICT_MARKER: Final = re.compile(r"^(?:<{7,}|\|{7,}|={7,}|>{7,})(?= |\r?$)", re.MULTILINE)
+_CONFLICT_MARKER: Final = LazyPattern(r"^(?:<{7,}|\|{7,}|={7,}|>{7,})(?= |\r?$)", re.MULTILINE)
 _DIGESTS: Final = ["origin", "derived"]
 _ALWAYS_TEXT: Final = (["account", "id"], ["account", "tags"])
-_EXPRESSION: Final = re.compile(r"\{\{|\{%|%\{|\$\{")
+_EXPRESSION: Final = LazyPattern(r"\{\{|\{%|%\{|\$\{")
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,7 @@ from advisor.plan.failover import build_failover_facts
 from advisor.plan.group_scaling_facts import build_group_scaling_facts
 from advisor.plan.ingress import build_ingress_facts, plan_ingress_resources
 from advisor.plan.layout import PlannedSubnet
-from advisor.plan.needs import build_need_facts
+from advisor.plan.need_facts import build_need_facts
 from advisor.plan.other_regions import plan_all_regions, plan_backup_copies
 from advisor.plan.protections import build_protection_facts
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources

@@ -22,7 +22,7 @@ from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.node_templates import build_node_templates
 from advisor.scheduling import PodSet, count_pods_per_node
 
-_TESTED_NEEDS: Final = tuple(need for need in NEEDS if need.test or need.implies)
+TESTED_NEEDS: Final = tuple(need for need in NEEDS if need.test or need.implies)
 
 
 class NeedResult(NamedTuple):
@@ -67,7 +67,7 @@ def list_needs(
     """Test ``goals``, by default the design's own. A need that requires nothing is left out."""
     results = []
     stating = design.model_copy(update={"goals": goals}) if goals else design
-    for need in _TESTED_NEEDS:
+    for need in TESTED_NEEDS:
         value = _read_value(need, stating)
         if value == need.default or (goals is None and _is_assumed(need, design)):
             continue
@@ -121,10 +121,3 @@ def list_internet_exposures(design: Design) -> dict[str, str]:
     if not lacks_internet_egress(design):
         exposures[INTERNET_EGRESS] = "the nodes have a route to the internet"
     return exposures
-
-
-def build_need_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
-    """Return the missed needs for the rules, or nothing if an unknown result may hide one."""
-    needs = list_needs(design, catalog)
-    missed = [{"title": need.title, "cause": need.cause} for need in needs if need.met is False]
-    return {"missed_needs": missed} if missed or all(need.met for need in needs) else {}

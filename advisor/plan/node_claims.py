@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 from functools import lru_cache
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design, is_imported
@@ -18,13 +18,9 @@ from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.simulation import SchedulingModel, build_scheduling_model
 from advisor.plan.zone_capacity import needs_spare_nodes
 from advisor.scheduling import NodeTemplate, PodSet
-from advisor.scheduling.node_claims import (
-    ClaimSource,
-    LaunchedNode,
-    Offer,
-    WaitingPods,
-    pack_node_claims,
-)
+
+if TYPE_CHECKING:
+    from advisor.scheduling.node_claims import ClaimSource, LaunchedNode
 
 NODE_POOL_LABEL: Final = "karpenter.sh/nodepool"
 
@@ -99,6 +95,8 @@ def _launch_node_claims(
     sources: tuple[ClaimSource, ...],
     spread: frozenset[str],
 ) -> tuple[LaunchedNode, ...]:
+    from advisor.scheduling.node_claims import WaitingPods, pack_node_claims
+
     placement = model.place(model.list_nodes(dict(running)))
     waiting = []
     for workload, pods in enumerate(placement.pod_sets):
@@ -123,6 +121,8 @@ def _build_sources(
 
     A loaded NodePool has one node group for each instance size, and all of them have its label.
     """
+    from advisor.scheduling.node_claims import ClaimSource, Offer
+
     members: dict[tuple[object, ...], list[NodePool]] = {}
     for pool in pools:
         labels = {NODE_POOL_LABEL: pool.name, **pool.labels}

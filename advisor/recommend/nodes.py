@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import find_cheaper_type
 from advisor.decisions.registry import find_node_group
-from advisor.decisions.zone_count import count_zones, find_only_node_zone, pin_node_groups
+from advisor.decisions.zone_count import pin_node_groups
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
@@ -19,6 +19,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.vocabulary import EtcdTopology
 from advisor.plan.addresses import count_missing_addresses
 from advisor.plan.pod_subnets import list_pod_subnets

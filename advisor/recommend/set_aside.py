@@ -12,7 +12,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Value
-from advisor.decisions.zone_count import count_node_zones, pin_node_groups
+from advisor.decisions.zone_count import pin_node_groups
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.changes import apply_changes
@@ -24,6 +24,7 @@ from advisor.model.derived_fields import (
     update_origin,
 )
 from advisor.model.design import Design, SetAside
+from advisor.model.node_zones import count_node_zones
 from advisor.recommend.answers import Answer
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design

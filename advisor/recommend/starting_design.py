@@ -14,11 +14,11 @@ from advisor.catalog import Catalog
 from advisor.decisions.decision import Value
 from advisor.decisions.needs import list_implied_settings
 from advisor.decisions.offers import Provisioner
-from advisor.decisions.zone_count import count_zones, find_only_node_zone
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS
 from advisor.model.design import Design
+from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
 from advisor.model.vocabulary import Environment, Tool
 from advisor.plan.endpoints import add_required_endpoints

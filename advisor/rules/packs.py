@@ -20,6 +20,7 @@ from typing import Final, NamedTuple
 
 from advisor.cel.runtime import Code
 from advisor.errors import DocumentError, RuleError
+from advisor.patterns import LazyPattern
 from advisor.resources import RULES_ENTRY_POINT, has_entry_points
 from advisor.rules.environment import BEFORE
 from advisor.rules.rule import Rule
@@ -37,8 +38,8 @@ MAX_ENTRIES: Final = 20_000
 MAX_DEPTH: Final = 5
 """Maximum directory depth. ``advisor/cli/cached_results.py`` scans to the same depth."""
 
-_NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,30}")
-_VERSION: Final = re.compile(r"[0-9A-Za-z][0-9A-Za-z.+-]{0,39}")
+_NAME: Final = LazyPattern(r"[a-z0-9][a-z0-9-]{0,30}")
+_VERSION: Final = LazyPattern(r"[0-9A-Za-z][0-9A-Za-z.+-]{0,39}")
 
 
 @dataclass(frozen=True, slots=True)

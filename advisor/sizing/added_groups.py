@@ -13,10 +13,10 @@ from advisor.catalog.instance_types import (
     list_instance_types_by_size,
 )
 from advisor.decisions.dependent_changes import convert_node_group_kind
-from advisor.decisions.zone_count import count_node_zones, find_only_node_zone
 from advisor.errors import DesignError
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Taint
+from advisor.model.node_zones import count_node_zones, find_only_node_zone
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,

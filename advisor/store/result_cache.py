@@ -73,12 +73,11 @@ def _fingerprint_installation() -> bytes:
     For libraries, only the folder's modification time counts; every installation changes it.
     """
     digest = hashlib.sha256(f"{__version__} {sys.version}\n".encode())
-    for root in (
-        str(Path(__file__).parent.parent),
-        str(find_bundled_directory("rules")),
-        str(find_bundled_directory("data")),
-    ):
-        digest.update("".join(_stamp_installed_files(root)).encode())
+    package = Path(__file__).resolve().parent.parent
+    bundled = [find_bundled_directory("rules"), find_bundled_directory("data")]
+    beside_package = [folder for folder in bundled if not folder.is_relative_to(package)]
+    for root in (package, *beside_package):
+        digest.update("".join(_stamp_installed_files(str(root))).encode())
     for place in sys.path:
         if place.endswith(_LIBRARIES):
             with contextlib.suppress(OSError):

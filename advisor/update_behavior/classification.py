@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from typing import Final
 
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.patterns import LazyPattern
 from advisor.update_behavior.conditions import CONDITIONS, ChangedField
 from advisor.update_behavior.field_update import FieldUpdate, UpdateBehavior, choose_most_disruptive
 from advisor.update_behavior.table import UpdateRow, list_rows
 
-_GROUP_PATH: Final = re.compile(r"nodes\.pools(?:\[([^\]]+)\]\.?(.*))?")
+_GROUP_PATH: Final = LazyPattern(r"nodes\.pools(?:\[([^\]]+)\]\.?(.*))?")
 _BEHAVIORS: Final = {
     "in place": UpdateBehavior.IN_PLACE,
     "rolls": UpdateBehavior.ROLLS,

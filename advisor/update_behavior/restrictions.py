@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -10,6 +9,7 @@ from advisor.catalog.kops_settings import find_missing_kops_setting
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import EksAuthMode, PoolKind, Tool
+from advisor.patterns import LazyPattern
 from advisor.update_behavior.conditions import TOOLS_THAT_REPLACE_MEMBERS
 from advisor.versions import minor_version
 
@@ -19,7 +19,7 @@ AUTH_MODE_MIGRATION_REASON: Final = (
     "access entry for each entry of the aws-auth ConfigMap, and then switch to API"
 )
 
-_NODE_GROUP_FIELD_PATH: Final = re.compile(r"nodes\.pools\[([^\]]+)\]\.?(\w*)")
+_NODE_GROUP_FIELD_PATH: Final = LazyPattern(r"nodes\.pools\[([^\]]+)\]\.?(\w*)")
 _CIDR_FIELDS: Final = frozenset(
     {"network.vpc_cidr", "network.pod_cidr", "network.service_cidr", "network.non_masquerade_cidr"}
 )

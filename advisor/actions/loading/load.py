@@ -19,7 +19,6 @@ from advisor.errors import (
     DocumentError,
     NotFoundError,
 )
-from advisor.formats.deployments import describe_unreadable
 from advisor.inputs import STDIN, InputOptions, ResolvedInput, resolve, split_clusters
 from advisor.inputs.clusters import match_clusters
 from advisor.inputs.resolver import find_exported_folder
@@ -237,6 +236,8 @@ def read_clusters(
     resolved: ResolvedInput, context: Context, options: InputOptions
 ) -> list[Cluster]:
     """Parse every cluster of an input. Those that are invalid become gaps of the others."""
+    from advisor.formats.deployments import describe_unreadable
+
     outcomes = list(read_each_cluster(split_clusters(resolved), context, options))
     failures = [outcome for outcome in outcomes if isinstance(outcome, UnreadableCluster)]
     if len(failures) == len(outcomes):

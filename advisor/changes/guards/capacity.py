@@ -11,7 +11,6 @@ from advisor.catalog.instance_losses import list_instance_losses
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
 from advisor.changes.volume_performance import list_volume_losses
-from advisor.decisions.eviction_wording import describe_spot_interruption
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
@@ -31,6 +30,8 @@ _SAME_SIZE: Final = Decimal("0.95")
 
 def find_more_spot(transition: Transition) -> Iterator[Loss]:
     """No input shows that the pods tolerate interruptions."""
+    from advisor.decisions.eviction_wording import describe_spot_interruption
+
     before, after = transition.before, transition.after
     moved = [
         (group.name, group.new)

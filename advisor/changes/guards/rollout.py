@@ -7,7 +7,6 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
-from advisor.decisions.field_titles import name_field
 from advisor.model.design import is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode
@@ -145,6 +144,8 @@ def find_other_readers(transition: Transition) -> Iterator[Loss]:
 
 def find_new_cluster(transition: Transition) -> Iterator[Loss]:
     """Some settings are fixed when a cluster is created."""
+    from advisor.decisions.field_titles import name_field
+
     if fields := transition.irreversible_fields:
         titles = list(dict.fromkeys(f'"{name_field(path)}"' for path in fields))
         message = f"a change of {_join_names(titles)} needs a new cluster"

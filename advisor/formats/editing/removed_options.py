@@ -17,12 +17,12 @@ from advisor.formats.importing.component_options import (
     split_list_item,
 )
 from advisor.formats.importing.component_sections import KUBEADM, KUBELET
-from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.rules import Severity
 from advisor.versions import parse_major_minor
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
+    from advisor.formats.yaml.merge import DocumentEdit
     from advisor.model.design import Design
 
 Documents = Sequence[Mapping[str, Any]]
@@ -124,6 +124,8 @@ def build_removal_edits(
     documents: Documents, rejected: Iterable[RejectedOption]
 ) -> list[DocumentEdit]:
     """Return the edits that delete settings, along with the sections that they leave empty."""
+    from advisor.formats.yaml.merge import DocumentEdit, EditOperation
+
     removed: set[Place] = set()
     listed: dict[tuple[Place, Place], set[tuple[str, str]]] = defaultdict(set)
     for setting in (each.setting for each in rejected if each.can_be_deleted):

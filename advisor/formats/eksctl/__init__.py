@@ -13,23 +13,21 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
-from advisor.formats.coverage import Coverage, assess
 from advisor.formats.eksctl.cluster import build_cluster_config
-from advisor.formats.eksctl.coverage import build_coverage_table
 from advisor.formats.eksctl.draft import EksctlExportContext
-from advisor.formats.exporting.comments import Documents
-from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.versions import choose_tool_release
-from advisor.formats.exporting.yaml_documents import CompanionFile, build_yaml_export
 from advisor.formats.import_result import Diagnostic, ImportedField
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 
 if TYPE_CHECKING:
+    from advisor.formats.coverage import Coverage
     from advisor.formats.exporting.bundle_model.routing import Routing
     from advisor.formats.exporting.change_plan import ChangePlan
+    from advisor.formats.exporting.comments import Documents
     from advisor.formats.exporting.history import History
+    from advisor.formats.exporting.result import Export
 
 WRITTEN_FOR: Final = "0.230"
 """The eksctl release that exports target by default."""
@@ -62,6 +60,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
         describe_deployment,
         list_delete_steps,
     )
+    from advisor.formats.exporting.yaml_documents import CompanionFile, build_yaml_export
 
     config, further = build_documents(design, catalog)
     draft = EksctlExportContext(design, catalog, _select_release(design))
@@ -124,6 +123,8 @@ def build_documents(
 def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     """Return how the export covers each field of ``design``, even if ``export`` would fail."""
     from advisor.formats.bundle.coverage import add_deployment_coverage
+    from advisor.formats.coverage import assess
+    from advisor.formats.eksctl.coverage import build_coverage_table
     from advisor.formats.eksctl.instructions import resolve_eksctl_installation
 
     draft = EksctlExportContext(design, catalog, _select_release(design))

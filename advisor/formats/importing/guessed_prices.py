@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
@@ -11,8 +10,9 @@ from advisor.formats.import_result import ImportedField, ValueOrigin
 from advisor.model.assumed_fields import Certainty, knowledge
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
+from advisor.patterns import LazyPattern
 
-_GUESS: Final = re.compile(r"[;,] (?:so )?(?:assuming |\S+ is assumed).*")
+_GUESS: Final = LazyPattern(r"[;,] (?:so )?(?:assuming |\S+ is assumed).*")
 """The end of a reading's reason, which names the stand-in."""
 _REMEDY: Final = "Set it in the file, or import the running cluster with --live."
 _LIVE_REMEDY: Final = "Set {path} in a saved design."

@@ -21,11 +21,12 @@ from advisor.formats.importing.component_sections import (
 )
 from advisor.formats.importing.value_formats import load_value_rules
 from advisor.formats.yaml.documents import parse_documents
+from advisor.patterns import LazyPattern
 
-_NODE_CONFIG: Final = re.compile(
+_NODE_CONFIG: Final = LazyPattern(
     r"^apiVersion: *[\"']?node\.eks\.aws/.*?(?=^--|\Z)", re.MULTILINE | re.DOTALL
 )
-_CONFIG_EDIT: Final = re.compile(
+_CONFIG_EDIT: Final = LazyPattern(
     r"kubelet-config\.|kubelet/config|KUBELET_CONFIG|(?i:kubeletconfiguration)"
 )
 _KUBEADM_NODES: Final = ("InitConfiguration", "JoinConfiguration")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import reduce
 from operator import getitem
@@ -13,7 +12,6 @@ from pydantic import ValidationError
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DesignRecorder, get_nested_list
 from advisor.formats.yaml.documents import Tree
-from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.model.company import (
     CLUSTER_ADMIN_POLICY,
     MOST_ROLES,
@@ -28,12 +26,13 @@ from advisor.model.derived_fields import update_origin
 from advisor.model.design import MOST_OTHER_ACCESS, Design, Identity
 from advisor.model.text import printable
 from advisor.model.vocabulary import Permissions
+from advisor.patterns import LazyPattern
 
 ROLES: Final = "identity.roles"
 
 _PERMISSIONS: Final = {name: permissions for permissions, name in POLICY_NAMES.items()}
 _LONGEST_DESCRIPTION: Final = 400
-_ACCESS_KEYS: Final = re.compile(
+_ACCESS_KEYS: Final = LazyPattern(
     r"accessEntries|iamIdentityMappings|identityProviders|identityMappings|oidc[A-Z]\w+"
 )
 
@@ -145,6 +144,8 @@ def remove_stand_ins(
 
     An export would otherwise grant access to a stand-in, which may be the name of a real role.
     """
+    from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
+
     edits = []
     for place in places:
         keys = (n for n, key in enumerate(place, 1) if _ACCESS_KEYS.fullmatch(str(key)))

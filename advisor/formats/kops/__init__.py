@@ -16,17 +16,11 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
-from advisor.formats.coverage import Coverage, assess
-from advisor.formats.exporting.result import Export, ExportFile
-from advisor.formats.exporting.yaml_documents import build_yaml_export
 from advisor.formats.import_result import Diagnostic, ImportedField
 from advisor.formats.kops.account import add_account_settings
 from advisor.formats.kops.cluster import build_cluster
-from advisor.formats.kops.coverage import build_coverage_table
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.installation import resolve_kops_installation
 from advisor.formats.kops.instance_groups import build_instance_groups
-from advisor.formats.kops.isolation import render_endpoint_files
 from advisor.formats.kops.network import KopsSubnetLayout
 from advisor.formats.kops.releases import VERSIONS, WRITTEN_FOR, select_export_release
 from advisor.formats.yaml.documents import Tree
@@ -34,9 +28,11 @@ from advisor.model import paths
 from advisor.model.design import Design
 
 if TYPE_CHECKING:
+    from advisor.formats.coverage import Coverage
     from advisor.formats.exporting.bundle_model.routing import Routing
     from advisor.formats.exporting.change_plan import ChangePlan
     from advisor.formats.exporting.history import History
+    from advisor.formats.exporting.result import Export, ExportFile
 
 __all__ = [
     "VERSIONS",
@@ -61,6 +57,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
     """
     # Imported here, because reading a file does not need them.
     from advisor.formats.bundle.files import complete_export
+    from advisor.formats.exporting.yaml_documents import build_yaml_export
     from advisor.formats.kops.ami_pins import pins_amis, render_pin_script
     from advisor.formats.kops.instructions import (
         build_header,
@@ -68,6 +65,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
         list_delete_steps,
         list_environment_commands,
     )
+    from advisor.formats.kops.isolation import render_endpoint_files
     from advisor.formats.kops.restore_script import render_restore_script
 
     documents = build_manifests(design, catalog)
@@ -124,6 +122,9 @@ def build_manifests(design: Design, catalog: Catalog) -> list[dict[str, Any]]:
 def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     """Return how the export covers each field of ``design``, even if ``export`` would fail."""
     from advisor.formats.bundle.coverage import add_deployment_coverage
+    from advisor.formats.coverage import assess
+    from advisor.formats.kops.coverage import build_coverage_table
+    from advisor.formats.kops.installation import resolve_kops_installation
 
     draft = KopsExportContext(design, catalog, select_export_release(design))
     own = assess(design, build_coverage_table(draft))

@@ -7,7 +7,6 @@ from typing import Any, Final
 from advisor.formats.exporting.draft import uses_load_balancer_controller
 from advisor.formats.kops.capabilities import EXPANDERS, uses_external_dns
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
-from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.reader import KopsImportContext, read_dns_type
 from advisor.formats.reader_context import DocumentView
 from advisor.model.node_platforms import uses_karpenter
@@ -72,6 +71,8 @@ def _build_cloud_config(draft: KopsExportContext) -> dict[str, Any]:
 
 
 def _build_cert_manager(draft: KopsExportContext) -> Any:
+    from advisor.formats.kops.installation import list_granted_addons
+
     if not draft.design.addons.cert_manager:
         return None
     reason = "Issues TLS certificates for webhooks. Five kops add-ons require it."
@@ -96,6 +97,8 @@ def _build_metrics_server(draft: KopsExportContext) -> Any:
 
 
 def _build_load_balancer_controller(draft: KopsExportContext) -> Any:
+    from advisor.formats.kops.installation import resolve_kops_installation
+
     if not uses_load_balancer_controller(draft.design):
         return None
     reason = "Creates NLBs and ALBs for Services and Ingresses. Requires cert-manager."

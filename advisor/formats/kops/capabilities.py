@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
+from advisor.addons.cluster import lacks_internet_egress
 from advisor.formats.exporting.draft import has_dns_zone, has_private_nodes, spans_zones
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.ingress_traffic import uses_gateway_routes
 from advisor.model.node_platforms import uses_karpenter
@@ -149,3 +150,10 @@ def is_etcd_version_supported(version: str | None) -> bool:
         return False
     parts = parse_version(version)
     return len(parts) == 3 and parts[0] == 3 and parts[1] >= 5
+
+
+def mirrors_assets(design: Design) -> bool:
+    """Return whether the export sets ``spec.assets``. An existing cluster has its own."""
+    return (
+        lacks_internet_egress(design) and design.security.image_mirror and not is_imported(design)
+    )

@@ -24,7 +24,6 @@ from advisor.formats.kops.etcd import build_etcd_clusters, read_etcd
 from advisor.formats.kops.installed_software import declare_installed_software
 from advisor.formats.kops.instance_groups import read_worker_groups
 from advisor.formats.kops.instances import build_cluster_containerd
-from advisor.formats.kops.isolation import build_assets
 from advisor.formats.kops.network import (
     KopsSubnetLayout,
     build_egress_annotation,
@@ -49,6 +48,8 @@ if TYPE_CHECKING:
 
 def build_cluster(draft: KopsExportContext, subnets: KopsSubnetLayout) -> dict[str, Any]:
     """Build the ``Cluster`` document."""
+    from advisor.formats.kops.isolation import build_assets
+
     spec = {
         "cloudProvider": "aws",
         "channel": "stable",

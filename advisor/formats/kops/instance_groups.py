@@ -27,7 +27,6 @@ from advisor.formats.kops.capabilities import (
     suspends_az_rebalance,
 )
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
-from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.installed_software import declare_autoscaling
 from advisor.formats.kops.instances import (
     build_imds_settings,
@@ -125,6 +124,8 @@ def _build_control_plane_group(
 
 def _build_control_plane_imds_settings(draft: KopsExportContext) -> Any:
     """Let pods reach IMDS if a controller needs permissions on top of those that kops grants."""
+    from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
+
     granted = list_granted_addons(draft)
     if not any(
         each.credentials == Credentials.NODE

@@ -19,19 +19,13 @@ from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_su
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
 from advisor.formats.exporting.result import Command, ExportFile
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.kops.capabilities import mirrors_assets
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
-from advisor.model.design import Design, is_imported
+from advisor.model.design import Design
 from advisor.model.vocabulary import Cni, Encryption, ImageFamily
 from advisor.model.vpc_cidrs import list_stated_vpc_cidrs
 
 _GATEWAY_SERVICES: Final = ("s3", "dynamodb")
-
-
-def mirrors_assets(design: Design) -> bool:
-    """Return whether the export sets ``spec.assets``. An existing cluster has its own."""
-    return (
-        lacks_internet_egress(design) and design.security.image_mirror and not is_imported(design)
-    )
 
 
 def creates_endpoints(design: Design) -> bool:

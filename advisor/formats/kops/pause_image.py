@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from advisor.formats.kops.capabilities import mirrors_assets
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.isolation import mirrors_assets
 from advisor.model.design import Design
 
 _SCRIPT_PATH: Final = "/etc/kubernetes/pause-image/pull.sh"

@@ -15,11 +15,11 @@ from advisor.formats.kops.capabilities import (
     RETIRED_CNI,
     get_exported_cni,
     is_cilium,
+    mirrors_assets,
     pods_use_vpc_addresses,
     uses_cilium_gateway,
 )
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
-from advisor.formats.kops.isolation import mirrors_assets
 from advisor.formats.kops.reader import KopsImportContext
 from advisor.formats.reader_context import DocumentView
 from advisor.model.vocabulary import CiliumIdentity, Cni, Encryption, IngressController, KubeProxy

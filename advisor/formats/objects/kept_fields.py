@@ -6,7 +6,6 @@ hold secrets, and the data of a Secret is never looked at.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
@@ -24,6 +23,7 @@ from advisor.formats.objects.fields import (
     is_unknown,
 )
 from advisor.formats.objects.user_data import describe_node_user_data
+from advisor.patterns import LazyPattern
 
 GATEWAY_GROUP: Final = "gateway.networking.k8s.io"
 AUTO_MODE_GROUP: Final = "eks.amazonaws.com"
@@ -31,18 +31,18 @@ WEBHOOK_KINDS: Final = ("MutatingWebhookConfiguration", "ValidatingWebhookConfig
 ROUTE_KINDS: Final = ("HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute")
 WORKLOAD_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod")
 
-_ANNOTATION: Final = re.compile(
+_ANNOTATION: Final = LazyPattern(
     r"(?:alb\.ingress|service\.beta|storageclass(?:\.beta)?|ingressclass|volume\.beta)"
     r"\.kubernetes\.io/|(?:eks\.amazonaws\.com|karpenter\.sh)/|kubernetes\.io/ingress\.class$"
 )
-SECRET_ANNOTATION: Final = re.compile(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
+SECRET_ANNOTATION: Final = LazyPattern(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
 """A condition can hold the secret header of a CDN, and an identity provider its client secret."""
-_FLAG: Final = re.compile(
+_FLAG: Final = LazyPattern(
     r"--(?:cluster-name|default-target-type|ingress-class|node-group-auto-discovery|nodes"
     r"|cloud-provider|aws-vpc-id|aws-vpc-tags)(?:=|$)"
 )
 _POD_FIELDS: Final = ("serviceAccountName", "nodeSelector", "hostNetwork", "tolerations")
-_SECRET_PARAMETER: Final = re.compile(r"(?i)secret|password|token|userkey")
+_SECRET_PARAMETER: Final = LazyPattern(r"(?i)secret|password|token|userkey")
 
 
 def _pick(source: Any, *keys: str) -> Any:

@@ -38,6 +38,7 @@ from advisor.formats.objects.gitops import (
 from advisor.formats.objects.inventory import Inventory, KubernetesObject, Unread
 from advisor.formats.objects.kept_fields import is_kept
 from advisor.model.position import Position
+from advisor.patterns import LazyPattern
 
 CHART_REASON: Final = "Helm charts are not rendered"
 TEMPLATE_REASON: Final = "templates are not rendered"
@@ -50,7 +51,7 @@ _PASTED_SPACE: Final = re.compile(
 """Text in a block scalar may start with one, so deep indentation does not count."""
 _KIND: Final = re.compile(rb"""(?m)^kind:[ \t]*["']?(\w+)""")
 _API_GROUP: Final = re.compile(rb"""(?m)^apiVersion:[ \t]*["']?(?:([\w.-]+)/)?v\d""")
-_TOOL_GROUP: Final = re.compile(
+_TOOL_GROUP: Final = LazyPattern(
     r"eksctl\.io|kops\.k8s\.io|(?:^|(?<!addons)\.)cluster\.x-k8s\.io|kubeadm\.k8s\.io"
     r"|(?:kubelet|kubeproxy)\.config\.k8s\.io|kind\.x-k8s\.io|backstage\.io|^skaffold"
 )

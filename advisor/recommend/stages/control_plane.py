@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.decisions.offers import name_tool
-from advisor.decisions.zone_count import count_zones
 from advisor.model.design import Design
+from advisor.model.node_zones import count_zones
 from advisor.model.vocabulary import EtcdTopology, ScenarioId, Tool
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import get_threshold

@@ -11,7 +11,6 @@ from typing import Final
 
 from advisor.addons.ingress import supports_ip_targets
 from advisor.decisions.conditions import has_vpc_pod_ips, lacks_public_subnets, may_face_internet
-from advisor.decisions.zone_count import count_zones
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import (
     CONTROLLERS_BY_CLASS,
@@ -20,6 +19,7 @@ from advisor.model.ingress_traffic import (
     has_traffic_answers,
     needs_layer_4_nlb,
 )
+from advisor.model.node_zones import count_zones
 from advisor.model.protections import wants_waf
 from advisor.model.vocabulary import (
     Clients,

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.decisions.conditions import lacks_public_subnets, uses_kops
-from advisor.decisions.zone_count import count_node_zones, count_zones
 from advisor.model.design import Design, is_imported
 from advisor.model.existing_egress import list_fixed_subnets
+from advisor.model.node_zones import count_node_zones, count_zones
 from advisor.model.vocabulary import Cni, IpFamily, NatMode, NetworkAccess, ScenarioId, SubnetRole
 from advisor.plan.provisioning import vpc_exists
 from advisor.recommend.ordering import Criterion

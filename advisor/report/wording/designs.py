@@ -6,10 +6,10 @@ from typing import Final, NamedTuple
 
 from advisor.decisions.eviction_wording import describe_spot_interruption
 from advisor.decisions.offers import name_tool
-from advisor.decisions.zone_count import count_node_zones
 from advisor.evaluate import Evaluation
 from advisor.model.derived_fields import SPOT_SHARE
 from advisor.model.design import Design
+from advisor.model.node_zones import count_node_zones
 from advisor.model.vocabulary import NatMode, NodeAutoscaler, NodeSubnets
 from advisor.recommend.layouts import compute_spot_share, uses_spot
 from advisor.recommend.platform_names import label_platform

@@ -9,6 +9,7 @@ import pytest
 
 from advisor import resources
 from advisor.catalog import bundled
+from advisor.cel.runtime import compile_to_bytecode
 from advisor.formats.eksctl.checks.schema import ENTRIES as EKSCTL_ENTRIES
 from advisor.formats.kops.checks.catalogue import ENTRIES as KOPS_ENTRIES
 from advisor.rules import cache
@@ -70,6 +71,30 @@ def test_a_damaged_file_is_ignored(installed) -> None:
     file = resources.PRECOMPILED / "rules"
     file.write_bytes(file.read_bytes().replace(b"ETCD", b"ETCE"))
     assert load(installed) is RECOMPILED
+
+
+def test_the_conditions_module_gives_the_same_functions_without_a_cache(installed, tmp_path):
+    bundle, file = load(installed), tmp_path / "bytecode"
+    shipped = cache.load_or_compile_bytecode(bundle, file)
+    assert not file.exists()
+    assert len(shipped) >= 2
+    for source, code in shipped.items():
+        ours, compiled = eval(code).__code__, eval(compile_to_bytecode(source)).__code__
+        assert (ours.co_code, ours.co_names) == (compiled.co_code, compiled.co_names)
+
+
+@pytest.mark.parametrize("fault", ["other rules", "missing", "empty", "cut"])
+def test_an_unusable_conditions_module_is_ignored(installed, tmp_path, fault) -> None:
+    bundle, module = load(installed), tmp_path / "conditions.py"
+    if fault == "other rules":
+        bundle = CompiledRuleBundle(bundle.rules[::-1], ())
+    elif fault == "missing":
+        module.unlink()
+    else:
+        module.write_text(module.read_text()[:-20] if fault == "cut" else "")
+    found = cache.load_or_compile_bytecode(bundle, tmp_path / "bytecode")
+    assert found
+    assert found == {source: compile_to_bytecode(source) for source in found}
 
 
 def test_a_named_pack_is_compiled_with_its_own_rule_ids(installed) -> None:

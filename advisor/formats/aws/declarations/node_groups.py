@@ -24,18 +24,19 @@ from advisor.formats.aws.view_values import SET_BY_TOOL
 from advisor.formats.import_result import Place, ValueOrigin
 from advisor.formats.importing.node_groups import ROOT_DEVICES, ImportedNodeGroup
 from advisor.model.vocabulary import ImageFamily
+from advisor.patterns import LazyPattern
 
 _CLUSTER_TAG: Final = "kubernetes.io/cluster/"
 _AUTOSCALER_TAG: Final = "k8s.io/cluster-autoscaler/"
 _DEFAULT_VOLUME_GIB: Final = 20
-_BOOTSTRAP_CLUSTER: Final = re.compile(
+_BOOTSTRAP_CLUSTER: Final = LazyPattern(
     r"^[ \t]*(?:sudo |bash )*/etc/eks/bootstrap\.sh +(['\"]?)([A-Za-z0-9][\w-]*)\1(?=\s|$)",
     re.MULTILINE,
 )
-_NODE_CONFIG_CLUSTER: Final = re.compile(
+_NODE_CONFIG_CLUSTER: Final = LazyPattern(
     r"^spec:\n +cluster:\n +name: (['\"]?)([A-Za-z0-9][\w-]*)\1$", re.MULTILINE
 )
-_RELEASE_DATE: Final = re.compile(r"1\.[0-9.]+-(20[0-9]{2})\.?([0-9]{2})\.?([0-9]{2})")
+_RELEASE_DATE: Final = LazyPattern(r"1\.[0-9.]+-(20[0-9]{2})\.?([0-9]{2})\.?([0-9]{2})")
 """An Amazon Linux or Windows AMI release. Those of Bottlerocket have no date."""
 _BESIDE_LAUNCH_TEMPLATE: Final = {"DiskSize": "disk size", "RemoteAccess": "remote access"}
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from ipaddress import ip_network
 from typing import Final
 
@@ -30,10 +29,11 @@ from advisor.formats.reader_context import (
 )
 from advisor.model.infrastructure import Network
 from advisor.model.vocabulary import NatMode, SubnetRole
+from advisor.patterns import LazyPattern
 
-_VPC_ID: Final = re.compile(r"vpc-[0-9a-f]+")
-_NAT_ID: Final = re.compile(r"nat-[0-9a-f]+")
-_SERVICE: Final = re.compile(
+_VPC_ID: Final = LazyPattern(r"vpc-[0-9a-f]+")
+_NAT_ID: Final = LazyPattern(r"nat-[0-9a-f]+")
+_SERVICE: Final = LazyPattern(
     r"(?:cn\.)?com\.amazonaws\.(?:\$\{[^}]*\}|[a-z0-9-]+)\.([a-z0-9][a-z0-9.-]*)"
 )
 

@@ -10,13 +10,14 @@ from advisor.formats.import_result import ValueOrigin
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import DesignRecorder, SourcedValue, get_nested
 from advisor.model.vocabulary import TaintEffect
+from advisor.patterns import LazyPattern
 
 _SUBSTITUTION: Final = r"\$\([^)\n]*\)|\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|`[^`\n]*`"
 """Text that a shell, a template or the deployment replaces. It can contain spaces and quotes."""
 _FLAG_VALUE: Final = rf"[= ][\"']?((?:{_SUBSTITUTION}|[^\s\"'\\])+)"
-_LABELS: Final = re.compile(f"--node-labels{_FLAG_VALUE}")
-_TAINTS: Final = re.compile(f"--register-with-taints{_FLAG_VALUE}")
-_RESOLVED_LATER: Final = re.compile(r"[$`]|\{\{")
+_LABELS: Final = LazyPattern(f"--node-labels{_FLAG_VALUE}")
+_TAINTS: Final = LazyPattern(f"--register-with-taints{_FLAG_VALUE}")
+_RESOLVED_LATER: Final = LazyPattern(r"[$`]|\{\{")
 _LATER_REASON: Final = "the user data sets it to a value that is resolved later"
 
 
@@ -48,7 +49,7 @@ def read_kubelet_settings(
         group.fields["taints"] = SourcedValue(known_taints, ValueOrigin.READ, place)
 
 
-def _list_flag_values(flag: re.Pattern[str], text: str) -> list[str]:
+def _list_flag_values(flag: LazyPattern, text: str) -> list[str]:
     match = flag.search(text)
     return re.sub(_SUBSTITUTION, "$", match[1]).split(",") if match else []
 

@@ -8,7 +8,6 @@ from typing import Final
 
 from advisor.addons.cluster import ANSWER_FIELDS
 from advisor.addons.resolution import PLACEHOLDER
-from advisor.decisions.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.private_api import lacks_client_cidr
@@ -52,6 +51,8 @@ def list_placeholders(deployment: Deployment) -> tuple[Placeholder, ...]:
 
 
 def _find_placeholders(deployment: Deployment) -> Iterator[Placeholder]:
+    from advisor.decisions.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
+
     design, installation = deployment.design, deployment.installation
     for cidr in _list_example_cidrs(design) if deployment.restricts_api_access else ():
         advice = "The example CIDR would lock you out of the API. Set your office and CI CIDRs."

@@ -17,8 +17,9 @@ from advisor.formats.deployments import Deployment, SearchScope
 from advisor.formats.importing.terraform_detection import SUFFIXES
 from advisor.formats.input_files import Role
 from advisor.model.gaps import Gap, GapKind
+from advisor.patterns import LazyPattern
 
-_SCRIPT_NAME: Final = re.compile(
+_SCRIPT_NAME: Final = LazyPattern(
     r"\.(?:sh|bash|ps1|py|mk)$|^(?:Makefile|[Jj]ustfile|Jenkinsfile|README|\.envrc)"
     r"|^(?:\.gitlab-ci|buildspec|Taskfile|atlantis|azure-pipelines|bitbucket-pipelines).*\.ya?ml$"
 )
