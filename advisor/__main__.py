@@ -44,7 +44,7 @@ def main(arguments: list[str] | None = None) -> int:
     os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
     # Objects loaded at startup are never freed, and garbage collection took a quarter of startup
     # time.
-    gc.set_threshold(200_000, 20, 100)
+    gc.set_threshold(400_000, 20, 100)
     atexit.register(gc.freeze)  # skips the interpreter's final collection
     _open_closed_streams()
     _escape_unencodable_output()

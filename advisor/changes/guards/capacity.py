@@ -30,8 +30,6 @@ _SAME_SIZE: Final = Decimal("0.95")
 
 def find_more_spot(transition: Transition) -> Iterator[Loss]:
     """No input shows that the pods tolerate interruptions."""
-    from advisor.decisions.eviction_wording import describe_spot_interruption
-
     before, after = transition.before, transition.after
     moved = [
         (group.name, group.new)
@@ -48,6 +46,9 @@ def find_more_spot(transition: Transition) -> Iterator[Loss]:
         if len(pool.instance_types) == 1 and pool.kind not in NODE_POOL_KINDS:
             message += ", all at once because they have one instance type"
         confirm = f"The pods tolerate interruption at two minutes' notice{volumes}."
+        # Imported here, because it loads every question.
+        from advisor.decisions.eviction_wording import describe_spot_interruption
+
         confirm = f"{confirm} {describe_spot_interruption(after)}".rstrip()
         yield Loss(LossKind.INTERRUPTION, "interruptions", message, confirm, (name,))
     if after.control_plane.spot and not (before.control_plane.spot or after.control_plane.managed):

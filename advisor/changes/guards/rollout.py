@@ -144,9 +144,10 @@ def find_other_readers(transition: Transition) -> Iterator[Loss]:
 
 def find_new_cluster(transition: Transition) -> Iterator[Loss]:
     """Some settings are fixed when a cluster is created."""
-    from advisor.decisions.field_titles import name_field
-
     if fields := transition.irreversible_fields:
+        # Imported here, because it loads every question.
+        from advisor.decisions.field_titles import name_field
+
         titles = list(dict.fromkeys(f'"{name_field(path)}"' for path in fields))
         message = f"a change of {_join_names(titles)} needs a new cluster"
         confirm = "The workloads and their data can be migrated."

@@ -14,12 +14,14 @@ from advisor.formats.aws.network_record import (
     build_network_record,
     parse_network_record,
 )
+from advisor.formats.aws.writing.auto_mode import list_built_in_node_pools
 from advisor.formats.aws.writing.features import (
     TIERS,
     get_control_plane_log_retention,
     get_kubernetes_minor,
     get_secrets_key_arn,
 )
+from advisor.formats.aws.writing.installation import list_native_addons
 from advisor.formats.aws.writing.pools import reject_windows_on_arm
 from advisor.formats.eksctl import network
 from advisor.formats.eksctl.access import build_access_entries, build_identity_providers
@@ -86,8 +88,6 @@ class ControllerServiceAccount:
 
 def list_controllers_needing_iam(design: Design) -> tuple[ControllerServiceAccount, ...]:
     """Return the separately installed controllers that need IAM credentials."""
-    from advisor.formats.aws.writing.installation import list_native_addons
-
     found: list[ControllerServiceAccount] = []
     if is_fargate_only(design) and (design.identity.pod_identity or not design.identity.irsa):
         return ()  # Fargate has no Pod Identity, so they get IRSA roles from the add-on stack
@@ -299,8 +299,6 @@ def _build_annotations(draft: EksctlExportContext) -> dict[str, Any] | None:
 
 
 def _build_auto_mode_config(draft: EksctlExportContext) -> dict[str, Any] | None:
-    from advisor.formats.aws.writing.auto_mode import list_built_in_node_pools
-
     if not uses_auto_mode(draft.design):
         return None
     reason = (

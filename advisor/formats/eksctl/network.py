@@ -16,9 +16,11 @@ from advisor.formats.aws.network_stack_names import (
     RENDER_SCRIPT,
     VPC_CIDR_PLACEHOLDER,
 )
+from advisor.formats.aws.writing.api_access import list_api_clients
 from advisor.formats.aws.writing.cluster_subnets import SUBNET_ZONES, limit_cluster_zones
 from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.aws.writing.pod_networking import validate_pod_subnets
+from advisor.formats.aws.writing.stack_network import name_subnets
 from advisor.formats.eksctl.capabilities import uses_private_subnets
 from advisor.formats.eksctl.draft import EksctlExportContext, EksctlImportContext
 from advisor.formats.eksctl.network_stack import (
@@ -124,8 +126,6 @@ def list_existing_subnets(design: Design, *, private: bool) -> tuple[Subnet, ...
 
 def _list_provided_subnets(design: Design) -> list[Subnet]:
     """Return the subnets that exist when eksctl runs. New ones have a placeholder as their ID."""
-    from advisor.formats.aws.writing.stack_network import name_subnets
-
     if not has_vpc_in_network_stack(design):
         return [subnet for subnet in design.network.subnets if subnet.id]
     return [
@@ -202,8 +202,6 @@ def _build_vpc_cidr(draft: EksctlExportContext) -> Any:
 
 def _build_api_client_cidrs(draft: EksctlExportContext, *, ipv6: bool) -> Any:
     """List the CIDRs of one IP family. eksctl admits the networks of hybrid nodes by itself."""
-    from advisor.formats.aws.writing.api_access import list_api_clients
-
     cidrs = [
         cidr
         for clients in list_api_clients(draft.design, private_only=is_fully_private(draft.design))
