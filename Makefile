@@ -116,6 +116,7 @@ conformance-full: opentofu terragrunt kubernetes checkov aws-cli
 
 docs: $(VENV)/.installed
 	$(BIN)/python -m tools.build_docs
+	$(BIN)/python -m tools.option_tables
 	$(BIN)/python -m tools.doc_examples
 
 site: $(VENV)/.installed-dev

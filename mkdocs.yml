@@ -28,15 +28,23 @@ not_in_nav: |
 nav:
   - Home: index.md
   - Tutorial: tutorial.md
+  - Make the decisions:
+      - regions.md
+      - control-plane.md
+      - network.md
+      - ingress.md
+      - company.md
   - Design a cluster:
       - wizard.md
       - propose.md
       - ask.md
-      - regions.md
-      - network.md
-      - company.md
       - compare.md
       - diagram.md
+  - Deploy:
+      - exports.md
+      - addons.md
+      - takeover.md
+      - self-managed-stack.md
   - Check a cluster:
       - check.md
       - problems.md
@@ -49,11 +57,6 @@ nav:
       - explore.md
       - aws-bill.md
       - prices.md
-  - Deploy:
-      - exports.md
-      - addons.md
-      - takeover.md
-      - self-managed-stack.md
   - Input:
       - inputs.md
       - import.md
@@ -95,6 +98,7 @@ nav:
       - Contributing: contributing.md
       - architecture.md
       - writing.md
+      - benchmarks.md
       - Conformance tests: conformance.md
       - history.md
       - Security: security.md
