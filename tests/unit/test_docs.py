@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import tomllib
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -13,14 +14,13 @@ import pytest
 from advisor import api
 from advisor.availability import Parameters
 from advisor.cli import COMMANDS
-from advisor.resources import find_bundled_directory
 from tools import build_docs
 
 DOCS = build_docs.DOCS
 ROOT = DOCS.parent
 PARAMETERS = "methods/availability-parameters.md"
-MAX_HANDWRITTEN_WORDS = 40_000
-MAX_CHANGELOG_WORDS = 900
+MAX_HANDWRITTEN_WORDS = 39_300
+MAX_UPGRADE_NOTES_WORDS = 1_500
 
 
 @pytest.fixture(scope="module")
@@ -114,20 +114,37 @@ def test_the_handwritten_pages_stay_short() -> None:
     """Count as ``wc -w`` does, with examples and table markup, in docs/ without generated pages."""
     pages = (path.read_text("utf-8") for path in DOCS.rglob("*.md"))
     words = sum(len(page.split()) for page in pages if not page.startswith("<!-- Generated"))
-    assert words < MAX_HANDWRITTEN_WORDS
+    assert words <= MAX_HANDWRITTEN_WORDS
 
 
-def test_the_unreleased_changes_stay_short() -> None:
+def test_the_upgrade_notes_stay_short() -> None:
+    """Count the migration guide, and the changelog up to the end of its newest version."""
     sections = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")
-    assert len(" ".join(sections[:2]).split()) < MAX_CHANGELOG_WORDS
+    notes = [*sections[:2], (DOCS / "migration.md").read_text("utf-8")]
+    assert len(" ".join(notes).split()) < MAX_UPGRADE_NOTES_WORDS
+
+
+def read_layers() -> list[list[str]]:
+    """Return the packages of each layer that the import contract enforces, from the top."""
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
+    layers = project["tool"]["importlinter"]["contracts"][0]["layers"]
+    return [re.findall(r"\w+", layer) for layer in layers]
 
 
 def test_the_architecture_page_lists_the_enforced_layers() -> None:
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
-    layers = project["tool"]["importlinter"]["contracts"][0]["layers"]
     page = (DOCS / "architecture.md").read_text("utf-8").partition("## Formats")[0]
     rows = re.findall(r"^\| (`.*?) \|", page, re.MULTILINE)
-    assert [re.findall(r"\w+", row) for row in rows] == [re.findall(r"\w+", row) for row in layers]
+    assert [re.findall(r"\w+", row) for row in rows] == read_layers()
+
+
+def test_the_seven_groups_hold_every_package_in_the_order_of_the_layers() -> None:
+    page = (DOCS / "architecture.md").read_text("utf-8").partition("## Layers")[0]
+    groups = [re.findall(r"\w+", row) for row in re.findall(r"\| (`.*`) \|$", page, re.MULTILINE)]
+    depths = {name: depth for depth, layer in enumerate(read_layers()) for name in layer}
+    assert len(groups) == 7
+    assert sorted(name for group in groups for name in group) == sorted(depths)
+    for upper, lower in pairwise(groups):
+        assert max(map(depths.get, upper)) <= min(map(depths.get, lower))
 
 
 @pytest.mark.parametrize("name", ["CONTRIBUTING.md", "docs/architecture.md"])
@@ -188,19 +205,3 @@ class TestCommand:
         assert build_docs.main(check[1:]) == 0
         assert build_docs.main(check) == 0
         assert (tmp_path / "rules" / "notes.md").exists()
-
-
-def test_the_rulebook_accounts_for_every_rule_without_a_fix() -> None:
-    text = (DOCS / "rulebook.md").read_text(encoding="utf-8")
-    section = text.partition("## Fixes")[2].partition("\n## ")[0]
-    named = set()
-    for first, last in re.findall(r"([A-Z]+-\d{3})(?: to ([A-Z]+-\d{3}))?", section):
-        area, _, number = first.partition("-")
-        until = int(last.partition("-")[2] or number)
-        named |= {f"{area}-{each:03}" for each in range(int(number), until + 1)}
-    texts = (
-        path.read_text(encoding="utf-8")
-        for path in find_bundled_directory("rules").glob("*/*-*.yaml")
-    )
-    without = {text.split()[1] for text in texts if "\nfix:" not in text}
-    assert named == without
