@@ -63,14 +63,14 @@ preferences:
   - id: five-members-when-large
     when: plan.nodes_max >= 1000 && design.goals.environment == "production"
     prefer: design.control_plane.managed || design.etcd.members == 5
-    reason: "at up to {plan.nodes_max} nodes, etcd should tolerate 2 failed members"
+    reason: "with up to {plan.nodes_max} nodes, etcd should tolerate 2 failed members"
     source: {ref: "etcd documentation, FAQ", url: "https://etcd.io/docs/v3.5/faq/", seen: 2026-12}
 
   # The guide sizes etcd on dedicated machines, and calls 1,000 nodes a large cluster.
   - id: external-etcd-when-large
     when: plan.nodes_max >= 1000
     prefer: design.etcd.topology != "stacked"
-    reason: "at up to {plan.nodes_max} nodes, etcd needs its CPU and memory to itself"
+    reason: "with up to {plan.nodes_max} nodes, etcd needs its CPU and memory to itself"
     source:
       ref: "etcd documentation, Hardware recommendations"
       url: https://etcd.io/docs/v3.5/op-guide/hardware/
@@ -79,7 +79,7 @@ preferences:
   - id: stacked-etcd
     when: plan.nodes_max < 1000
     prefer: design.etcd.topology != "dedicated"
-    reason: "at up to {plan.nodes_max} nodes, etcd needs no dedicated instances"
+    reason: "with up to {plan.nodes_max} nodes, etcd needs no dedicated instances"
     source:
       ref: "Kubernetes documentation, Options for Highly Available Topology"
       url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
@@ -282,10 +282,10 @@ choose_if:
   logging:
     loki over cloudwatch: your log volume is worth installing and operating a store
   zone-count:
-    "1": the cluster may be down for as long as its AZ is
+    "1": you accept that an outage of that AZ stops the cluster
     "2": workloads must keep running through an AZ outage
     2 over 3: your Region or VPC offers only two
-    "3": the cluster must keep a quorum through an AZ outage
+    "3": self-managed etcd or a replicated database must survive an AZ outage
   control-plane:
     "true": you would rather not operate etcd and the API servers
     "false": you need API server flags or access to etcd
@@ -299,28 +299,34 @@ choose_if:
     capa: you run many clusters from a management cluster
     kubeadm: you want to script every step
   control-plane-count:
-    "1": the API may be down during upgrades and failures
+    "1": you accept API downtime during upgrades and failures
     "3": the API must stay up during upgrades and failures
-    "5": a node may fail while another is in maintenance
+    3 over 5: tolerating one failed node is enough
+    "5": the API must survive a failure while another node is in maintenance
   etcd-topology:
     stacked: you need access to etcd on the fewest instances
+    stacked over dedicated: you would rather run fewer instances than isolate etcd
     dedicated: the cluster will grow to about 1,000 nodes
     managed: you would rather not operate etcd
   etcd-members:
     "1": restoring a backup after any failure is acceptable
     "3": tolerating one failed member is enough
-    "5": a member may fail while another is in maintenance
-    "7": three members may fail at once
+    3 over 1: the API must stay up when a member fails
+    "5": the API must survive a failure while another member is in maintenance
+    5 over 7: tolerating two failed members is enough
+    "7": etcd must tolerate three failed members
   node-subnets:
     private: nodes must not be reachable from the internet
     public: the cluster is a short-lived experiment
   ip-family:
     ipv4: some applications cannot listen on IPv6
-    ipv6: your network and your applications are moving to it
+    ipv6: IPv4 addresses are scarce and your applications support IPv6
   nat:
     per-zone: egress must survive an AZ outage
     per-zone over none: pods must reach the internet
-    single: egress may stop when one AZ is down
+    per-zone over external: you use NAT gateways instead of a transit gateway or firewall
+    per-zone over regional: you want to manage the gateway and the route of each AZ
+    single: you accept that an AZ outage can stop all egress
     regional: you want AWS to extend it to each AZ that you add
     external: your network team provides a transit gateway or firewall
     none: nodes must not reach the internet

@@ -204,7 +204,7 @@ class Dialogue:
         advice = self._session.advise(decision, pool)
         if recommendation := advice.recommendation:
             answer = _spell_answer(recommendation, options)
-            text = f"Recommended: {answer}. {recommendation.reason} {recommendation.runner_up}"
+            text = f"Recommended: {answer}. {recommendation.full_reason} {recommendation.runner_up}"
             _print_wrapped(f"{text.strip()} {advice.note}".strip(), "  ", style=Style.GOOD)
         elif advice.rows and decision.step is not Step.WHAT_FOR:
             _print_wrapped(advice.note, "  ")

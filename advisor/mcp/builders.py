@@ -502,7 +502,7 @@ def _summarize_advice(advice: Advice, *, with_options: bool = False) -> response
         return summary
     details = {
         "recommended": recommendation.value,
-        "reason": recommendation.reason,
+        "reason": recommendation.full_reason,
         "runner_up": recommendation.runner_up,
         "source": recommendation.source,
         "needs_new_cluster": recommendation.needs_new_cluster,

@@ -219,7 +219,12 @@ def _iter_changed_answers(
             continue
         row = preview(before, question, new)
         advice = Recommendation(
-            new, label_answer(question, new), choice.reason, "", choice.criterion, choice.source
+            new,
+            label_answer(question, new),
+            choice.full_reason,
+            "",
+            choice.criterion,
+            choice.source,
         )
         yield Departure(question, None, label_answer(question, old), advice, row.change_usd)
 

@@ -37,6 +37,13 @@ class Recommendation:
     """The difference from the current answer, unless that is recommended."""
     caution: str = ""
     """One sentence with what else the recommendation changes, or an existing cluster loses."""
+    detail: str = ""
+    """What follows from the answer, for a place that has room for more than ``reason``."""
+
+    @property
+    def full_reason(self) -> str:
+        """The reason with its detail."""
+        return f"{self.reason} {self.detail}".rstrip()
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from advisor.sizing.group_layout import SYSTEM_GROUP_FROM_VCPUS
 
 
 def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
-    """Complete the reason for Karpenter, which only the sized nodes can give a figure."""
+    """Add to the choice of Karpenter the figure that only the sized nodes can give."""
     design = evaluation.design
     is_karpenter = design.autoscaling.engine is NodeAutoscaler.KARPENTER
     if not is_karpenter or choice.criterion is not Criterion.PREFERENCE:
@@ -26,10 +26,10 @@ def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
     percent = compute_break_even_percent(evaluation)
     if demand is not Demand.VARYING or percent is None:
         return choice
-    sentence = f"It pays if it saves {percent}% of the worker hours."
+    sentence = f"Those nodes pay for themselves if Karpenter saves {percent}% of the worker hours."
     if design.workload.cpu_requests_vcpus >= SYSTEM_GROUP_FROM_VCPUS:
         sentence = f"{sentence} Node groups of this size need system nodes too."
-    return choice._replace(reason=f"{choice.reason} {sentence}")
+    return choice._replace(detail=sentence)
 
 
 def compute_break_even_percent(evaluation: Evaluation) -> int | None:

@@ -28,11 +28,11 @@ def advise_on_capacity_level(decision: Decision, rows: Sequence[OptionRow]) -> A
     if goals.environment is Environment.PRODUCTION:
         rival = possible.get(ZoneLossCapacity.WAIT)
         reason = "EC2 launches can fail in an AZ outage, so production should not depend on them"
-        other = "Choose the peak if users must notice nothing even at the busiest time."
+        other = 'Choose "Peak load" if users must not notice an outage even at the busiest time.'
     else:
         rival = possible.get(ZoneLossCapacity.NORMAL)
         reason = "Outside production, a few minutes of Pending pods do little harm"
-        other = "Choose the normal load to test an AZ outage as production would meet it."
+        other = 'Choose "Normal load" to test how production would handle an AZ outage.'
     row = possible.get(get_default_capacity_level(goals.environment))
     if row is None or rival is None or row.evaluation is None or rival.evaluation is None:
         return Advice(decision, None, tuple(rows), None)

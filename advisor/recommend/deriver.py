@@ -29,10 +29,11 @@ from advisor.rules import Severity
 from advisor.sizing.unschedulable import UnschedulableWorkloadError, UnsuitablePlatformError
 
 _NODE_PLATFORMS: Final = {
-    "cluster-autoscaler": "A node group",
-    "karpenter": "Karpenter",
-    "auto-mode": "EKS Auto Mode",
+    "cluster-autoscaler": "You need a node group to run {}.",
+    "karpenter": "Node groups cannot run {}, but Karpenter can.",
+    "auto-mode": "Only EKS Auto Mode can run {}.",
 }
+"""In the order in which they are tried, so that each reason can rule out the earlier ones."""
 
 
 class Deriver:
@@ -139,9 +140,8 @@ class Deriver:
             if AUTOSCALER in self._given.values:
                 raise
             errors = [error]
-            for engine, platform in _NODE_PLATFORMS.items():
-                reason = f"{platform} can run {error.workload}, which not every node platform can."
-                choices = {"autoscaler": Choice(engine, reason)}
+            for engine, reason in _NODE_PLATFORMS.items():
+                choices = {"autoscaler": Choice(engine, reason.format(errors[-1].workload))}
                 try:
                     return self._build(replace(overrides, choices=choices))
                 except UnschedulableWorkloadError as other:
@@ -206,6 +206,6 @@ def measure_faults(candidate: Candidate) -> tuple[int, tuple[int, int]]:
 
 def _explain_repair(candidate: Candidate) -> str:
     if candidate.missed_goals:
-        return f'Without this, the design misses your goal "{candidate.missed_goals[0].title}".'
+        return f'Otherwise, the design misses your goal "{candidate.missed_goals[0].title}".'
     errors = [each for each in candidate.problems.values() if each.severity is Severity.ERROR]
-    return f'Without this, the design has the error "{errors[0].title}".'
+    return f'Otherwise, the design has the error "{errors[0].title}".'

@@ -144,8 +144,8 @@ class DraftBuilder:
         evaluation = self._finish()
         if choice := self._choices.get("autoscaler"):
             choice = add_break_even(choice, evaluation)
-            reason = f"{choice.reason} {explain_eviction_settings(self._design)}".rstrip()
-            self._choices["autoscaler"] = choice._replace(reason=reason)
+            detail = f"{choice.detail} {explain_eviction_settings(self._design)}".strip()
+            self._choices["autoscaler"] = choice._replace(detail=detail)
         # An import keeps the counts that its files state, and not those that a NodePool launches.
         design = evaluation.design if self._is_new else self._design
         return Draft(design, evaluation, self._choices, self._overrides)

@@ -102,6 +102,17 @@ class OptionRow:
         """
         return self._compare_cost(other.priced_alone if other.evaluation else other.baseline)
 
+    def describe_as_alternative(self, recommended: OptionRow, condition: str) -> str:
+        """Say when to choose this option, with amounts that add up to the change of the total."""
+        own = self.compare_cost_with(recommended)
+        price = own.describe_in_sentence()
+        total = compute_cost_change(recommended._result, self._result)
+        nodes = round(total.priced_usd) - round(own.priced_usd)
+        has_prerequisite = self.with_prerequisite or recommended.with_prerequisite
+        if nodes and own.omits_same_gaps and not has_prerequisite:
+            price = f"{price or '$0'} for the option and {_format_change(nodes)} for the nodes"
+        return f"Choose {self.name}{f' ({price})' if price else ''} if {condition}."
+
     def _compare_cost(self, base: Evaluation) -> CostChange:
         if self.decision is None:
             return compute_cost_change(base, self._result)

@@ -295,7 +295,7 @@ def _explain_design(derivation: Derivation) -> str:
     ):
         settings = explain_eviction_settings(derivation.design)
         return f"It is the best design within the budget. {settings}".rstrip()
-    return " ".join(choices[question].reason for question in questions)
+    return " ".join(choices[question].full_reason for question in questions)
 
 
 def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
@@ -379,8 +379,7 @@ def _describe_skipped_platforms(alternatives: Alternatives) -> Iterator[str]:
         platform = _ENGINE_PLATFORMS[engine] if is_eks else "Karpenter"
         by_reason.setdefault(error.reason, []).append(platform)
     for reason, platforms in by_reason.items():
-        subject = "they" if platforms[1:] else "it"
-        yield f"Skipped {' and '.join(platforms)}: {subject} cannot run {reason}."
+        yield f"Skipped {' and '.join(platforms)}, which cannot run {reason}."
 
 
 def _explain_rejection(derivation: Derivation) -> str:

@@ -92,8 +92,7 @@ def _describe_alternative(
     if not known:
         return ""
     other = rivals[0] if conditions[rivals[0]] else find_best(known)
-    change = rows[other].compare_cost_with(rows[winner]).describe_in_sentence()
-    return f"Choose {other.name}{f' ({change})' if change else ''} if {conditions[other]}."
+    return rows[other].describe_as_alternative(rows[winner], conditions[other])
 
 
 def _find_condition(decision: Decision, winner: OptionRow, other: OptionRow) -> str:

@@ -9,12 +9,15 @@ from advisor.cost.parts import split_costs
 from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
+from advisor.model.existing_egress import list_fixed_subnets
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.preferences import find_reason_to_choose
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
+from advisor.recommend.reasons import lower_first_word
 from advisor.recommend.stages import Choice
+from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 
 
 def recommend_choice(
@@ -30,12 +33,12 @@ def recommend_choice(
         others = [row for row in others if not row.option.switches_to]
     others.sort(key=lambda row: not are_values_equal(row.option.value, choice.rival))
     rival, alternative = next(iter(others), None), ""
-    for row in others:
+    # The routes of existing subnets are a fact to state, so there is nothing to weigh.
+    is_fact = decision.id in DECIDED_BY_SUBNETS and list_fixed_subnets(winner.baseline.design)
+    for row in () if is_fact else others:
         values = (format_answer(row.option.value), format_answer(choice.value))
         if condition := find_reason_to_choose(decision.id, *values):
-            price = row.compare_cost_with(winner).describe_in_sentence()
-            rival = row
-            alternative = f"Choose {row.name}{f' ({price})' if price else ''} if {condition}."
+            rival, alternative = row, row.describe_as_alternative(winner, condition)
             if decision.path in CONTROL_PLANE_FIELDS:
                 alternative = f"{alternative} {_explain_lower_total(row, winner)}".rstrip()
             break
@@ -46,6 +49,7 @@ def recommend_choice(
         runner_up=alternative,
         criterion=choice.criterion,
         source=choice.source,
+        detail=choice.detail,
         is_current=winner.is_current,
         runner_up_value=rival.option.value if rival else None,
     )
@@ -54,15 +58,17 @@ def recommend_choice(
 def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
     """A control plane that costs more can have the lower total, because other parts change too."""
     before, after = winner.evaluation, row.evaluation
-    if before is None or after is None or (row.compare_cost_with(winner).usd or 0) >= 0:
+    change = round(row.compare_cost_with(winner).usd or 0)
+    if before is None or after is None or change >= 0:
         return ""
     parts = split_costs((before.design, after.design), (before.bill, after.bill))
     changes = {part.label: part.amounts[1] - part.amounts[0] for part in parts}
     extra = round(sum(changes.pop(part, 0) for part in (Category.CONTROL_PLANE, Category.ETCD)))
     if extra <= 0:
         return ""
-    savings = [f"{part} -{format_dollars(-usd)}" for part, usd in changes.items() if usd <= -1]
+    largest = min(changes, key=changes.__getitem__)
     return (
-        f"Its control plane costs {format_dollars(extra)} more. "
-        f"The largest savings are elsewhere: {', '.join(savings[:2])}."
+        f"Its control plane costs {format_dollars(extra)} more, but the rest of the cluster costs "
+        f"{format_dollars(extra - change)} less. The largest saving is on "
+        f"{lower_first_word(largest)}."
     )

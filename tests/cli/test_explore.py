@@ -176,7 +176,7 @@ def test_a_budget_that_nothing_meets(run: Run) -> None:
     wishes = ("--pods", "50", "--budget", "20", "--tool", "kops", "--no-survive-zone")
     done = run("propose", "-v", *wishes, "--availability", "90")
     assert done.code == 1
-    assert "No design fits the budget of $20/month. The closest costs $" in done.out
+    assert "No design fits the budget of $20/month. The closest is $" in done.out
     assert "Without the budget" in done.out
 
 

@@ -144,7 +144,7 @@ def test_a_database_that_selects_spot_is_named_with_the_cost(tmp_path):
     database = build_deployment("db", 3, "1", "2Gi") | {"kind": "StatefulSet"}
     database["spec"]["template"]["spec"]["nodeSelector"] = {"karpenter.sh/capacity-type": "spot"}
     proposals = propose(tmp_path, database).proposals
-    assert proposals.recommended.reason.startswith("Karpenter can run StatefulSet")
+    assert proposals.recommended.reason.startswith("Node groups cannot run StatefulSet")
     assert "part-time" not in proposals.trade_off
     assert "db selects Spot. When EC2 reclaims a Spot node" in proposals.trade_off
 
@@ -153,4 +153,4 @@ def test_platforms_that_are_skipped_for_one_cause_share_a_note(tmp_path):
     web = build_deployment("web", 3, "1", "2Gi")
     web["spec"]["template"]["spec"]["nodeSelector"] = {"eks.amazonaws.com/instance-category": "m"}
     (note,) = (each for each in propose(tmp_path, web).proposals.notes if "cannot run" in each)
-    assert note.startswith("Skipped EKS with node groups and EKS with Karpenter: they cannot run")
+    assert note.startswith("Skipped EKS with node groups and EKS with Karpenter, which cannot run")

@@ -196,7 +196,7 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
     alternative = advice.recommendation.runner_up
     assert ("(-$" in alternative) is looks_cheaper
-    reason = r"control plane costs \$2\d\d more.*: System nodes -\$\d+, GuardDuty -\$\d+\.$"
+    reason = r"control plane costs \$2\d\d more, but the rest .* is on system nodes\.$"
     assert bool(re.search(reason, alternative)) is looks_cheaper
 
 

@@ -19,13 +19,20 @@ class Choice(NamedTuple):
 
     value: Value
     reason: str
-    """Whole sentences that name what decided."""
+    """Whole sentences that name what decided, in at most 35 words."""
     criterion: Criterion = Criterion.REQUIREMENTS
     source: str = ""
     rival: Value = None
     """The option to name as the alternative."""
     presumed_cause: str = ""
     """For a fallback, the field that its reason blames for ruling out the better choice."""
+    detail: str = ""
+    """Whole sentences that did not decide, such as what the user should do next."""
+
+    @property
+    def full_reason(self) -> str:
+        """The reason with its detail."""
+        return f"{self.reason} {self.detail}".rstrip()
 
 
 def prefer(value: Value, preference: str, reason: str, rival: Value = None) -> Choice:

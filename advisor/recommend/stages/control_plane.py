@@ -68,16 +68,16 @@ def choose_node_count(design: Design, most_nodes: int = 0) -> Iterator[Choice]:
 def choose_etcd_members(design: Design, most_nodes: int) -> Iterator[Choice]:
     """Choose the fewest members that tolerate the failures which the goals name."""
     if is_production(design) and is_large(most_nodes):
-        reason = f"At up to {most_nodes:,} nodes, etcd should tolerate 2 failed members."
+        reason = f"With up to {most_nodes:,} nodes, etcd should tolerate 2 failed members."
         yield prefer(5, "five-members-when-large", reason, rival=3)
     elif must_survive_zone(design) and count_zones(design) >= 3:
-        reason = "The API must survive an AZ outage. Three members in 3 AZs keep their quorum."
+        reason = "The API must survive an AZ outage. Three etcd members in 3 AZs keep their quorum."
         yield Choice(3, reason, rival=5)
     elif needs_redundant_control_plane(design):
         reason = "The API stays up during upgrades and when 1 member fails."
         yield prefer(3, "redundant-control-plane", reason, rival=1)
     else:
-        reason = "No goal requires the API to stay up. Running pods continue while it is down."
+        reason = "You do not require the API to stay up. Running pods continue while it is down."
         yield Choice(1, reason, Criterion.COST, rival=3)
 
 
@@ -87,10 +87,10 @@ def choose_etcd_topology(design: Design, most_nodes: int) -> Iterator[Choice]:
         reason = "EKS runs and backs up etcd for you."
         yield prefer("managed", "managed-control-plane", reason, rival="stacked")
     elif is_large(most_nodes):
-        reason = f"At up to {most_nodes:,} nodes, etcd needs its CPU and memory to itself."
+        reason = f"With up to {most_nodes:,} nodes, etcd needs its CPU and memory to itself."
         yield prefer("dedicated", "external-etcd-when-large", reason, rival="stacked")
     else:
-        reason = f"At up to {most_nodes:,} nodes, etcd needs no dedicated instances."
+        reason = f"With up to {most_nodes:,} nodes, etcd needs no dedicated instances."
         yield prefer("stacked", "stacked-etcd", reason, rival="dedicated")
 
 

@@ -39,7 +39,7 @@ _NLB: Final = LoadBalancerKind.NLB.value
 _ALB: Final = LoadBalancerKind.ALB.value
 _ENVOY: Final = IngressController.GATEWAY_API_ENVOY.value
 _ALB_GATEWAY: Final = IngressController.GATEWAY_API_ALB.value
-_GATEWAY_API: Final = "Gateway API succeeds the frozen Ingress API."
+_GATEWAY_API: Final = "Gateway API is the successor of the frozen Ingress API."
 
 
 def choose_scheme(design: Design) -> Iterator[Choice]:

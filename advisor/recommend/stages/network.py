@@ -80,7 +80,7 @@ def choose_nat(design: Design) -> Iterator[Choice]:
         reason = "kops creates a NAT gateway in each AZ. It can share only an existing one."
         yield Choice(per_zone, reason)
     else:
-        reason = "No goal requires egress to survive an AZ outage, so one gateway is enough."
+        reason = "Egress need not survive an AZ outage, so one gateway is enough."
         yield Choice(single, reason, Criterion.COST, rival=per_zone)
 
 

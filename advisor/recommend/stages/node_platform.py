@@ -23,7 +23,7 @@ def choose_autoscaler(design: Design) -> Iterator[Choice]:
         reason = "You want AWS to operate the nodes, which Auto Mode does for a fee per instance."
         yield keep(_AUTO_MODE, reason, rival=choose_by_demand(design).value)
     yield choose_by_demand(design)
-    reason = "This tool cannot set up Karpenter. Node groups work with any."
+    reason = "This tool cannot set up Karpenter. Node groups work with any tool."
     yield fall_back(_NODE_GROUPS, "provisioner.tool", reason)
 
 
@@ -39,7 +39,8 @@ def choose_by_demand(design: Design) -> Choice:
             "or remove."
         ),
         Demand.SMALL: (
-            f"{requests}. Below {threshold:g}, Karpenter saves little and needs system nodes."
+            f"{requests}. Below {threshold:g} vCPUs, Karpenter has little to consolidate. "
+            "Node groups are simpler to operate."
         ),
         Demand.MOSTLY_STATEFUL: (
             f"{requests}, but {sum_fixed_stateful_vcpus(design.workload):,g} are for StatefulSets "
@@ -58,8 +59,9 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            f"{requests}, and demand varies. From {threshold:g} vCPUs, Karpenter can save more "
-            "than its system nodes cost."
+            f"{requests}, and demand varies. The estimate leaves out what Karpenter saves by "
+            f"consolidating nodes. From {threshold:g} vCPUs, that can exceed the cost of its "
+            "system nodes."
         ),
     }
     demand = classify_demand(design, threshold)

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import chain
+from typing import Final
 
 from advisor.decisions.region_changes import describe_zone_limit
 from advisor.decisions.zone_count import has_third_zone
 from advisor.model.design import Design
 from advisor.model.protections import wants_waf
 from advisor.model.shapes import PodShape
-from advisor.model.vocabulary import RegionMode, ScenarioId
+from advisor.model.vocabulary import Environment, RegionMode, ScenarioId
 from advisor.plan.failover import has_volumes
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import get_threshold
@@ -24,6 +25,8 @@ from advisor.recommend.stages.choice import (
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.scheduling.cluster import ZONE_LABELS
 
+_NO_THIRD_ZONE: Final = "Your requirements do not call for a third."
+
 
 def choose_region_mode(design: Design) -> Iterator[Choice]:
     """Add a standby cluster if a goal needs a second Region. Otherwise the user decides."""
@@ -31,7 +34,7 @@ def choose_region_mode(design: Design) -> Iterator[Choice]:
         return
     target = design.goals.availability_percent
     if must_survive(design, ScenarioId.REGION):
-        reason = "You must survive a Region outage, which needs a cluster in a second Region."
+        reason = "Surviving a Region outage, as you require, takes a cluster in a second Region."
     elif target >= get_threshold("second_region_from_percent"):
         reason = f"The {target:g}% target is out of reach in one Region at assumed failure rates."
     else:
@@ -55,10 +58,10 @@ def _choose_zone_count_for_goals(design: Design) -> Iterator[Choice]:
     has_replicas = any(application.replicated for application in design.workload.applications)
     if must_survive_zone(design) and (is_self_managed or has_replicas):
         subject = "etcd" if is_self_managed else "A replicated database"
-        reason = f"You must survive an AZ outage. {subject} keeps its quorum only in 3 AZs."
+        reason = f"{_describe_zone_goal(design)} {subject} keeps its quorum only in 3 AZs."
         yield prefer(3, "three-zones-for-quorum", reason, rival=2)
     elif must_survive_zone(design):
-        reason = "You must survive an AZ outage. Losing 1 of 3 AZs leaves two thirds of the nodes."
+        reason = f"{_describe_zone_goal(design)} Losing 1 of 3 AZs leaves two thirds of the nodes."
         yield prefer(3, "three-zones-for-an-outage", reason, rival=2)
     elif any(map(_depends_on_zones, design.workload.shapes)):
         yield Choice(3, "Some pods select or spread over AZs, and could stay Pending in fewer.")
@@ -66,17 +69,24 @@ def _choose_zone_count_for_goals(design: Design) -> Iterator[Choice]:
         reason = "The 3 etcd members belong in separate AZs."
         yield prefer(3, "three-zones-for-quorum", reason, rival=2)
     elif is_production(design):
-        reason = "Production nodes belong in at least 2 AZs. No goal needs a third."
+        reason = f"Production nodes belong in at least 2 AZs. {_NO_THIRD_ZONE}"
         yield prefer(2, "several-zones-in-production", reason, rival=3)
     elif is_self_managed and wants_waf(design):
         yield Choice(2, "AWS WAF needs an ALB, which needs 2 AZs.", rival=1)
     elif is_self_managed:
-        reason = "No goal needs a second AZ. One AZ has no cross-AZ traffic."
+        reason = "The cluster need not survive an AZ outage. One AZ has no cross-AZ charges."
         yield Choice(1, reason, Criterion.COST, rival=3)
-        reason = "An ALB needs 2 AZs. No goal needs a third."
+        reason = f"An ALB needs 2 AZs. {_NO_THIRD_ZONE}"
         yield Choice(2, reason, Criterion.COST, rival=3, presumed_cause="load_balancing.kind")
     else:
-        yield Choice(2, "EKS needs 2 AZs. No goal needs a third.", Criterion.COST, rival=3)
+        yield Choice(2, f"EKS needs subnets in 2 AZs. {_NO_THIRD_ZONE}", Criterion.COST, rival=3)
+
+
+def _describe_zone_goal(design: Design) -> str:
+    """In staging, the goal is only the default of a new design. An opened file does not get it."""
+    if design.goals.environment is Environment.STAGING:
+        return "This staging cluster is set to survive an AZ outage, like production."
+    return "The cluster must survive an AZ outage."
 
 
 def _depends_on_zones(shape: PodShape) -> bool:

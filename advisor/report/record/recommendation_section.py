@@ -33,7 +33,7 @@ def _build_departure_row(departure: Departure) -> tuple[str, ...]:
         title_departure(departure),
         departure.current_label,
         f"{recommendation.label} ({describe_departure_cost(departure)})",
-        recommendation.reason,
+        recommendation.full_reason,
     )
 
 
@@ -42,4 +42,4 @@ def _build_followed_row(advice: Advice) -> tuple[str, ...]:
     if recommendation is None or not recommendation.is_current:
         return ()
     title += f" ({advice.pool})" if advice.pool else ""
-    return title, recommendation.label, recommendation.reason
+    return title, recommendation.label, recommendation.full_reason

@@ -87,7 +87,7 @@ def _describe_node_repair(found: Proposals) -> str:
         return ""
     if not uses_karpenter(shown.design) or has_karpenter_node_repair(shown.design):
         return ""
-    return "Unhealthy nodes stay, because Karpenter's node repair is alpha and skips draining"
+    return "Unhealthy nodes are not replaced: Karpenter's node repair is alpha and skips draining"
 
 
 def _describe_availability_filter(wishes: DesignRequirements) -> str:

@@ -132,9 +132,9 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
         return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]
     bill = found.closest.evaluation.bill
     headline = (
-        f"No design fits the budget of ${wishes.budget_usd:,}/month. The closest costs "
-        f"{append_exclusions(format_monthly_total(bill, format_dollars), bill)}, or "
-        f"{format_dollars(bill.total - wishes.budget_usd)} more."
+        f"No design fits the budget of ${wishes.budget_usd:,}/month. The closest is "
+        f"{format_dollars(bill.total - wishes.budget_usd)} over it, at "
+        f"{append_exclusions(format_monthly_total(bill, format_dollars), bill)}."
     )
     offers = "These changes reach the budget:" if found.compromises[1:] else ""
     if found.contradiction:

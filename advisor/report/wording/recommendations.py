@@ -26,7 +26,7 @@ def describe_departure(departure: Departure) -> str:
     """Return ``NAT gateways: Single NAT gateway -> One NAT gateway per AZ.`` and the reason."""
     group = f" (node group {departure.pool})" if departure.pool else ""
     recommendation = departure.recommendation
-    reason = recommendation.reason_to_change or recommendation.reason
+    reason = recommendation.reason_to_change or recommendation.full_reason
     return (
         f"{departure.decision.title}{group}: {departure.current_label} -> "
         f"{recommendation.label}. {reason} {recommendation.caution}"

@@ -45,7 +45,7 @@ def render_question_help(question: WizardQuestion, previews: Previews) -> Conten
     parts: list[Content | str | tuple[str, str]] = [question.why, "\n"]
     if previews.advice is not None and (recommendation := previews.advice.recommendation):
         parts += ["\n", (f"{RECOMMENDED} Recommended: {recommendation.label}\n", f"bold {SUCCESS}")]
-        parts += [f"{recommendation.reason} {recommendation.runner_up}".strip(), "\n"]
+        parts += [f"{recommendation.full_reason} {recommendation.runner_up}".strip(), "\n"]
         parts += [(f"Source: {recommendation.source}\n" if recommendation.source else "", MUTED)]
     if question.one_way:
         parts += ["\n", ("⊘ Irreversible. ", "bold $text-warning"), question.one_way, "\n"]

@@ -244,7 +244,7 @@ def test_list_of_designs(monkeypatch, drafts, listed):
 
 
 def test_the_reason_for_a_concession_names_the_budget():
-    assert "budget of $1,000 " in budget.explain_concession(draft(2000))
+    assert "budget of $1,000." in budget.explain_concession(draft(2000))
 
 
 def result(usd, *changes, **stated):

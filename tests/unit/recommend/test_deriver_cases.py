@@ -177,13 +177,13 @@ def test_only_the_repair_that_helps_is_kept(design, remedy):
     assert list_answers(overrides) == remedy
     assert deriver.built[-1] == overrides
     reasons = {choice.reason for choice in overrides.choices.values()}
-    assert reasons == {'Without this, the design misses your goal "AZ down".'}
+    assert reasons == {'Otherwise, the design misses your goal "AZ down".'}
 
 
 @named_cases(
     "is_new, reasons",
     {
-        "a new design": (True, ['Without this, the design has the error "Title of NET-901".']),
+        "a new design": (True, ['Otherwise, the design has the error "Title of NET-901".']),
         "a stored design keeps its node groups": (False, []),
     },
 )
@@ -214,6 +214,19 @@ def run_only_on(*engines):
 def test_the_platform_that_can_run_the_workload(engines, chosen):
     ideal = StatedDeriver(run_only_on(*engines)).build_ideal()
     assert list_answers(ideal.overrides).get("autoscaler") == chosen
+
+
+@named_cases(
+    "engine, start",
+    {
+        "node groups": ("cluster-autoscaler", "You need a node group to run "),
+        "Karpenter": ("karpenter", "Node groups cannot run "),
+        "Auto Mode": ("auto-mode", "Only EKS Auto Mode can run "),
+    },
+)
+def test_the_reason_for_the_platform_that_can_run_the_workload(engine, start):
+    ideal = StatedDeriver(run_only_on(engine)).build_ideal()
+    assert ideal.overrides.choices["autoscaler"].reason.startswith(start)
 
 
 @named_cases(

@@ -312,13 +312,20 @@ def test_draft(answers, choices, settings, expected):
             {"workload.pods": 200},
             "autoscaler",
             "karpenter",
-            "pays if",
+            "pay for themselves if",
         ),
     },
 )
 def test_recorded_choice(answers, question, value, because):
     choice = build(give(answers)).choices[question]
-    assert (choice.value, because in choice.reason) == (value, True)
+    assert (choice.value, because in choice.full_reason) == (value, True)
+
+
+def test_what_to_do_for_jobs_stays_out_of_the_reason_for_the_autoscaler():
+    choice = build(give({"workload.pods": 200, "workload.runs": ["jobs"]})).choices["autoscaler"]
+    assert len(choice.reason.split()) <= 35
+    assert choice.detail.startswith("Those nodes pay for themselves")
+    assert choice.detail.endswith("with the annotation karpenter.sh/do-not-disrupt.")
 
 
 @named_cases(

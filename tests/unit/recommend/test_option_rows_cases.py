@@ -243,6 +243,25 @@ def test_price_against_another_option(fields, other, usd):
 
 
 @named_cases(
+    "after, fields, price",
+    {
+        "the same total": (BASE, {}, ""),
+        "the same nodes": (with_nodes(105, 300), {}, " (+$5/month)"),
+        "another node": (TIPPED, {}, " (+$5/month for the option and +$100 for the nodes)"),
+        "only another node": (
+            with_nodes(100, 400, eks(MORE_NODES)),
+            {},
+            " ($0 for the option and +$100 for the nodes)",
+        ),
+        "with its prerequisite": (TIPPED, {"with_prerequisite": sketch(330)}, " (-$70/month)"),
+    },
+)
+def test_the_price_of_an_alternative_adds_up_to_that_of_its_row(after, fields, price):
+    row, best = option_row("mesh", "istio", after, BASE, **fields), option_row("mesh", "a", BASE)
+    assert row.describe_as_alternative(best, "you like") == f"Choose istio{price} if you like."
+
+
+@named_cases(
     "budget, usd",
     {
         "no budget": (None, 400),
@@ -427,7 +446,7 @@ def test_break_even_percent(lines, percent):
     assert compute_break_even_percent(sketch(500, eks(WITH_SYSTEM), lines=lines)) == percent
 
 
-PAYS = "Why. It pays if it saves 4% of the worker hours."
+PAYS = "Why. Those nodes pay for themselves if Karpenter saves 4% of the worker hours."
 
 
 @named_cases(
@@ -460,7 +479,7 @@ PAYS = "Why. It pays if it saves 4% of the worker hours."
 def test_break_even_in_the_reason(changes, criterion, system_usd, reason):
     lines = [node_line(system_usd, "system"), node_line(1000)]
     evaluation = sketch(500, eks(WITH_SYSTEM, changes), lines=lines)
-    assert add_break_even(Choice("karpenter", "Why.", criterion), evaluation).reason == reason
+    assert add_break_even(Choice("karpenter", "Why.", criterion), evaluation).full_reason == reason
 
 
 ROUTING = "network.zone_aware_routing"

@@ -371,7 +371,7 @@ def test_skipped_platform(run, stated, notes):
 @named_cases("design, name", {"EKS": (GROUPS, "EKS with Karpenter"), "kops": (kops(), "Karpenter")})
 def test_a_platform_that_cannot_run_the_workload_is_named(run, design, name):
     found = run(result(1000, design), unschedulable={"karpenter": SimpleNamespace(reason="app")})
-    assert found.notes == (f"Skipped {name}: it cannot run app.",)
+    assert found.notes == (f"Skipped {name}, which cannot run app.",)
 
 
 def test_notes_name_a_region_with_two_azs_and_a_secondary_cidr(run):

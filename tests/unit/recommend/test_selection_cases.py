@@ -15,7 +15,7 @@ from advisor.recommend.review import review_choice
 from advisor.recommend.selection import describe_remaining_problem, select_option
 from advisor.recommend.stages import Choice
 from advisor.recommend.stars import recommend_choice
-from tests.support.tables import CAPA, PUBLIC_NODES, named_cases, sizes, workers
+from tests.support.tables import CAPA, EXISTING_SUBNETS, PUBLIC_NODES, named_cases, sizes, workers
 from tests.unit.recommend.records import (
     CATALOG,
     ERROR,
@@ -492,12 +492,12 @@ def with_count(count):
         "the runner-up": (
             "nat",
             {"a": {}, "single": DEAR, "none": {"usd": 1500}},
-            "Choose single (+$200/month) if egress may stop when one AZ is down.",
+            "Choose single (+$200/month) if you accept that an AZ outage can stop all egress.",
         ),
         "the best one with a reason": (
             "nat",
             {"a": {}, "b": {}, "none": {"usd": 1500}, "single": DEAR},
-            "Choose single (+$200/month) if egress may stop when one AZ is down.",
+            "Choose single (+$200/month) if you accept that an AZ outage can stop all egress.",
         ),
         "more nodes": (
             "pool-types",
@@ -595,6 +595,21 @@ def test_the_alternative_to_a_stages_choice(question, options, rival, expected):
     assert (found and (found.runner_up_value, bool(found.runner_up))) == expected
 
 
+@named_cases(
+    "question, other, changes, has_alternative",
+    {
+        "egress of a new VPC": ("nat", "per-zone", {}, True),
+        "egress of existing subnets": ("nat", "per-zone", EXISTING_SUBNETS, False),
+        "the CNI in existing subnets": ("cni", "cilium", EXISTING_SUBNETS, True),
+    },
+)
+def test_what_existing_subnets_decide_has_no_alternative(question, other, changes, has_alternative):
+    baseline = sketch(1000, eks(changes))
+    rows = [option_row(question, value, baseline, baseline) for value in ("a", other)]
+    found = recommend_choice(get_question(question), Choice("a", "Why.", detail="More."), rows)
+    assert (bool(found.runner_up), found.full_reason) == (has_alternative, "Why. More.")
+
+
 def split_cost(control_plane, etcd, nodes):
     parts = [
         line(control_plane, category=Category.CONTROL_PLANE),
@@ -608,7 +623,11 @@ def split_cost(control_plane, etcd, nodes):
     {
         "a dearer control plane with a lower total": (
             split_cost(150, 20, 400),
-            "costs $70 more. The largest savings are elsewhere: Worker nodes -$100.",
+            (
+                "(-$30/month) if you want to run the control plane yourself. Its control plane "
+                "costs $70 more, but the rest of the cluster costs $100 less. The largest saving "
+                "is on worker nodes."
+            ),
         ),
         "the same total": (split_cost(200, 0, 400), "the control plane yourself."),
         "the same control plane": (split_cost(100, 0, 400), "the control plane yourself."),

@@ -45,6 +45,7 @@ def check(choices, values, because):
     choices = list(choices)
     assert [choice.value for choice in choices] == values
     assert because in (choices[0].reason if choices else "")
+    assert [choice.reason for choice in choices if len(choice.reason.split()) > 35] == []
 
 
 @named_cases(
@@ -92,7 +93,7 @@ def test_tool(design, tool):
     {
         "1,000 nodes in production": (kops(), 1000, 5, "2 failed members"),
         "999 nodes in production": (kops(), 999, 3, "AZ outage"),
-        "1,000 nodes in development": (kops(DEVELOPMENT), 1000, 1, "No goal"),
+        "1,000 nodes in development": (kops(DEVELOPMENT), 1000, 1, "do not require"),
         "an AZ goal in two AZs": (kops(TWO_ZONES), 6, 3, "during upgrades"),
         "production without an AZ goal": (kops(NO_ZONE_GOAL), 6, 3, "during upgrades"),
         "development with an AZ goal in two AZs": (
@@ -118,7 +119,7 @@ def test_etcd_members(design, nodes, members, because):
     {
         "stacked etcd follows the members": (kops(), 5, "2 failed members"),
         "API servers alone do not grow": (kops(EXTERNAL_ETCD), 3, "fails or is upgraded"),
-        "one API server in development": (kops(EXTERNAL_ETCD, DEVELOPMENT), 1, "No goal"),
+        "one API server in development": (kops(EXTERNAL_ETCD, DEVELOPMENT), 1, "do not require"),
     },
 )
 def test_control_plane_nodes_of_a_large_cluster(design, count, because):
@@ -161,10 +162,10 @@ def test_region_mode(changes, modes, because):
         "an AZ goal with a database": (eks(DATABASE), [3], "database keeps its quorum"),
         "an AZ goal on EKS": (eks(), [3], "two thirds"),
         "an AZ goal in a Region with two AZs": (eks(CALIFORNIA), [2], "us-west-1"),
-        "no AZ goal in a Region with two AZs": (eks(CALIFORNIA, DEVELOPMENT), [2], "EKS needs 2"),
+        "no AZ goal in a Region with two AZs": (eks(CALIFORNIA, DEVELOPMENT), [2], "EKS needs"),
         "a database without an AZ goal": (eks(DATABASE, NO_ZONE_GOAL), [2], "Production"),
         "production on kops": (kops(NO_ZONE_GOAL), [3], "separate AZs"),
-        "development on kops": (kops(DEVELOPMENT), [1, 2], "No goal needs a second"),
+        "development on kops": (kops(DEVELOPMENT), [1, 2], "need not survive"),
         "pods that select an AZ": (
             eks(DEVELOPMENT, pods(node_selector=[ZONE_SELECTOR])),
             [3],
@@ -177,7 +178,7 @@ def test_region_mode(changes, modes, because):
         ),
         "one pod in each AZ": (eks(DEVELOPMENT, pods(one_per_zone=True)), [3], "Pending"),
         "a spread over three AZs": (eks(DEVELOPMENT, pods(zone_min_domains=3)), [3], "Pending"),
-        "a spread over two AZs": (eks(DEVELOPMENT, pods(zone_min_domains=2)), [2], "EKS needs 2"),
+        "a spread over two AZs": (eks(DEVELOPMENT, pods(zone_min_domains=2)), [2], "EKS needs"),
     },
 )
 def test_zone_count(design, counts, because):
@@ -236,12 +237,12 @@ def test_ip_family_stays(changes, family):
         "a NAT gateway goal": (eks(DEVELOPMENT, requires("nat-gateway")), ["per-zone"], "survive"),
         "production": (eks(NO_ZONE_GOAL), ["per-zone"], "production cluster"),
         "a regional gateway": (eks({NAT: "regional"}), ["regional", "per-zone"], "must survive"),
-        "development on EKS": (eks(DEVELOPMENT), ["single"], "No goal"),
+        "development on EKS": (eks(DEVELOPMENT), ["single"], "need not survive"),
         "development on kops": (kops(DEVELOPMENT), ["per-zone"], "kops creates"),
         "kops with a gateway to share": (
             kops(DEVELOPMENT, {"network.nat.gateway_id": "nat-1"}),
             ["single"],
-            "No goal",
+            "need not survive",
         ),
     },
 )
@@ -399,7 +400,18 @@ def test_demand(design, demand, engine):
     assert classify_demand(design, 40) is demand
     choice = node_platform.choose_by_demand(design)
     assert {choice.value, choice.rival} == {"karpenter", "cluster-autoscaler"}
-    assert choice.value == engine
+    check([choice], [engine], "")
+
+
+@named_cases(
+    "environment, because",
+    {
+        "production": ("production", "The cluster must survive an AZ outage."),
+        "staging": ("staging", "This staging cluster is set to survive an AZ outage"),
+    },
+)
+def test_the_az_goal_of_staging_is_named_as_a_setting(environment, because):
+    check(placement.choose_zone_count(eks({"goals.environment": environment})), [3], because)
 
 
 @named_cases(
