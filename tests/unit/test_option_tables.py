@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from tools import option_tables
@@ -62,3 +64,10 @@ def test_only_the_marked_table_is_written(old_table, monkeypatch):
     monkeypatch.setattr(option_tables, "render_table", lambda table: f"| {table.question} |\n")
     page = "Before\n\n<!-- options: egress -->\n{}\nAfter\n\n| written |\n"
     assert update_tables(page.format(old_table)) == page.format("\n| nat |\n")
+
+
+def test_a_change_is_the_difference_of_the_totals_as_shown():
+    one, three = read_row("zones-eks", "1 AZ"), read_row("zones-eks", "3 AZs")
+    amounts = (one["Monthly"], one["Change"], three["Monthly"])
+    total, change, recommended = (int(re.sub(r"[$,]", "", amount)) for amount in amounts)
+    assert total - change == recommended

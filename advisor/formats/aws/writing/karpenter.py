@@ -112,6 +112,7 @@ def _build_limits(draft: ExportDraft, pool: NodePool, limit: NodePoolLimit) -> d
         reason = f"The vCPUs of {limit.nodes} x {pool.instance_types[0]}."
         return {"cpu": draft.with_pool_comment(pool, "max", vcpus, reason)}
     nodes = draft.with_pool_comment(pool, "max", str(limit.nodes), "Maximum number of nodes.")
+    # Karpenter does not count limits.nodes down within one batch of pods, so vCPUs limit too.
     return {"nodes": nodes} if limit.vcpus is None else {"nodes": nodes, "cpu": vcpus}
 
 
