@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, LAUNCH_TEMPLATE
 from advisor.formats.aws.writing.account import LAUNCHED_TYPES, TAG_MAPPINGS, TYPES_WITH_TAG_LIST
 from advisor.formats.editing.account_edits import set_or_remove, to_id_entry, update_mapping
-from advisor.formats.exporting.account_coverage import ACCOUNT_ID_KEY
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.splice import NotMergedError

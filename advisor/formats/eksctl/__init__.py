@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
-from advisor.formats.eksctl.cluster import build_cluster_config
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.exporting.versions import choose_tool_release
 from advisor.formats.import_result import Diagnostic, ImportedField
@@ -108,6 +107,7 @@ def build_documents(
     Raises:
         ExportError: See ``export``.
     """
+    from advisor.formats.eksctl.cluster import build_cluster_config
     from advisor.formats.eksctl.instructions import build_extra_files
 
     if not design.control_plane.managed:
@@ -146,7 +146,7 @@ class EksctlReader:
         self, documents: Sequence[Tree], catalog: Catalog
     ) -> tuple[dict[str, Any], Sequence[ImportedField]]:
         """Import the config as a design tree; see ``Format``."""
-        from advisor.formats.eksctl.cluster import read_config
+        from advisor.formats.eksctl.reading.cluster import read_config
 
         record = read_config(documents, catalog, self.release)
         return record.tree, record.readings

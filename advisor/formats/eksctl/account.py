@@ -1,4 +1,4 @@
-"""Export and import of the tags, the permissions boundary and the account ID in a ClusterConfig.
+"""Exports the tags, the permissions boundary and the account ID in a ClusterConfig.
 
 ``metadata.tags`` reaches every stack and node group. Other resources, and each kind of role, have
 their own key (eksctl 0.230: pkg/cfn/builder, pkg/actions/addon/create.go).
@@ -7,27 +7,20 @@ their own key (eksctl 0.230: pkg/cfn/builder, pkg/actions/addon/create.go).
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Final
+from typing import Any
 
+from advisor.formats.account_keys import ACCOUNT_ID_COMMENT, ACCOUNT_ID_KEY
 from advisor.formats.aws.writing.installation import resolve_eks_installation
 from advisor.formats.coverage import CoverageTable, approximated, expressed
 from advisor.formats.eksctl.capabilities import needs_oidc_provider
-from advisor.formats.eksctl.draft import EksctlImportContext
 from advisor.formats.eksctl.permissions import build_pod_identity_permissions
-from advisor.formats.exporting.account_coverage import (
-    ACCOUNT_ID_COMMENT,
-    ACCOUNT_ID_KEY,
-    account_coverage,
-)
+from advisor.formats.eksctl.reading.account import GROUP_LISTS
+from advisor.formats.exporting.account_coverage import account_coverage
 from advisor.formats.exporting.comments import split_value_and_comment
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
-from advisor.formats.importing.account import read_tag_mapping, record_account_id, record_boundary
-from advisor.formats.reader_context import DocumentView, get_nested
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
-
-_GROUP_LISTS: Final = ("managedNodeGroups", "nodeGroups")
 
 
 def add_account_settings(config: dict[str, Any], draft: ExportDraft) -> dict[str, Any]:
@@ -70,7 +63,7 @@ def _list_roles(config: dict[str, Any], draft: ExportDraft) -> Iterator[tuple[di
     # Without built-in NodePools, eksctl creates no node role and rejects the key.
     if _list_items(config.get("autoModeConfig", {}), "nodePools"):
         yield config["autoModeConfig"], "permissionsBoundaryARN"
-    for group in _list_items(config, *_GROUP_LISTS):
+    for group in _list_items(config, *GROUP_LISTS):
         yield group.setdefault("iam", {}), "instanceRolePermissionsBoundary"
     for entry in _list_items(config, "addons"):
         yield from _list_addon_roles(entry, draft)
@@ -120,62 +113,3 @@ def build_account_coverage(design: Design) -> CoverageTable:
         )
     untagged = "eksctl tags neither the IAM OIDC provider nor a log group that EKS creates."
     return account_coverage(approximated("metadata.tags", untagged), boundary)
-
-
-# Import
-
-_SECTIONS: Final = (
-    "iam", *_GROUP_LISTS, "serviceAccounts", "podIdentityAssociations", "autoModeConfig", "addons",
-    "fargateProfiles", "identityProviders",
-)  # fmt: skip
-_BOUNDARY_KEYS: Final = (
-    "serviceRolePermissionsBoundary",
-    "instanceRolePermissionsBoundary",
-    "fargatePodExecutionRolePermissionsBoundary",
-    "permissionsBoundaryARN",
-    "permissionsBoundary",
-)
-
-
-def read_account(case: EksctlImportContext) -> None:
-    """Import the section ``account``. Tags and boundaries that differ from it stay unread."""
-    config, record = case.config, case.record
-    read_tag_mapping(record, config.get("metadata", "tags"))
-    if config.has("metadata", "annotations", ACCOUNT_ID_KEY):
-        recorded = config.get("metadata", "annotations", ACCOUNT_ID_KEY)
-        record_account_id(record, recorded.text(), recorded.place)
-    tags, boundary = get_nested(record.tree, "account", "tags"), None
-    for path in _list_section_paths(config.value):
-        section = _follow(config.value, path)
-        if tags and section.get("tags") == tags:
-            _open(config, path).get("tags").mark_all_read()
-        for key in (key for key in _BOUNDARY_KEYS if section.get(key)):
-            if boundary in (None, section[key]):
-                view = _open(config, path).get(key)
-                if boundary is None:
-                    record_boundary(record, view.word(), view.place)
-                boundary = view.value
-
-
-def _list_section_paths(value: Any, path: tuple[str | int, ...] = ()) -> Iterator[Any]:
-    """Yield the paths of the sections that can have tags or a boundary, the cluster's first."""
-    if isinstance(value, list):
-        for index, item in enumerate(value):
-            yield from _list_section_paths(item, (*path, index))
-    elif isinstance(value, dict):
-        yield path
-        for key in _SECTIONS:
-            yield from _list_section_paths(value.get(key), (*path, key))
-
-
-def _follow(value: Any, path: tuple[str | int, ...]) -> Any:
-    for step in path:
-        value = value[step]
-    return value
-
-
-def _open(view: DocumentView, path: tuple[str | int, ...]) -> DocumentView:
-    """Unlike ``_follow``, this marks the sections as read, so their other keys are reported."""
-    for step in path:
-        view = view.get(step) if isinstance(step, str) else list(view.items())[step]
-    return view

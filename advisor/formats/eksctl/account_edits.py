@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.editing.account_edits import set_or_remove, to_id_entry, update_mapping
-from advisor.formats.exporting.account_coverage import ACCOUNT_ID_KEY
 from advisor.formats.reader_context import get_nested, get_nested_list
 from advisor.formats.yaml.documents import Tree
 from advisor.model.company import Account

@@ -3,15 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Final
 
 from advisor.formats.coverage import CoverageTable, Verdict, approximated, expressed, only_when
-
-ACCOUNT_ID_KEY: Final = "k8s-advisor/account-id"
-"""The annotation or metadata key that records the ID, for which the tools have no setting."""
-ACCOUNT_ID_COMMENT: Final = "Only k8s-advisor reads this. The scripts stop in any other account."
-CLUSTER_TAG: Final = "Cluster"
-"""The tag with the cluster's name, which every Terraform export adds."""
 
 
 def account_coverage(tags: Verdict, boundary: Verdict) -> CoverageTable:

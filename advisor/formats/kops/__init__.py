@@ -17,11 +17,7 @@ from typing import TYPE_CHECKING, Any
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
 from advisor.formats.import_result import Diagnostic, ImportedField
-from advisor.formats.kops.account import add_account_settings
-from advisor.formats.kops.cluster import build_cluster
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.instance_groups import build_instance_groups
-from advisor.formats.kops.network import KopsSubnetLayout
 from advisor.formats.kops.releases import VERSIONS, WRITTEN_FOR, select_export_release
 from advisor.formats.yaml.documents import Tree
 from advisor.model import paths
@@ -107,6 +103,11 @@ def build_manifests(design: Design, catalog: Catalog) -> list[dict[str, Any]]:
     Raises:
         ExportError: See ``export``.
     """
+    from advisor.formats.kops.account import add_account_settings
+    from advisor.formats.kops.cluster import build_cluster
+    from advisor.formats.kops.instance_groups import build_instance_groups
+    from advisor.formats.kops.network import KopsSubnetLayout
+
     if design.control_plane.managed:
         raise UnsupportedControlPlaneError(
             f"Cannot export {design.name!r} to kops: the design uses EKS (control_plane.managed), "
@@ -144,7 +145,7 @@ class KopsReader:
         self, documents: Sequence[Tree], catalog: Catalog
     ) -> tuple[dict[str, Any], Sequence[ImportedField]]:
         """Import the manifests as a design tree; see ``Format``."""
-        from advisor.formats.kops.cluster import import_manifests
+        from advisor.formats.kops.reading.cluster import import_manifests
 
         record = import_manifests(documents, catalog, self.release).record
         return record.tree, record.readings

@@ -1,4 +1,4 @@
-"""Export and import of the tags, the permissions boundary and the account ID in a kops Cluster.
+"""Exports the tags, the permissions boundary and the account ID in a kops Cluster.
 
 kops passes ``cloudLabels`` on to Karpenter, the EBS CSI driver, the load balancer controller and
 Cilium's ENIs, but not to the VPC CNI (1.37: upup/pkg/fi/cloudup/template_functions.go).
@@ -9,17 +9,11 @@ from __future__ import annotations
 from typing import Any
 
 from advisor.addons.tags import select_tags_for_unquoted_flag
+from advisor.formats.account_keys import ACCOUNT_ID_COMMENT, ACCOUNT_ID_KEY
 from advisor.formats.coverage import CoverageTable, approximated, expressed
-from advisor.formats.exporting.account_coverage import (
-    ACCOUNT_ID_COMMENT,
-    ACCOUNT_ID_KEY,
-    account_coverage,
-    quote_keys,
-)
+from advisor.formats.exporting.account_coverage import account_coverage, quote_keys
 from advisor.formats.exporting.comments import split_value_and_comment
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.importing.account import read_tag_mapping, record_account_id, record_boundary
-from advisor.formats.kops.reader import KopsImportContext
 from advisor.model.design import Design
 from advisor.model.vocabulary import Cni, LoadBalancerController
 
@@ -65,13 +59,3 @@ def build_account_coverage(design: Design) -> CoverageTable:
     target = "Cluster.spec.cloudLabels"
     tags = approximated(target, " ".join(notes)) if notes else expressed(target)
     return account_coverage(tags, expressed("Cluster.spec.iam.permissionsBoundary"))
-
-
-def read_account(case: KopsImportContext) -> None:
-    """Import the section ``account``."""
-    read_tag_mapping(case.record, case.spec.get("cloudLabels"))
-    boundary = case.spec.get("iam", "permissionsBoundary")
-    if boundary.word():
-        record_boundary(case.record, boundary.word(), boundary.place)
-    recorded = case.manifest.cluster.get("metadata", "annotations", ACCOUNT_ID_KEY)
-    record_account_id(case.record, recorded.text(), recorded.place)

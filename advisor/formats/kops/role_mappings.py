@@ -15,15 +15,12 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_step, name_command
+from advisor.formats.kops.reading.user_access import GROUP_PREFIX, SESSION_SUFFIX
 from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.model.arns import parse_iam_arn
 from advisor.model.company import RoleAccess, list_role_namespaces
 from advisor.model.design import Design
-
-GROUP_PREFIX: Final = "k8s-advisor:"
-MASTERS: Final = "system:masters"
-SESSION_SUFFIX: Final = ":{{SessionName}}"
 
 _RBAC: Final = "rbac.authorization.k8s.io"
 _MAPPING: Final = "identity mapping"

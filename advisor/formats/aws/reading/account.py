@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from advisor.formats.account_keys import CLUSTER_TAG
 from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.reading.context import ResourceImport
-from advisor.formats.exporting.account_coverage import CLUSTER_TAG
 from advisor.formats.importing.account import (
     FoundTag,
     record_account_id,

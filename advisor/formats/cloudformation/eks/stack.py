@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from advisor.formats.account_keys import ACCOUNT_ID_COMMENT, ACCOUNT_ID_KEY
 from advisor.formats.aws.network_record import (
     RECORD_COMMENT,
     RECORD_KEY,
@@ -41,7 +42,6 @@ from advisor.formats.cloudformation.eks.node_groups import (
     build_fargate_profiles,
     build_ssh_access,
 )
-from advisor.formats.exporting.account_coverage import ACCOUNT_ID_COMMENT, ACCOUNT_ID_KEY
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.protections import list_encrypted_log_groups
 from advisor.plan.pod_subnets import uses_pod_node_class

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.aws.evidence import Evidence
 from advisor.formats.aws.network_record import (
     RECORD_KEY,
@@ -23,7 +24,6 @@ from advisor.formats.aws.resource_types import (
 from advisor.formats.aws.resources import AwsResources
 from advisor.formats.cloudformation.reading.functions import IntrinsicEvaluator
 from advisor.formats.cloudformation.reading.unread_parts import report_unread_parts
-from advisor.formats.exporting.account_coverage import ACCOUNT_ID_KEY
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DocumentView, get_nested
 from advisor.formats.yaml.documents import Tree

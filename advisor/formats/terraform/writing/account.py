@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final
 
-from advisor.formats.exporting.account_coverage import CLUSTER_TAG
+from advisor.formats.account_keys import CLUSTER_TAG
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     NestedBlock,

@@ -6,13 +6,13 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import Final
 
-from advisor.formats.kops.instances import read_instance_types, read_root_volume
 from advisor.formats.kops.reader import (
     KopsImportContext,
     KopsInstanceGroup,
     find_first_differing_value,
     get_imported_zones,
 )
+from advisor.formats.kops.reading.instances import read_instance_types, read_root_volume
 from advisor.plan.layout import assign_zones_round_robin, deduplicate
 
 _MAX_NODES: Final = 9

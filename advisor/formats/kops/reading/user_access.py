@@ -6,10 +6,13 @@ from typing import Final
 
 from advisor.formats.importing.user_access import AccessCollector
 from advisor.formats.kops.reader import KopsImportContext
-from advisor.formats.kops.role_mappings import GROUP_PREFIX, MASTERS, SESSION_SUFFIX
 from advisor.formats.reader_context import DocumentView
 from advisor.model.arns import parse_iam_arn
 from advisor.model.vocabulary import Permissions
+
+GROUP_PREFIX: Final = "k8s-advisor:"
+MASTERS: Final = "system:masters"
+SESSION_SUFFIX: Final = ":{{SessionName}}"
 
 _OIDC_KEYS: Final = {
     "issuer_url": "oidcIssuerURL",

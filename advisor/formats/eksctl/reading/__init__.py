@@ -1,0 +1,1 @@
+"""Reads an eksctl config into a design, without importing the exporter."""

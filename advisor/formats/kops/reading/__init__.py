@@ -1,0 +1,1 @@
+"""Reads kops manifests into a design, without importing the exporter."""
