@@ -124,7 +124,7 @@ def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     """Return how the export covers each field of ``design``, even if ``export`` would fail."""
     from advisor.formats.bundle.coverage import add_deployment_coverage
     from advisor.formats.coverage import assess
-    from advisor.formats.eksctl.coverage import build_coverage_table
+    from advisor.formats.eksctl.coverage_table import build_coverage_table
     from advisor.formats.eksctl.instructions import resolve_eksctl_installation
 
     draft = EksctlExportContext(design, catalog, _select_release(design))

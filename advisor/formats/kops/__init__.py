@@ -124,7 +124,7 @@ def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     """Return how the export covers each field of ``design``, even if ``export`` would fail."""
     from advisor.formats.bundle.coverage import add_deployment_coverage
     from advisor.formats.coverage import assess
-    from advisor.formats.kops.coverage import build_coverage_table
+    from advisor.formats.kops.coverage_table import build_coverage_table
     from advisor.formats.kops.installation import resolve_kops_installation
 
     draft = KopsExportContext(design, catalog, select_export_release(design))

@@ -10,7 +10,7 @@ import pytest
 from advisor.catalog.snapshot import bundled
 from advisor.formats.coverage import Coverage, State, fields, patterns
 from advisor.formats.eksctl import WRITTEN_FOR
-from advisor.formats.eksctl.coverage import build_coverage_table
+from advisor.formats.eksctl.coverage_table import build_coverage_table
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.writing import coverage_of, export
 from advisor.model.design import Design

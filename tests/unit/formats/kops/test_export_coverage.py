@@ -11,7 +11,7 @@ from advisor.catalog.snapshot import bundled
 from advisor.errors import NotFoundError
 from advisor.formats.coverage import Coverage, State, fields, patterns
 from advisor.formats.kops import WRITTEN_FOR
-from advisor.formats.kops.coverage import build_coverage_table
+from advisor.formats.kops.coverage_table import build_coverage_table
 from advisor.formats.kops.draft import KopsExportContext
 from advisor.formats.writing import coverage_of, export, targets
 from advisor.model.design import Design
