@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
 from advisor.formats.import_result import Diagnostic, ImportedField
-from advisor.formats.kops.draft import KopsExportContext
 from advisor.formats.kops.releases import VERSIONS, WRITTEN_FOR, select_export_release
 from advisor.formats.yaml.documents import Tree
 from advisor.model import paths
@@ -29,6 +28,7 @@ if TYPE_CHECKING:
     from advisor.formats.exporting.change_plan import ChangePlan
     from advisor.formats.exporting.history import History
     from advisor.formats.exporting.result import Export, ExportFile
+    from advisor.formats.kops.draft import KopsExportContext
 
 __all__ = [
     "VERSIONS",
@@ -55,6 +55,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
     from advisor.formats.bundle.files import complete_export
     from advisor.formats.exporting.yaml_documents import build_yaml_export
     from advisor.formats.kops.ami_pins import pins_amis, render_pin_script
+    from advisor.formats.kops.draft import KopsExportContext
     from advisor.formats.kops.instructions import (
         build_header,
         describe_deployment,
@@ -105,6 +106,7 @@ def build_manifests(design: Design, catalog: Catalog) -> list[dict[str, Any]]:
     """
     from advisor.formats.kops.account import add_account_settings
     from advisor.formats.kops.cluster import build_cluster
+    from advisor.formats.kops.draft import KopsExportContext
     from advisor.formats.kops.instance_groups import build_instance_groups
     from advisor.formats.kops.network import KopsSubnetLayout
 
@@ -125,6 +127,7 @@ def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:
     from advisor.formats.bundle.coverage import add_deployment_coverage
     from advisor.formats.coverage import assess
     from advisor.formats.kops.coverage_table import build_coverage_table
+    from advisor.formats.kops.draft import KopsExportContext
     from advisor.formats.kops.installation import resolve_kops_installation
 
     draft = KopsExportContext(design, catalog, select_export_release(design))
