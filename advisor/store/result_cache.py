@@ -73,16 +73,20 @@ def _fingerprint_installation() -> bytes:
     For libraries, only the folder's modification time counts; every installation changes it.
     """
     digest = hashlib.sha256(f"{__version__} {sys.version}\n".encode())
-    package = Path(__file__).resolve().parent.parent
-    bundled = [find_bundled_directory("rules"), find_bundled_directory("data")]
-    beside_package = [folder for folder in bundled if not folder.is_relative_to(package)]
-    for root in (package, *beside_package):
-        digest.update("".join(_stamp_installed_files(str(root))).encode())
+    digest.update(_describe_own_files(Path(__file__).resolve().parent.parent))
     for place in sys.path:
         if place.endswith(_LIBRARIES):
             with contextlib.suppress(OSError):
                 digest.update(f"{place} {os.stat(place).st_mtime_ns}\n".encode())  # noqa: PTH116
     return digest.digest()
+
+
+def _describe_own_files(package: Path) -> bytes:
+    """Return the installer's hashes of the files of a wheel, or the stamps of a checkout's."""
+    with contextlib.suppress(OSError):
+        return (package.parent / f"k8s_advisor-{__version__}.dist-info" / "RECORD").read_bytes()
+    roots = (package, find_bundled_directory("rules"), find_bundled_directory("data"))
+    return "".join(stamp for root in roots for stamp in _stamp_installed_files(str(root))).encode()
 
 
 def _stamp_installed_files(root: str) -> list[str]:

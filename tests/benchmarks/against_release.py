@@ -20,6 +20,10 @@ RELEASE = "14230dbb"
 _SLOW_ROUNDS = 3
 _QUICK_ROUNDS = 15
 _ROOT = Path(__file__).parents[2]
+_CHECKED_FILES = {
+    "eksctl": "manifests/eksctl-by-hand.yaml",
+    "kops": "manifests/kops-ha-kops.yaml",
+}
 _MEASURE_CHILD = """
 import resource, subprocess, sys
 subprocess.run(sys.argv[1:], check=True)
@@ -55,6 +59,11 @@ class Revision:
 
     def propose(self, *arguments: str) -> Usage:
         return self._run("-m", "advisor", "propose", *arguments)
+
+    def check(self, file: Path) -> Usage:
+        """Check ``file`` with compiled rules, and without the result of an earlier round."""
+        shutil.rmtree(self._home / "cache" / "answers", ignore_errors=True)
+        return self._run("-m", "advisor", "check", str(file), "--fail-on", "never")
 
     def open_export_tab(self) -> Usage:
         # In the same home, the wizard would reopen the design at that tab.
@@ -98,6 +107,9 @@ def measure(home: Path) -> list[Measurement]:
     measurements += compare(
         "propose, 600 pods", _propose("--pods", "600"), rounds=_QUICK_ROUNDS, with_memory=True
     )
+    for name, file in _CHECKED_FILES.items():
+        check = partial(Revision.check, file=_ROOT / "tests" / "corpus" / file)
+        measurements += compare(f"check, {name}", check, rounds=_QUICK_ROUNDS)
     return measurements
 
 

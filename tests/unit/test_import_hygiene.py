@@ -33,6 +33,13 @@ HEAVY = {
 
 MANIFESTS = Path(__file__).parents[1] / "corpus" / "manifests"
 UPGRADES_AND_OTHER_TOOLS = ("advisor.upgrade", "advisor.formats.eksctl", "advisor.formats.capa")
+QUESTIONS_AND_EXPORTERS = (
+    "logging",
+    "advisor.decisions",
+    "advisor.formats.eksctl.cluster",
+    "advisor.formats.exporting.result",
+    "advisor.formats.kops.cluster",
+)
 CHANGES_AND_READERS = (
     "advisor.changes",
     "advisor.formats.aws.reader",
@@ -108,14 +115,23 @@ def test_a_remembered_answer_needs_little_more_than_click(command: str, tmp_path
 @pytest.mark.parametrize(
     ("arguments", "unused"),
     [
-        (["check", str(MANIFESTS / "kops-ha-kops.yaml")], ("logging",)),
+        (["check", str(MANIFESTS / "kops-ha-kops.yaml")], QUESTIONS_AND_EXPORTERS),
+        (["check", str(MANIFESTS / "eksctl-eks-private.yaml")], QUESTIONS_AND_EXPORTERS),
         (["fix", str(MANIFESTS / "kops-ha-kops.yaml")], UPGRADES_AND_OTHER_TOOLS),
         (["explore", str(MANIFESTS / "kops-ha-kops.yaml")], UPGRADES_AND_OTHER_TOOLS),
         (["export", "kops", "ha-kops"], CHANGES_AND_READERS),
         (["export", "eksctl", "eks-standard"], CHANGES_AND_READERS),
         (["export", "terraform", "eks-standard"], CHANGES_AND_READERS),
     ],
-    ids=["check", "fix", "explore", "export kops", "export eksctl", "export terraform"],
+    ids=[
+        "check kops",
+        "check eksctl",
+        "fix",
+        "explore",
+        "export kops",
+        "export eksctl",
+        "export terraform",
+    ],
 )
 def test_command_leaves_unused_modules_alone(arguments: list[str], unused: tuple[str, ...]) -> None:
     code, loaded = _loaded_by(arguments)

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
 from typing import Any, Final
 
 from advisor.formats.aws.reading.context import ResourceImport
@@ -21,6 +20,7 @@ from advisor.formats.aws.resource_types import (
 )
 from advisor.formats.aws.resources import AwsResource, AwsResources, get_chart_name
 from advisor.formats.aws.values import render_with_placeholders, walk_strings
+from advisor.formats.iam_policy import match_text
 from advisor.formats.import_result import Place
 
 CLUSTER_AUTOSCALER: Final = "cluster-autoscaler"
@@ -137,7 +137,7 @@ def _get_trust_policy(role: AwsResource) -> Any:
 
 def _is_action_allowed(action: str, patterns: set[str]) -> bool:
     return any(
-        fnmatchcase(action.lower(), pattern.lower())
+        match_text(pattern.lower(), action.lower())
         for pattern in patterns
         if pattern.lower().startswith(action.split(":", 1)[0])
     )
