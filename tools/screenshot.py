@@ -60,7 +60,7 @@ class ScreenshotSpec:
     """A screenshot of the wizard: the question to open, and the keys to press there."""
 
     design: str | None
-    """None for the start screen."""
+    """None for the questions of a new design."""
     question: str = ""
     """The ID of a decision."""
     keys: tuple[str, ...] = ()
@@ -120,9 +120,7 @@ resource "aws_eks_node_group" "api" {
 SCREENSHOTS = {
     "wizard": ScreenshotSpec("ha-kops", "control-plane-count", ("up",)),
     "problems": ScreenshotSpec("main.tf", keys=("p",), size=(120, 40), text=_TERRAFORM),
-    "new-design": ScreenshotSpec(
-        None, keys=("enter", "enter", *"60", "enter", *"1500"), size=(120, 40)
-    ),
+    "new-design": ScreenshotSpec(None, keys=("enter", *"60", "enter", *"1500"), size=(120, 40)),
 }
 
 _TEXT = re.compile(r'x="([\d.]+)"( y="[\d.]+") textLength="([\d.]+)"([^>]*>)((?:&#160;)+)([^<]*)')
@@ -147,7 +145,7 @@ def build_wizard_options(folder: Path, design: str | None) -> WizardContext:
 def _is_computing(app: AdvisorApp) -> bool:
     """Return whether the screen still waits for previews or for a search."""
     panes = app.screen.query(QuestionPane)
-    is_searching = bool(app.screen.query("SuggestionPane.-stale"))
+    is_searching = bool(app.screen.query("SuggestionPane.-incomplete"))
     is_searching |= any(view.is_busy for view in app.screen.query(ProblemsView))
     is_searching |= any(
         view.display and not view.is_complete for view in app.screen.query(ExportView)

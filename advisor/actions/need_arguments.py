@@ -8,8 +8,9 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Final, ParamSpec, TypeVar
 
-from advisor.decisions.need import AnyOf, Need, Number, OneOf, Parts, Scenarios, Switch
+from advisor.decisions.need import Need, Parts
 from advisor.decisions.needs import NEEDS
+from advisor.model.need_form import AnyOf, Number, OneOf, Scenarios, Switch
 
 _Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")

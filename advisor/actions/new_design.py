@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from ipaddress import IPv4Network, ip_network
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.actions.company_defaults import CompanyDefaults
@@ -83,18 +83,6 @@ class Suggestions(NamedTuple):
     """What the workload needs, and the first design does not meet or model."""
 
 
-def parse_manifest_path(text: str) -> str:
-    """Return an existing file or folder, or an empty string. Raises ``AdvisorError``."""
-    if not text:
-        return ""
-    try:
-        path = Path(text).expanduser()
-        path.stat()
-    except (OSError, RuntimeError, ValueError):
-        raise AdvisorError(f"Cannot find {text}. Enter a file or a folder.") from None
-    return str(path)
-
-
 def parse_name(text: str) -> str:
     """Return a valid name for a design and its cluster. Raises ``AdvisorError``."""
     validate_design_name(text)
@@ -143,8 +131,16 @@ def _parse_vpc_cidr(text: str) -> str:
     return text
 
 
-def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Suggestions:
+def suggest_designs(
+    answers: NewDesignAnswers,
+    context: SearchContext,
+    *,
+    show_first: Callable[[Suggestions], object] | None = None,
+    stop_if_cancelled: Callable[[], object] = lambda: None,
+) -> Suggestions:
     """Return the recommended design and the others of the shortlist.
+
+    ``show_first`` gets the first design alone. ``stop_if_cancelled`` is called between designs.
 
     Raises:
         AdvisorError: The manifests cannot be read, the answers contradict each other, or no
@@ -152,12 +148,24 @@ def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Sugges
     """
     workload, requirements = _build_requirements(answers, context.catalog)
     derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
+    collect = partial(_collect_suggestions, answers, requirements, workload, context)
     proposals = propose(
         requirements,
         derivation,
         compare_graviton=False,
-        progress=context.progress,
+        show_first=(lambda first: show_first(collect(first))) if show_first else None,
+        stop_if_cancelled=stop_if_cancelled,
     )
+    return collect(proposals)
+
+
+def _collect_suggestions(
+    answers: NewDesignAnswers,
+    requirements: DesignRequirements,
+    workload: WorkloadTotals,
+    context: SearchContext,
+    proposals: Proposals,
+) -> Suggestions:
     designs = tuple(
         Suggestion(
             row.proposal, _rename(row.proposal, answers.name, context), row.relaxed, row.offer
@@ -168,6 +176,7 @@ def suggest_designs(answers: NewDesignAnswers, context: SearchContext) -> Sugges
     if designs and (answers.vpc or answers.vpc_cidr):
         addresses = build_address_table(designs[0].evaluation.design, context.catalog)
         shortage = addresses.shortage if addresses and not addresses.fits else ""
+    derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
     open_needs = list_open_needs(proposals, workload, derivation)
     return Suggestions(answers, requirements, proposals, designs, shortage, open_needs)
 

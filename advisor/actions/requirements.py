@@ -13,9 +13,10 @@ from advisor.actions.loading.workload import (
 )
 from advisor.catalog import Catalog
 from advisor.decisions.need import Need
-from advisor.decisions.needs import DEFAULT_PODS, MOST_PODS, NEEDS
+from advisor.decisions.needs import NEEDS
 from advisor.errors import AdvisorError
 from advisor.formats.workloads import WorkloadTotals
+from advisor.model.first_needs import DEFAULT_PODS, MOST_PODS
 from advisor.model.text import printable
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
 from advisor.plan.resources import HOURS_PER_WEEK

@@ -47,7 +47,7 @@ class CommandWithNeeds(click.Command):
 
 
 def _create_option(need: Need) -> click.Option:
-    from advisor.decisions.need import AnyOf, Scenarios, Switch
+    from advisor.model.need_form import AnyOf, Scenarios, Switch
 
     settings: dict[str, Any] = {"help": need.help, "metavar": need.metavar}
     if isinstance(need.kind, Switch):
@@ -64,7 +64,8 @@ def _create_option(need: Need) -> click.Option:
 
 
 def _create_type(need: Need) -> click.ParamType[Any]:
-    from advisor.decisions.need import Number, OneOf, Parts, Quantity
+    from advisor.decisions.need import Parts
+    from advisor.model.need_form import Number, OneOf, Quantity
 
     match need.kind:
         case Number(low, high, whole=whole, quantity=None):

@@ -25,7 +25,7 @@ from advisor.cli.output import print_status
 from advisor.errors import NotFoundError
 
 if TYPE_CHECKING:
-    from advisor.tui import WizardResult
+    from advisor.tui import WizardContext, WizardResult
 
 
 @click.command("open", short_help="Open a design in the wizard (the default command).")
@@ -99,33 +99,37 @@ def _run_wizard(
     *,
     read_only: bool,
 ) -> WizardResult:
+    from advisor.store.files import get_data_folder
     from advisor.tui import require_terminal, run
+    from advisor.tui.early_start import plan_early_start
 
-    require_terminal()
-    from advisor.tui.startup import prepare_wizard
+    def load() -> WizardContext:
+        from advisor.tui.startup import prepare_wizard
 
-    context = common.open_context(quiet=True)  # the wizard shows the warnings itself
-    return run(
-        prepare_wizard(
-            context,
+        return prepare_wizard(
+            common.open_context(quiet=True),  # the wizard shows the warnings itself
             design,
             common.input_options(),
             export_target=export_target,
             export_output=export_output,
             read_only=read_only,
         )
-    )
+
+    require_terminal()
+    if design is not None or export_target is not None:
+        return run(load())
+    return run(plan_early_start(get_data_folder(), load, read_only=read_only) or load())
 
 
 def require_design(design: str | None, common: CommonOptions) -> None:
     """Reject a word that names neither a design nor a command, and suggest similar ones."""
-    from advisor.inputs import classify_reference
-    from advisor.store.designs import DesignStore
-
     if design is None:
         if common.var_files or common.cluster:
             raise click.UsageError("--var-file and --cluster require DESIGN.")
         return
+    from advisor.inputs import classify_reference
+    from advisor.store.designs import DesignStore
+
     try:
         classify_reference(design, DesignStore())
     except NotFoundError as problem:

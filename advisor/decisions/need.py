@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from enum import Enum, StrEnum, auto
+from enum import StrEnum
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from advisor.decisions.decision import (
@@ -18,61 +18,12 @@ from advisor.decisions.decision import (
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.need_form import AnyOf, FormField, Number, OneOf, Region, Scenarios, Switch
 from advisor.model.shapes import PodShape
 from advisor.model.text import printable
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
-
-
-class Quantity(Enum):
-    """The Kubernetes notation that the command line also accepts for a number."""
-
-    CPU = auto()
-    """Such as 2500m, for vCPUs."""
-    BYTES = auto()
-    """Such as 64Gi or 1T, for GiB."""
-
-
-class Number(NamedTuple):
-    """A number within bounds."""
-
-    low: float
-    high: float
-    unit: str = ""
-    whole: bool = False
-    quantity: Quantity | None = None
-
-
-class Switch(NamedTuple):
-    """Yes or no."""
-
-
-class OneOf(NamedTuple):
-    """One value of an enum."""
-
-    values: type[StrEnum]
-    without: tuple[StrEnum, ...] = ()
-    """The values that the command line and the form do not offer."""
-
-    @property
-    def offered(self) -> tuple[StrEnum, ...]:
-        """The values to choose from."""
-        return tuple(value for value in self.values if value not in self.without)
-
-
-class AnyOf(NamedTuple):
-    """Values of an enum in any combination, as a tuple in the enum's order."""
-
-    values: type[StrEnum]
-
-
-class Region(NamedTuple):
-    """A Region of the catalog."""
-
-
-class Scenarios(NamedTuple):
-    """Names of failure scenarios, which ``advisor.scenarios`` resolves."""
 
 
 class Parts(NamedTuple):
@@ -83,38 +34,6 @@ class Parts(NamedTuple):
 
 
 Kind = Number | Switch | OneOf | AnyOf | Region | Scenarios | Parts
-
-
-class Place(Enum):
-    """Where the wizard's first screen shows a row."""
-
-    QUESTION = auto()
-    OPTIONAL = auto()
-    """Below the questions. Enter skips it."""
-    SETTING = auto()
-    """Behind the key for more settings."""
-
-
-class Row(NamedTuple):
-    """A row of the wizard's form. Needs with the same row stand side by side."""
-
-    label: str
-    explanation: str
-    place: Place = Place.SETTING
-
-
-class FormField(NamedTuple):
-    """How the form asks for a need."""
-
-    row: Row
-    labels: Mapping[str, Any] | None = None
-    """The values by label (default: the question's options). One label makes a switch a box."""
-    placeholder: str = ""
-    """What it means to leave a number or a list empty."""
-    initial: float | None = None
-    """The number to start with, if the need has no default."""
-    suffix: str = ""
-    """The words after a number (default: its unit)."""
 
 
 class Question(NamedTuple):

@@ -18,45 +18,31 @@ from advisor.decisions import (
     stated_pods,
 )
 from advisor.decisions.decision import Decision, Input, Option, Step
-from advisor.decisions.need import (
-    AnyOf,
+from advisor.decisions.need import Need, Parts, Question
+from advisor.model import first_needs
+from advisor.model.design import Workload, is_imported
+from advisor.model.frameworks import FRAMEWORK_NAMES, name_frameworks
+from advisor.model.need_form import (
     FormField,
-    Need,
     Number,
     OneOf,
-    Parts,
-    Place,
     Quantity,
-    Question,
-    Region,
     Row,
     Scenarios,
     Switch,
 )
-from advisor.model.design import Workload, is_imported
-from advisor.model.frameworks import FRAMEWORK_NAMES, name_frameworks
 from advisor.model.vocabulary import (
-    Environment,
     Framework,
     IpFamily,
     NetworkAccess,
     Purchase,
     Tool,
-    WorkloadKind,
     ZoneLossCapacity,
 )
 
-DEFAULT_PODS: Final = 100
-MOST_PODS: Final = 150_000
 DEFAULT_PEAK_FACTOR: Final[float] = Workload.model_fields["peak_factor"].default
 _ALL_WEEK: Final[int] = Workload.model_fields["hours_per_week"].default
 
-_OPERATIONS_ROW: Final = Row(
-    "Optional",
-    "With EKS Auto Mode, AWS patches and replaces the nodes for a fee. A steady load has no "
-    "peak. Tick Monitoring if your team has no metrics and logs yet.",
-    Place.OPTIONAL,
-)
 _REQUESTS_ROW: Final = Row(
     "Requests", "The total CPU and memory requests of all pods. Manifests replace these totals."
 )
@@ -80,84 +66,46 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "environment",
         "--environment",
-        OneOf(Environment),
+        first_needs.ENVIRONMENT.kind,
         "What the cluster is for (default: production, or development with --no-survive-zone "
         "and an availability target of at most 99).",
-        FormField(
-            Row(
-                "Environment",
-                "Production and staging must survive the loss of an Availability Zone (AZ). "
-                "Production also keeps backups in another Region.",
-                Place.QUESTION,
-            )
-        ),
+        first_needs.ENVIRONMENT.form,
         path="goals.environment",
     ),
     Need(
         "pods",
         "--pods",
-        Number(1, MOST_PODS, whole=True),
-        f"Number of pods (default: {DEFAULT_PODS}).",
-        FormField(
-            Row(
-                "Size",
-                "How many pods run at once? To use real requests instead, press Tab and enter a "
-                "file or folder of manifests.",
-                Place.QUESTION,
-            ),
-            initial=DEFAULT_PODS,
-            suffix="pods, or",
-        ),
+        first_needs.PODS.kind,
+        f"Number of pods (default: {first_needs.DEFAULT_PODS}).",
+        first_needs.PODS.form,
         path="workload.pods",
         is_in_manifests=True,
     ),
     Need(
         "budget_usd",
         "--budget",
-        Number(1, 10**9, "USD per month", whole=True),
+        first_needs.BUDGET.kind,
         "Maximum monthly cost.",
-        FormField(
-            Row(
-                "Budget",
-                "The most that the cluster may cost, in US dollars at list price. Leave it empty "
-                "for no limit.",
-                Place.QUESTION,
-            ),
-            placeholder="no limit",
-        ),
+        first_needs.BUDGET.form,
         metavar="USD",
         path="goals.monthly_budget_usd",
     ),
     Need(
         "region",
         "--region",
-        Region(),
+        first_needs.REGION.kind,
         "AWS Region (default: from your settings, or eu-central-1).",
-        FormField(
-            Row(
-                "Region",
-                "Prices and instance types depend on the Region. Type its name or city to change "
-                "it.",
-                Place.QUESTION,
-            )
-        ),
+        first_needs.REGION.form,
         metavar="REGION",
         path="placement.region",
     ),
     Need(
         "network",
         "--network",
-        OneOf(NetworkAccess),
+        first_needs.NETWORK.kind,
         "Private-api makes the Kubernetes API internal, and private also the ingress. Isolated "
         "also removes internet egress (default: public).",
-        FormField(
-            Row(
-                "Network",
-                "Private API: only applications face the internet. Private: they are internal "
-                "too. Isolated: also no internet egress.",
-                Place.QUESTION,
-            )
-        ),
+        first_needs.NETWORK.form,
         default=NetworkAccess.PUBLIC,
         path="goals.network_access",
         question=Question(
@@ -201,17 +149,10 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "runs",
         "--runs",
-        AnyOf(WorkloadKind),
+        first_needs.RUNS.kind,
         "What runs on the cluster (default: services). Jobs, databases and GPU inference must not "
         "be evicted to save cost.",
-        FormField(
-            Row(
-                "Runs here",
-                "Jobs that must finish, databases and GPU inference must not be evicted to save "
-                "cost. Manifests answer this. Space ticks a box.",
-                Place.OPTIONAL,
-            )
-        ),
+        first_needs.RUNS.form,
         default=(),
         metavar="KIND",
         path="workload.runs",
@@ -237,17 +178,10 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "compliance",
         "--compliance",
-        AnyOf(Framework),
+        first_needs.COMPLIANCE.kind,
         "Add the regulated baseline for PCI DSS, HIPAA or NIST 800-53: a private API, a year of "
         "encrypted logs, access logs and a WAF (default: none).",
-        FormField(
-            Row(
-                "Regulated",
-                "The regulated baseline has a private API, a year of encrypted logs, access logs "
-                "and a WAF. Space ticks a box.",
-                Place.OPTIONAL,
-            )
-        ),
+        first_needs.COMPLIANCE.form,
         default=(),
         metavar="FRAMEWORK",
         path="goals.compliance",
@@ -275,27 +209,27 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "aws_operates_nodes",
         "--aws-operates-nodes",
-        Switch(),
+        first_needs.AWS_OPERATES_NODES.kind,
         "AWS should operate the nodes, which EKS Auto Mode does for a fee per instance.",
-        FormField(_OPERATIONS_ROW, {"AWS operates nodes": True}),
+        first_needs.AWS_OPERATES_NODES.form,
         default=False,
         summary=lambda _: "AWS operates the nodes",
     ),
     Need(
         "steady_demand",
         "--steady-demand",
-        Switch(),
+        first_needs.STEADY_DEMAND.kind,
         "Demand does not vary: a peak factor of 1, all week.",
-        FormField(_OPERATIONS_ROW, {"Steady load": True}),
+        first_needs.STEADY_DEMAND.form,
         default=False,
     ),
     Need(
         "monitoring",
         "--monitoring",
-        Switch(),
+        first_needs.MONITORING.kind,
         "Your team has no monitoring and logs yet, so choose, install and price them (default: "
         "the team has them).",
-        FormField(_OPERATIONS_ROW, {"Monitoring": True}),
+        first_needs.MONITORING.form,
         default=False,
         path="goals.needs_monitoring",
         question=Question(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
 
@@ -27,13 +27,23 @@ _ENGINES = (NodeAutoscaler.CLUSTER_AUTOSCALER, NodeAutoscaler.KARPENTER, NodeAut
 class Alternatives:
     """The recommended design and its neighbors. Each is derived on first use."""
 
-    def __init__(self, given: Given, context: DerivationContext, *, confirms: bool = True) -> None:
+    def __init__(
+        self,
+        given: Given,
+        context: DerivationContext,
+        *,
+        confirms: bool = True,
+        stop_if_cancelled: Callable[[], object] = lambda: None,
+    ) -> None:
         """Without ``confirms``, only the recommended design passes all arrival orders.
+
+        ``stop_if_cancelled`` is called before each further design, and may raise.
 
         Raises:
             UnschedulableWorkloadError: No platform can run one of the workloads.
         """
         self.given, self.confirms, self._context = given, confirms, context
+        self._stop_if_cancelled = stop_if_cancelled
         self.recommended = derive_design(given, context)
         self.unschedulable: dict[str, UnschedulableWorkloadError] = {}
         """Why a node platform has no design, by autoscaler."""
@@ -106,6 +116,7 @@ class Alternatives:
         self, answers: Mapping[str, Value], spot_share: float | None = None
     ) -> Derivation | None:
         """Return the design with further given answers; None if it cannot run a workload."""
+        self._stop_if_cancelled()
         given = self.given.add(answers)
         if AUTOSCALER in answers:  # whoever picks a node platform has picked its control plane too
             given = given.add({MANAGED: self.recommended.design.control_plane.managed})

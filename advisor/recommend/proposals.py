@@ -165,11 +165,14 @@ def propose(
     compare_graviton: bool = True,
     progress: Callable[[int, int], None] = lambda *_: None,
     confirms: bool = False,
+    show_first: Callable[[Proposals], object] | None = None,
+    stop_if_cancelled: Callable[[], object] = lambda: None,
 ) -> Proposals:
     """Return designs that fit the workload, survive the required scenarios and have no errors.
 
     ``compare_graviton`` derives one more design. ``confirms`` gives the alternatives the full
-    number of arrival orders, as they need before they are saved.
+    number of arrival orders, as they need before they are saved. ``show_first`` gets the
+    recommended or closest design alone, before any other is derived.
 
     Raises:
         UnschedulableWorkloadError: No platform can run one of the workloads.
@@ -180,21 +183,53 @@ def propose(
     _require_instance_prices(wishes.region, catalog)
     progress(0, 2)
     confirms = confirms or not (wishes.shapes or wishes.largest_pod)
-    alternatives = Alternatives(convert_to_given(wishes, catalog), context, confirms=confirms)
+    given = convert_to_given(wishes, catalog)
+    alternatives = Alternatives(
+        given, context, confirms=confirms, stop_if_cancelled=stop_if_cancelled
+    )
     confirm = partial(propose, wishes, context, compare_graviton=compare_graviton, confirms=True)
     best = alternatives.recommended
     _require_every_price(best)
+    if show_first:
+        show_first(_propose_alone(wishes, best, catalog))
     progress(1, 2)
     fitting = _select_proposals(alternatives, catalog)
     compromises = () if fitting else tuple(_iter_compromises(alternatives, context))
+    has_graviton_saving = fitting and compare_graviton
+    proposals = _assemble_proposals(wishes, best, fitting, compromises, catalog)
+    return replace(
+        proposals,
+        notes=(*proposals.notes, *(_describe_skipped_platforms(alternatives) if fitting else ())),
+        list_best_by_platform=partial(_list_best_by_platform, alternatives, fitting),
+        list_platforms=partial(_list_cheapest_by_platform, alternatives),
+        graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,
+        confirm_alternatives=None if confirms else confirm,
+        lean=_propose_lean(alternatives, catalog) if fitting else None,
+    )
+
+
+def _propose_alone(wishes: DesignRequirements, best: Derivation, catalog: Catalog) -> Proposals:
+    winner = _measure(best)
+    if not winner.meets_goals:
+        return _assemble_proposals(wishes, best, (), (_build_closest(winner, catalog),), catalog)
+    proposal = replace(_build_proposal(winner, catalog), reason=_explain_design(best))
+    return _assemble_proposals(wishes, best, (proposal,), (), catalog)
+
+
+def _assemble_proposals(
+    wishes: DesignRequirements,
+    best: Derivation,
+    fitting: tuple[Proposal, ...],
+    compromises: tuple[Compromise, ...],
+    catalog: Catalog,
+) -> Proposals:
+    """Return the given designs with all that needs no further derivation."""
     rooms = [plan.spare_ratio for p in fitting if (plan := plan_addresses(p.design, catalog))]
     notes = (
         describe_expired_version(best.design, catalog, best.evaluation.today),
         describe_zone_limit(wishes.region),
         *summarize_addresses(best.design, catalog),
-        *(_describe_skipped_platforms(alternatives) if fitting else ()),
     )
-    has_graviton_saving = fitting and compare_graviton
     return Proposals(
         fitting=fitting,
         compromises=compromises,
@@ -203,13 +238,8 @@ def propose(
         exact=False,
         addresses=min(rooms, default=None),
         notes=tuple(filter(None, notes)),
-        list_best_by_platform=partial(_list_best_by_platform, alternatives, fitting),
-        list_platforms=partial(_list_cheapest_by_platform, alternatives),
         max_pod=_find_max_pod(fitting, catalog),
-        graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,
         trade_off=_describe_trade_off(best, fitting),
-        confirm_alternatives=None if confirms else confirm,
-        lean=_propose_lean(alternatives, catalog) if fitting else None,
     )
 
 
@@ -420,20 +450,25 @@ def _compute_graviton_saving(alternatives: Alternatives) -> Decimal | None:
     return total - arm_total if arm_total <= total * _NOTABLY_CHEAPER else None
 
 
+def _build_closest(closest: Candidate, catalog: Catalog) -> Compromise:
+    causes = {_NAMES_OF_GOALS.get(g.id, g.title): g.detail for g in closest.missed_goals}
+    causes |= {Wish.BUDGET.value: ""} if closest.exceeds_budget else {}
+    errors = [f for f in closest.problems.values() if f.severity is Severity.ERROR]
+    causes = causes or {"a design without errors": f"{errors[0].rule} {errors[0].title}"}
+    return Compromise(tuple(causes), _build_proposal(closest, catalog), next(iter(causes.values())))
+
+
 def _iter_compromises(
     alternatives: Alternatives, context: DerivationContext
 ) -> Iterator[Compromise]:
     """Yield the closest design, and then those that fit with one of the other answers changed."""
     best, catalog = alternatives.recommended, context.catalog
     closest = _measure(best)
-    causes = {_NAMES_OF_GOALS.get(g.id, g.title): g.detail for g in closest.missed_goals}
-    causes |= {Wish.BUDGET.value: ""} if closest.exceeds_budget else {}
-    errors = [f for f in closest.problems.values() if f.severity is Severity.ERROR]
-    causes = causes or {"a design without errors": f"{errors[0].rule} {errors[0].title}"}
-    yield Compromise(tuple(causes), _build_proposal(closest, catalog), next(iter(causes.values())))
+    first = _build_closest(closest, catalog)
+    yield first
     if not closest.exceeds_budget and TOOL not in alternatives.given.fields:
         return  # only the price and the tool set one goal against another
     for offer in iter_offers(alternatives.given, best, context):
-        if (offer.wish,) != tuple(causes):
+        if (offer.wish,) != first.wishes:
             proposal = _build_proposal(_measure(offer.derivation), catalog)
             yield Compromise((offer.wish.value,), proposal, offer=offer)

@@ -146,9 +146,15 @@ class DesignStore:
             raise create_storage_error(error, self._designs, "read") from None
         return sorted(name for name in found if is_valid_design_name(name))
 
-    def entries(self) -> list[DesignListEntry]:
-        """Return all saved designs by name. An unreadable file is listed with its error."""
-        return [self._load_list_entry(self._designs / f"{name}.yaml") for name in self.names()]
+    def entries(self, *, reads: bool = True) -> list[DesignListEntry]:
+        """Return all saved designs by name. An unreadable file is listed with its error.
+
+        Without ``reads``, the entries have only names and dates.
+        """
+        return [
+            self._load_list_entry(self._designs / f"{name}.yaml", reads=reads)
+            for name in self.names()
+        ]
 
     def load(self, reference: str) -> OpenedDesign:
         """Load the design that ``reference`` names.
@@ -523,11 +529,11 @@ class DesignStore:
             ),
         )
 
-    def _load_list_entry(self, path: Path) -> DesignListEntry:
+    def _load_list_entry(self, path: Path, *, reads: bool) -> DesignListEntry:
         modified = datetime.fromtimestamp(0, UTC)
         try:
             modified = datetime.fromtimestamp(path.stat().st_mtime, UTC)
-            design = _parse_design(read_file(path), path.name)
+            design = _parse_design(read_file(path), path.name) if reads else None
         except AdvisorError as problem:
             return DesignListEntry(path.stem, path, modified, None, problem)
         except OSError as error:

@@ -11,12 +11,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from advisor.errors import StorageError
-from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
 from advisor.store.files import create_storage_error, make_folder, write_file
 
 if TYPE_CHECKING:
     from filelock import BaseFileLock
+
+    from advisor.model.design import Design
 
 
 def _now() -> datetime:
@@ -36,6 +36,8 @@ class RecoveredDesign(NamedTuple):
 
     def design(self) -> Design:
         """Parse the recovered text as a design."""
+        from advisor.model.document import read_design  # the wizard lists the work before that
+
         return read_design(self.text, f"recovered {self.origin or 'design'}")
 
 
@@ -61,6 +63,8 @@ class Autosave:
         Raises:
             StorageError: the write failed. The previous autosave is intact.
         """
+        from advisor.model.document import write_design
+
         self._acquire_lock()
         recovery = RecoveredDesign(self._id, origin, digest, self._clock(), write_design(work))
         write_file(self._path, _format_recovery_file(recovery), durable=False)

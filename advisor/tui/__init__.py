@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from advisor.session import DesignEvaluator
     from advisor.store.designs import DesignStore
     from advisor.store.recovery import RecoveryStore
+    from advisor.tui.early_start import EarlyStart
 
 _NO_CURSOR: Final = frozenset({"", "dumb"})
 _BROWSER: Final = "textual.drivers.web_driver:WebDriver"
@@ -44,8 +45,8 @@ class WizardContext:
     """The wizard's dependencies and startup options.
 
     ``catalog`` and ``evaluator`` are replaced after a price refresh. Without ``source``, the wizard
-    opens on the start screen. With ``export_target``, ``WizardResult.design`` is the design to
-    export when the wizard exits.
+    opens on the start screen, or on the questions for a user without designs. With
+    ``export_target``, ``WizardResult.design`` is the design to export when the wizard exits.
     """
 
     catalog: Catalog
@@ -126,7 +127,7 @@ class WizardResult(NamedTuple):
     """What to export for. The user can leave the requested target in the wizard."""
 
 
-def run(opening: WizardContext) -> WizardResult:
+def run(opening: WizardContext | EarlyStart) -> WizardResult:
     """Run the wizard until the user quits.
 
     Raises:

@@ -20,13 +20,6 @@ class Result(Message):
 
 
 @dataclass
-class Progressed(Message):
-    """A progress update from a background search."""
-
-    text: str
-
-
-@dataclass
 class Finished(Message):
     """The end of a background search. ``problem`` is set if it failed."""
 
@@ -59,9 +52,9 @@ class BackgroundSearch(threading.Thread):
         return search
 
     @staticmethod
-    def report(text: str) -> None:
-        """Post a progress update from the search thread, or abort if the search was stopped."""
-        BackgroundSearch.stop_if_cancelled()._post(Progressed(text))
+    def post_early_result(value: Any) -> None:
+        """Post a result from within the search, or abort if it was stopped."""
+        BackgroundSearch.stop_if_cancelled()._post(Result(value))
 
     def run(self) -> None:
         """Post each result, followed by ``Finished``."""

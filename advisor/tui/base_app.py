@@ -50,6 +50,8 @@ class BaseApp(App[R]):
     """The exception that ended the app, or None after a normal exit."""
     own_keys: Mapping[str, str] = MappingProxyType({})
     """Custom keys by binding ID."""
+    has_input = False
+    """Whether the user has pressed a key or a mouse button."""
 
     def __init__(self, *, ansi_color: bool | None = None) -> None:
         super().__init__(ansi_color=ansi_color)
@@ -57,6 +59,7 @@ class BaseApp(App[R]):
         """The key being handled, followed by the queued keys."""
         self._follower_at: DOMNode = self
         self._patience: Timer | None = None
+        self._is_holding = False
 
     @property
     def _is_exiting(self) -> bool:
@@ -65,6 +68,8 @@ class BaseApp(App[R]):
 
     async def on_event(self, event: events.Event) -> None:
         """Queue key presses and pass all other events through immediately."""
+        if isinstance(event, events.Key | events.MouseDown | events.Paste):
+            self.has_input = True
         if not isinstance(event, events.Key) or event.is_forwarded:
             await super().on_event(event)
             return
@@ -77,15 +82,27 @@ class BaseApp(App[R]):
         self._typed.append(event)
         if len(self._typed) == 1:
             await self._dispatch_next_key()
-        elif not self._follower_at.is_attached:  # the previous key closed a dialog
+        elif not (self._is_holding or self._follower_at.is_attached):  # a key closed a dialog
             await self._finish_key(self._typed[0])
 
     async def _dispatch_next_key(self) -> None:
         key = self._typed[0]
+        self._is_holding = self.must_hold_key(key)
+        if self._is_holding:
+            return
         self._patience = self.set_timer(_KEY_TIMEOUT_SECONDS, partial(self._finish_key, key))
         if not self.intercept_key(key):
             await super().on_event(key)
         self._post_key_marker(key, _ROUNDS)
+
+    def must_hold_key(self, key: events.Key) -> bool:
+        """Return whether ``key``, and all keys after it, must wait for ``release_keys``."""
+        return False
+
+    async def release_keys(self) -> None:
+        """Continue with the keys that were held."""
+        if self._is_holding and self._typed:
+            await self._dispatch_next_key()
 
     def intercept_key(self, key: events.Key) -> bool:
         """Handle ``key`` before any widget or binding sees it, or return False."""

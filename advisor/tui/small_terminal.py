@@ -54,6 +54,10 @@ class WizardScreen(Screen[T]):
         """Handle ``key`` before any widget or binding sees it, or return False."""
         return False
 
+    def can_handle_early(self, key: events.Key) -> bool:
+        """Return whether ``key`` needs no prices, rules or designs. Other keys wait for them."""
+        return False
+
     def on_resize(self) -> None:
         """Clear the focus if the content is hidden, and restore it once it is visible."""
         self.call_after_refresh(self._update_focus_after_resize)

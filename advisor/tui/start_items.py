@@ -9,18 +9,17 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from advisor import presets
-from advisor.compare import DecisionDifferenceRow, find_decision_differences
 from advisor.errors import AdvisorError
-from advisor.inputs import LoadedDesign
-from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.report.layout.text import format_count
 from advisor.store.designs import DesignListEntry, DesignStore
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
-from advisor.tui.platform_line import name_platform
 
 if TYPE_CHECKING:
     from advisor.actions.local_clusters import LocalCluster
+    from advisor.compare import DecisionDifferenceRow
+    from advisor.inputs import LoadedDesign
+    from advisor.model.design import Design
 
 _MAX_CLUSTERS = 5
 _MINUTE = 60
@@ -108,6 +107,8 @@ class StartItem:
 
     def changes(self) -> Sequence[DecisionDifferenceRow]:
         """Return how unsaved work differs from its original. Raises ``AdvisorError``."""
+        from advisor.compare import find_decision_differences
+
         if self.recovery is None:
             return ()
         design = self.recovery.design()
@@ -138,15 +139,22 @@ def list_start_items(
     now: datetime,
     clusters: Sequence[LocalCluster] = (),
     opened: Collection[str] = (),
+    *,
+    reads_designs: bool = True,
 ) -> Sequence[StartItem]:
-    """Return the items outside closed folds, the user's own first. Raises ``StorageError``."""
+    """Return the items outside closed folds, the user's own first. Raises ``StorageError``.
+
+    Without ``reads_designs``, this needs no engine, and the user's designs have no titles.
+    """
     begin = StartItem(StartItemKind.PROPOSE, "Answer five questions", "get a recommended design")
-    newest = sorted(store.entries(), key=lambda entry: entry.modified, reverse=True)
+    newest = sorted(
+        store.entries(reads=reads_designs), key=lambda entry: entry.modified, reverse=True
+    )
     entries = {entry.name: entry for entry in newest}
     found = [
         StartItem(
             StartItemKind.RECOVERY,
-            each.origin or _get_recovery_name(each),
+            each.origin or (_get_recovery_name(each) if reads_designs else "…"),
             format_relative_time(each.saved_at, now),
             recovery=each,
             entry=entries.get(each.origin),
@@ -210,16 +218,20 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
 
 
 def _build_saved_design_item(entry: DesignListEntry, now: datetime) -> StartItem:
-    if entry.design is None:
-        problem = entry.problem.message.splitlines()[0] if entry.problem else "not readable"
-        return StartItem(StartItemKind.SAVED, entry.name, f"✖ {problem}", entry=entry)
-    design = entry.design
-    note = f"{format_relative_time(entry.modified, now)}, {design.title or name_platform(design)}"
+    note = format_relative_time(entry.modified, now)
+    if entry.problem is not None:
+        note = f"✖ {entry.problem.message.splitlines()[0]}"
+    elif entry.design is not None:
+        from advisor.tui.platform_line import name_platform
+
+        note += f", {entry.design.title or name_platform(entry.design)}"
     return StartItem(StartItemKind.SAVED, entry.name, note, entry=entry)
 
 
 def summarize_unsaved_work(changes: Sequence[DecisionDifferenceRow], design: Design) -> str:
     """Summarize unsaved work by its first change, or else by platform, pod count and region."""
+    from advisor.tui.platform_line import name_platform
+
     if not changes:
         return f"{name_platform(design)}, {design.workload.pods} pods, {design.placement.region}"
     first = f"{changes[0].title}: {changes[0].answers[1] or '-'}"

@@ -19,10 +19,9 @@ from advisor.model.infrastructure import Placement
 from advisor.model.source_location import SourceLocation
 from advisor.rules import Finding
 from advisor.session import DesignEvaluator, Session
-from advisor.store.designs import DesignStore, ReadOnlyStore
-from advisor.store.recovery import NullRecoveryStore, RecoveryStore
 from advisor.store.settings import get_user_name
 from advisor.tui import WizardContext, is_served_to_browser
+from advisor.tui.early_start import open_stores
 
 if TYPE_CHECKING:
     from advisor.actions.local_clusters import LocalCluster
@@ -77,17 +76,18 @@ def prepare_wizard(
         refreshed = context.reload_prices()
         return refreshed.catalog, refreshed.evaluate
 
+    store, recoveries = open_stores(home, read_only=read_only)
     return WizardContext(
         catalog=context.catalog,
         evaluator=context.evaluate,
         today=context.today,
         parameters=context.parameters,
-        store=ReadOnlyStore(home) if read_only else DesignStore(home),
+        store=store,
         load=load,
         load_by_name=load_by_name,
         load_located=load_located if later_options.allow_paths else None,
         find_clusters=find_clusters if later_options.allow_paths else None,
-        recoveries=NullRecoveryStore(home) if read_only else RecoveryStore(home),
+        recoveries=recoveries,
         source=initial.as_source() if initial else None,
         export_target=export_target,
         export_output=export_output,

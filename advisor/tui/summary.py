@@ -152,10 +152,10 @@ def _render_gauge(evaluation: Evaluation, room: int, style: str) -> Content:
     return Content.assemble(" ", ("━" * used, style), ("─" * (length - used), FRAME))
 
 
-def render_summary_line(evaluation: Evaluation, width: int) -> Content:
+def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool = True) -> Content:
     """Render the cost and the requirements on one line, missed first."""
     requirements = _sort_by_urgency(evaluation)
-    parts = [render_total(evaluation)]
+    parts = [render_total(evaluation) if with_total else Content()]
     room = width - parts[0].cell_length
     for position, requirement in enumerate(requirements):
         symbol, verdict, style = _VERDICTS[requirement.met]
@@ -171,8 +171,8 @@ def render_summary_line(evaluation: Evaluation, width: int) -> Content:
         room -= part.cell_length + 3
     line, exclusions = Content("   ").join(parts), format_exclusions(evaluation.bill)
     if exclusions and line.cell_length + len(exclusions) < width:
-        parts[0] += Content.styled(f" {exclusions}", MUTED)
-    return Content("   ").join(parts)
+        parts[0] += Content.styled(f"{' ' if with_total else ''}{exclusions}", MUTED)
+    return Content("   ").join(filter(None, parts))
 
 
 def render_summary(

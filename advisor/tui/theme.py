@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from rich.color import Color as RichColor
 from rich.segment import Segment
@@ -14,7 +14,8 @@ from textual.content import Content
 from textual.filter import LineFilter
 from textual.theme import Theme
 
-from advisor.rules import Finding, Severity
+if TYPE_CHECKING:
+    from advisor.rules import Finding, Severity
 
 DARK: Final = Theme(
     name="k8s-advisor",
@@ -188,11 +189,11 @@ ONE_WAY: Final = "⊘"
 WAIVED: Final = "~"
 
 SEVERITY_SYMBOLS: Final = {
-    Severity.ERROR: ("✖", "$text-error"),
-    Severity.WARNING: ("▲", "$text-warning"),
-    Severity.ADVICE: ("◆", "$text-accent"),
+    "error": ("✖", "$text-error"),
+    "warning": ("▲", "$text-warning"),
+    "advice": ("◆", "$text-accent"),
 }
-"""The symbol and style for each severity."""
+"""The symbol and style for each ``Severity``, whose module is too slow for the first paint."""
 
 
 def render_severity_symbol(severity: Severity) -> Content:
@@ -206,7 +207,7 @@ def render_finding_counts(findings: Iterable[Finding]) -> Content:
     kept = list(findings)
     parts: list[Content] = []
     for severity, (glyph, style) in SEVERITY_SYMBOLS.items():
-        number = sum(1 for finding in kept if finding.severity is severity)
+        number = sum(1 for finding in kept if finding.severity == severity)
         if number:
             parts.append(Content.styled(f"{glyph}{number}", style))
     return Content(" ").join(parts)

@@ -137,6 +137,8 @@ async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
         browser.page(tmp_path / "browser") as page,
     ):
         await page.tell("Page.navigate", url=address)
+        await page.sees("Recommended")
+        await page.types("⎋")
         await page.sees("ha-kops")
         await page.types("↓")  # from "Answer five questions" down to the first preset
         await page.sees("Must survive")

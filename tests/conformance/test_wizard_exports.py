@@ -40,7 +40,7 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
     screens = []
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="New design for")
+        await user.wait_for("New design for")
         await user.wait_for("★", without="Searching")
         if deployments:
             manifests = yaml.safe_dump_all(generate_deployments(deployments))

@@ -15,13 +15,14 @@ from advisor import api, decisions
 from advisor.actions import new_design
 from advisor.actions import propose as propose_action
 from advisor.cli.propose import propose as propose_command
-from advisor.decisions.need import AnyOf, Number, OneOf, Parts, Region, Scenarios, Switch
+from advisor.decisions.need import Parts
 from advisor.decisions.needs import NEEDS, parse_needs
 from advisor.errors import AdvisorError
 from advisor.mcp.server import create_server
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.need_form import AnyOf, Number, OneOf, Region, Scenarios, Switch
 from advisor.tui.widgets.form import ChoiceField, NumberField
 from advisor.tui.widgets.requirements_form import RequirementsForm
 from tests.unit.recommend.sessions import get_context
@@ -118,7 +119,12 @@ class Form(App):
     answers = None
 
     def compose(self):
-        yield RequirementsForm({region: region for region in REGIONS}, REGIONS[0], None)
+        yield RequirementsForm()
+
+    async def on_mount(self):
+        form = self.query_one(RequirementsForm)
+        form.connect({region: region for region in REGIONS}, REGIONS[0], None)
+        await form.toggle_settings()
 
     def on_requirements_form_changed(self, event):
         self.answers = event.answers

@@ -101,9 +101,11 @@ class Page:
         return file
 
     async def types(self, key: str) -> None:
-        """Press the key of a character; that of a line's end is Enter, and ↓ is the arrow key."""
-        name, code = {"\r": ("Enter", 13), "↓": ("ArrowDown", 40)}.get(key, (key, 0))
-        text = "" if key == "↓" else key
+        """Press the key of a character. A line's end is Enter, ↓ is Down, and ⎋ is Escape."""
+        name, code = {"\r": ("Enter", 13), "↓": ("ArrowDown", 40), "⎋": ("Escape", 27)}.get(
+            key, (key, 0)
+        )
+        text = "" if key in "↓⎋" else key
         pressed = {"key": name, "windowsVirtualKeyCode": code}
         await self.tell("Input.dispatchKeyEvent", type="keyDown", text=text, **pressed)
         await self.tell("Input.dispatchKeyEvent", type="keyUp", **pressed)

@@ -132,7 +132,7 @@ async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, t
         f"production: {{goals: {{compliance: [pci]}}, account: {{id: {PROD}}}}}"
     )
     async with start(preset=None, rules=get_context().rules) as user:
-        await user.press("enter", then="[x] PCI DSS")
+        await user.wait_for("[x] PCI DSS")
         await user.press("right", then="[ ] PCI DSS")
         await user.press("left", then="[x] PCI DSS")
         user.app.screen.query_one("#field-compliance-hipaa").value = True
@@ -149,7 +149,7 @@ async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, t
 async def test_a_broken_file_stops_a_new_design(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text("account: {id: 1}")
     async with start(preset=None, rules=get_context().rules) as user:
-        assert "12 digits" in await user.press("enter", then="Cannot start a new design")
+        assert "12 digits" in await user.wait_for("Cannot start a new design")
 
 
 @pytest.mark.parametrize(

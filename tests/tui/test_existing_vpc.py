@@ -53,8 +53,7 @@ async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wiz
 async def test_a_new_design_is_derived_in_the_vpc(wizard, catalog, tmp_path):
     async with wizard(None, rules=RuleBook.bundled(catalog)).run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.wait_for("New design")
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("b", then="Paste AWS CLI output")
         await user.press("f", then="Route tables")
         await user.type(save_replies(tmp_path))

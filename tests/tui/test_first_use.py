@@ -47,7 +47,7 @@ def test_a_wrong_vpc_gets_one_line_without_a_field_path(text):
 async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalog):
     async with app.run_test(size=(80, 24)) as pilot:
         user = Walker(pilot)
-        await user.press("enter", then="b VPC or CIDR")
+        await user.wait_for("b VPC or CIDR")
         await user.press("b", then="Type a CIDR")
         await user.press("enter", then="that you were allocated")
         assert f"What do you need in {CIDR}?" in await user.enter(CIDR)
@@ -73,7 +73,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
 async def test_one_nat_gateway_reads_the_same_everywhere(app):
     async with app.run_test(size=(80, 24), notifications=True) as pilot:
         user = Walker(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
         app.work.answer(get_question("nat"), "single")
@@ -102,7 +102,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app):
 async def test_find_opens_what_it_shows_and_completes_no_step(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = Walker(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
         await user.press("enter", then="✓ Region and AZs")

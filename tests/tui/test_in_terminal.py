@@ -19,6 +19,8 @@ WIZARD = (sys.executable, "-m", "advisor")
 
 def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
+        shown.shows("What do you need?")
+        shown.press("Escape")
         shown.shows("Answer five questions")
         shown.press("Down", "Enter")
         shown.shows("1 Design")
@@ -33,6 +35,17 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
     folder = tmp_path / "eks-standard-cloudformation"
     assert "AWS::EKS::Cluster" in (folder / "eks-standard.yaml").read_text(encoding="utf-8")
     assert "./preflight.sh" in (folder / "README.md").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_an_invalid_option_ends_the_first_screen_with_its_message(
+    private_home: Path, tmp_path: Path
+) -> None:
+    script = '"$@" open --rules none-such; echo "exit code $?"; read -r _'
+    with terminal.terminal(("sh", "-c", script, "sh", *WIZARD), tmp_path) as shown:
+        screen = shown.shows("exit code 2")
+    assert screen.startswith("Error: ")
+    assert "none-such" in screen
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ async def test_each_change_is_previewed_and_enter_applies_one(wizard):
     app = wizard(None, short_path=True, rules=context.rules, evaluator=context.evaluate)
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         for text in ("30", "500"):
             await user.press("enter")
             await user.type(text)

@@ -1,4 +1,4 @@
-"""From the start screen through the five questions to an export, with real rules and searches."""
+"""From the five questions to an export, with real rules and searches."""
 
 import re
 import threading
@@ -10,7 +10,7 @@ from advisor.actions import new_design
 from advisor.evaluate import evaluate
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.rules import RuleBook
-from advisor.tui.screens import new_design as new_design_screen
+from advisor.tui.widgets import recommendations
 from tests.support.open_needs import write_unmodeled_workload
 from tests.support.screen import screen_text, settled
 from tests.tui.conftest import TODAY
@@ -90,13 +90,13 @@ def searches():
 
 @pytest.fixture
 def app(wizard, context, searches, monkeypatch, tmp_path):
-    def suggest(answers, search_context):
+    def suggest(answers, search_context, **_):
         if answers not in searches:
             searches[answers] = new_design.suggest_designs(answers, search_context)
         return searches[answers]
 
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     return wizard(None, short_path=True, **context)
 
 
@@ -112,7 +112,7 @@ def app(wizard, context, searches, monkeypatch, tmp_path):
 async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, command):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("enter")
         await user.type("60")
         await user.press("enter")
@@ -154,7 +154,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
 async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("down down 9 x 0 down down right")
         screen = await user.wait_for("No design fits your budget of $90.", without="Searching")
         assert "Closest" in screen
@@ -170,16 +170,16 @@ async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
 @pytest.mark.slow
 async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch):
     searched = []
-    monkeypatch.setattr(new_design_screen, "_TYPING_PAUSE_SECONDS", 0.001)
+    monkeypatch.setattr(recommendations, "_TYPING_PAUSE_SECONDS", 0.001)
 
-    def suggest(answers, _):
+    def suggest(answers, _, **__):
         searched.append(answers)
         raise new_design.AdvisorError("Nothing to see.")
 
-    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="✖ Nothing to see.")
+        await user.wait_for("✖ Nothing to see.")
         await user.press("enter 0 enter", then="Size: Enter a whole number from 1 to 150,000.")
         assert app.focused.name == "pods"
         await user.type("7")
@@ -201,16 +201,16 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
 
 @pytest.mark.slow
 async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeypatch):
-    may_finish, suggest = threading.Event(), new_design_screen.suggest_designs
+    may_finish, suggest = threading.Event(), recommendations.suggest_designs
 
-    def wait_and_suggest(answers, search_context):
+    def wait_and_suggest(answers, search_context, **_):
         may_finish.wait(120)
         return suggest(answers, search_context)
 
-    monkeypatch.setattr(new_design_screen, "suggest_designs", wait_and_suggest)
+    monkeypatch.setattr(recommendations, "suggest_designs", wait_and_suggest)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="Searching")
+        await user.wait_for("Searching")
         await user.press("enter 6 0 enter 2 5 0 0 enter enter enter 4")
         assert app.work is None
         may_finish.set()
@@ -219,40 +219,46 @@ async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeyp
 
 
 @pytest.mark.slow
-async def test_a_search_shows_its_progress_and_stops_with_the_screen(app, monkeypatch):
-    may_go_on, threads, steps = threading.Event(), [], []
+async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(app, monkeypatch):
+    may_go_on, threads, derived = threading.Event(), [], []
 
-    def suggest(_, search_context):
-        threads.append(threading.current_thread())
-        for done in range(3):
-            search_context.progress(done, 3)
-            steps.append(done)
-            may_go_on.wait(120 * done)
+    def suggest(answers, search_context, *, show_first, stop_if_cancelled):
+        def wait_for_test():
+            threads.append(threading.current_thread())
+            may_go_on.wait(120)
+            stop_if_cancelled()
+            derived.append("an alternative")
 
-    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+        return new_design.suggest_designs(
+            answers, search_context, show_first=show_first, stop_if_cancelled=wait_for_test
+        )
+
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="platform 2 of 3, about 1 s left")
-        await user.press("escape", then="Answer five questions")
+        screen = await user.wait_for("EKS, managed by AWS")
+        assert "★ Recommended" in screen
+        assert "Searching for alternatives" in screen
+        await user.press("enter " * 6, then="not saved")
         may_go_on.set()
         threads[0].join()
-    assert steps == [0, 1]
+    assert derived == []
 
 
 @pytest.mark.slow
 async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="What do you need?")
+        await user.wait_for("What do you need?")
         await user.press("m", then="Largest pod")
         allowlist = app.screen.query_one("#field-api_allowlist", Input)
         allowlist.value = "8.8.4"
-        await user.wait_for("✖ API allowlist: '8.8.4' does not appear")
+        await user.wait_for("✖ API allowlist: '8.8.4' does not")
         await user.wait_for("Correct the marked answer")
         allowlist.value = "8.8.4.0/24, 9.9.9.9"
         await user.wait_for("Designs", without="Correct the marked answer")
         screen = await user.wait_for("★ Recommended", without="Searching")
-        suggestions = app.screen._suggestions
+        suggestions = app.screen.query_one("Recommendations")._suggestions
         assert suggestions.proposals.trade_off
         assert suggestions.proposals.trade_off[:30] in " ".join(screen.replace("│", "").split())
         y, line = next(row for row in enumerate(screen.splitlines()) if "★ Recommended" in row[1])
@@ -265,15 +271,15 @@ async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
 async def test_the_settings_for_an_az_outage_and_the_control_plane_reach_the_search(
     app, monkeypatch
 ):
-    def suggest(answers, _):
+    def suggest(answers, _, **__):
         raise new_design.AdvisorError(
             f"{answers.needs['zone_capacity']}, {answers.needs['control_plane_access']}."
         )
 
-    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="✖ None, False.")
+        await user.wait_for("✖ None, False.")
         await user.press("m", then="Largest pod")
         app.screen.query_one("#field-zone_capacity").value = ZoneLossCapacity.PEAK
         app.screen.query_one("#field-control_plane_access").focus()
@@ -284,16 +290,16 @@ async def test_the_settings_for_an_az_outage_and_the_control_plane_reach_the_sea
 async def test_the_export_target_and_the_optional_needs_reach_the_search(
     wizard, context, monkeypatch
 ):
-    def suggest(answers, _):
+    def suggest(answers, _, **__):
         needs = f"{answers.needs['aws_operates_nodes']}, {answers.needs['peak_factor']}"
         runs = "".join(f" {x}" for x in (*answers.needs["runs"], *answers.needs["compliance"]))
         raise new_design.AdvisorError(f"{answers.needs['tool']}, {needs}.{runs}")
 
-    monkeypatch.setattr(new_design_screen, "suggest_designs", suggest)
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     app = wizard(None, short_path=True, export_target="eksctl", **context)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        screen = await user.press("enter", then="✖ eksctl, False, 1.5.")
+        screen = await user.wait_for("✖ eksctl, False, 1.5.")
         assert "New design for eksctl" in screen
         await user.press("down down down down down right space", then="eksctl, False, 1.5. jobs")
         await user.press("down space", then="eksctl, False, 1.5. jobs pci")
@@ -304,7 +310,7 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
 async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_path):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("enter", then="★ Recommended", without="▲ Not")
+        await user.wait_for("★ Recommended", without="▲ Not")
         await user.press("enter tab")
         await user.type(str(write_unmodeled_workload(tmp_path)))
         screen = await user.press("enter", then="▲ Not read: the pods of")
@@ -317,7 +323,7 @@ async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_pa
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_no_row_of_the_form_is_cut_off(app, size):
     async with app.run_test(size=size) as pilot:
-        await User(pilot).press("enter", then="What do you need?")
+        await User(pilot).wait_for("What do you need?")
         rows = [row for row in app.screen.query("FormRow") if row.display]
         assert len(rows) > 5
         assert [r.label for r in rows if r.children[-1].region.right > r.region.right] == []

@@ -29,7 +29,7 @@ def app(wizard):
 
 async def ask_for_external_etcd(pilot):
     user = User(pilot)
-    await user.press("enter", then="New design for")
+    await user.wait_for("New design for")
     await user.wait_for("★", without="Searching")
     while pilot.app.work is None:
         await user.press("enter", without="Searching")

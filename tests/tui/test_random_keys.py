@@ -5,8 +5,10 @@ from __future__ import annotations
 import os
 import random
 import socket
+import threading
 from collections.abc import Iterator
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -21,11 +23,13 @@ from advisor.__main__ import main
 from advisor.inputs import InputOptions
 from advisor.store.designs import DesignStore
 from advisor.tui.app import AdvisorApp
+from advisor.tui.early_start import plan_early_start
 from advisor.tui.keys import list_key_commands
 from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import price_list_server, sign_in
+from tests.support.screen import until
 from tests.tui.conftest import TODAY
 
 STARTS = (None, "ha-kops", "eks-standard", "2018-kops", "shop.yaml", "infra", "new-recommended")
@@ -117,6 +121,34 @@ async def test_random_keys_cause_no_error_no_lost_edit_and_no_network_call(
         if was_running and app.work is not None and not app.work.is_saved:
             kept = [recovery.design() for recovery in app.opening.recoveries.pending()]
             assert _list_answers(app.work.design) in map(_list_answers, kept), typed[-20:]
+    assert not calls, typed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_designs", [False, True], ids=["questions", "start screen"])
+async def test_random_keys_before_the_engine_cause_no_error(
+    calls, tmp_path, monkeypatch, has_designs
+):
+    monkeypatch.chdir(tmp_path)
+    home, may_load = tmp_path / "home", threading.Event()
+    if has_designs:
+        _save_marked_designs(DesignStore(home))
+
+    def load():
+        may_load.wait(120)
+        return prepare_wizard(api.Context.create(at=TODAY, home=home), None, InputOptions())
+
+    seed = int(os.environ.get("RANDOM_KEYS") or 0)
+    keys = iter_events(seed, 30)
+    typed: list[str] = []
+    app = AdvisorApp(plan_early_start(home, load))
+    async with app.run_test(size=SIZES[seed % len(SIZES)]) as pilot:
+        await _type(pilot, islice(keys, 15), typed)
+        may_load.set()
+        await until(pilot, lambda text: "$" in text)
+        await _type(pilot, keys, typed)
+        app.action_interrupt()
+    assert app.crash is None, typed
     assert not calls, typed
 
 

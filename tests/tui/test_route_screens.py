@@ -78,7 +78,7 @@ def start(wizard, context, store):
         async with app.run_test(size=(120, 40)) as pilot:
             user = Walker(pilot)
             if not saved:
-                await user.press("enter", then="What do you need?")
+                await user.wait_for("What do you need?")
                 await user.press("enter " * 5, then="Recommended", without="Searching")
                 await user.press("enter", then="Number of Availability Zones")
             await user.read()

@@ -29,7 +29,7 @@ async def test_an_environment_is_listed_and_opens_with_its_values(tmp_path, monk
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.pause()
         await app.workers.wait_for_complete()
-        await pilot.pause()
+        await until(pilot, lambda text: "Clusters in this folder" in text)
         listed = app.screen.query_one(OptionList)
         assert [option.id for option in listed.options if option.id][1:3] == [
             "cluster:prod",
@@ -64,6 +64,7 @@ async def test_five_clusters_are_listed_by_name_and_fixtures_are_folded(tmp_path
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.pause()
         await app.workers.wait_for_complete()
+        await until(pilot, lambda text: "Clusters in this folder" in text)
         text = await settled(pilot)
         assert re.findall(r"team-(\d)", text) == [*"01234"]
         assert "Show 2 more clusters" in text

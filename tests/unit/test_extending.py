@@ -81,7 +81,12 @@ from advisor.tui.widgets.requirements_form import RequirementsForm
 
 class Form(App):
     def compose(self):
-        yield RequirementsForm({"Ohio": "us-east-2"}, "us-east-2", None)
+        yield RequirementsForm()
+
+    async def on_mount(self):
+        form = self.query_one(RequirementsForm)
+        form.connect({"Ohio": "us-east-2"}, "us-east-2", None)
+        await form.toggle_settings()
 
     def on_requirements_form_changed(self, event):
         self.answers = event.answers
@@ -91,6 +96,7 @@ async def main():
     asked = {"pods": 5, "environment": "development", "audited": True, "take": "recommended"}
     proposals = (await server.call_tool("propose", asked)).structured_content["proposals"]
     async with Form().run_test() as pilot:
+        await pilot.pause()
         before = pilot.app.answers.needs["audited"]
         pilot.app.query_one("#field-audited").action_choose(1)
         await pilot.pause()

@@ -2,30 +2,26 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Sequence
-from concurrent.futures import CancelledError
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, ClassVar, Final
 
-from textual import on
+from textual import events
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Horizontal
 from textual.message import Message
 from textual.timer import Timer
-from textual.widgets import OptionList
-from textual.worker import get_current_worker
+from textual.widgets import OptionList, Static
 
 from advisor import __version__, presets
 from advisor.errors import AdvisorError
-from advisor.report.layout.amounts import format_dollars
+from advisor.tui import WizardContext
 from advisor.tui.screens import saved_designs
 from advisor.tui.screens.dialogs import confirm, show_error_dialog
 from advisor.tui.screens.start_list import StartList
-from advisor.tui.screens.start_preview import StartPreview
 from advisor.tui.small_terminal import WizardScreen
 from advisor.tui.start_items import (
     StartItem,
@@ -41,7 +37,8 @@ if TYPE_CHECKING:
     from advisor.actions.local_clusters import LocalCluster
     from advisor.actions.saved_designs import SavedDesigns
     from advisor.store.recovery import RecoveredDesign
-    from advisor.tui import WizardContext
+    from advisor.tui.early_start import EarlyStart
+    from advisor.tui.screens.start_preview import StartPreview
 
 
 @dataclass
@@ -49,11 +46,6 @@ class StartChosen(Message):
     """The user selected ``item`` on the start screen."""
 
     item: StartItem
-
-
-@dataclass
-class _ClustersFound(Message):
-    clusters: Sequence[LocalCluster]
 
 
 _PREVIEW_SECONDS: Final = 0.08
@@ -85,48 +77,77 @@ class StartScreen(WizardScreen[None]):
         Binding("q", "app.leave", "Quit", id="start.quit"),
     ]
 
-    def __init__(self, opening: WizardContext, designs: SavedDesigns, saved_name: str = "") -> None:
-        """The cursor starts on the design ``saved_name``."""
+    def __init__(
+        self,
+        opening: WizardContext | EarlyStart,
+        designs: SavedDesigns | None,
+        saved_name: str = "",
+        clusters: Sequence[LocalCluster] = (),
+    ) -> None:
+        """The cursor starts on ``saved_name``. Before ``connect``, it may list only names."""
         super().__init__()
         self._first_name = saved_name
-        self._opening, self._designs = opening, designs
+        self._start, self._saved_designs = opening, designs
+        self._details: StartPreview | None = None
         self._list = StartList()
         self._timer: Timer | None = None
-        self._clusters: Sequence[LocalCluster] = ()
+        self._clusters = clusters
         self._open_folds: set[str] = set()
         self._last_deleted: str | None = None
 
+    @property
+    def _is_connected(self) -> bool:
+        return isinstance(self._start, WizardContext)
+
+    @property
+    def _opening(self) -> WizardContext:
+        assert isinstance(self._start, WizardContext)
+        return self._start
+
+    @property
+    def _designs(self) -> SavedDesigns:
+        assert self._saved_designs is not None
+        return self._saved_designs
+
     def compose_body(self) -> ComposeResult:
         """Create the banner, list and preview pane."""
-        target = self._opening.export_target
+        target = self._opening.export_target if self._is_connected else None
         purpose = f"Choose a design to export for {target}" if target else ""
         yield build_banner(purpose or "Architecture advisor for Kubernetes on AWS", __version__)
         with Horizontal(id="start-body"):
             yield self._list
-            yield StartPreview(self._opening)
+            yield (
+                self._build_preview()
+                if self._is_connected
+                else Static(id="preview", classes="pane")
+            )
+
+    def _build_preview(self) -> StartPreview:
+        from advisor.tui.screens.start_preview import StartPreview
+
+        self._details = StartPreview(self._opening)
+        return self._details
 
     def on_mount(self) -> None:
-        """Fill the list, and search the working directory meanwhile."""
+        """Fill the list."""
         self.fill(self._first_name)
-        self._find_clusters()
 
-    # The user did not ask for this search, so a failure of it must not end the wizard.
-    @in_background(thread=True, exclusive=True, group="clusters", exit_on_error=False)
-    def _find_clusters(self) -> None:
-        worker = get_current_worker()
+    async def connect(self, opening: WizardContext, designs: SavedDesigns) -> None:
+        """Add the titles, the prices and the preview, once the engine is loaded."""
+        self._start, self._saved_designs = opening, designs
+        with self.app.batch_update():
+            await self.query_one("#preview").remove()
+            await self.mount(self._build_preview(), after=self._list)
+            self.fill()
+            self._preview()
 
-        def stop_if_cancelled(_step: str) -> None:
-            if worker.is_cancelled:  # the process cannot exit while the thread runs
-                raise CancelledError
+    def can_handle_early(self, key: events.Key) -> bool:
+        """Return whether ``key`` only moves the cursor."""
+        return key.key in ("up", "down", "home", "end")
 
-        find = self._opening.find_clusters
-        with contextlib.suppress(CancelledError):
-            if find is not None and (clusters := find(stop_if_cancelled)):
-                self.post_message(_ClustersFound(clusters))
-
-    @on(_ClustersFound)
-    def _add_clusters(self, event: _ClustersFound) -> None:
-        self._clusters = event.clusters
+    def add_clusters(self, clusters: Sequence[LocalCluster]) -> None:
+        """List the clusters of the working directory."""
+        self._clusters = clusters
         self.fill()
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
@@ -135,7 +156,7 @@ class StartScreen(WizardScreen[None]):
             return self._last_deleted is not None
         if action not in ("duplicate", "rename", "delete"):
             return True
-        if (item := self.current) is None or self._opening.read_only:
+        if (item := self.current) is None or not self._is_connected or self._opening.read_only:
             return False
         if item.origin is StartItemKind.SAVED:
             return action != "duplicate" or not item.is_broken
@@ -165,7 +186,7 @@ class StartScreen(WizardScreen[None]):
 
     def fill(self, saved_name: str = "") -> None:
         """Reload the list. The cursor moves to the design ``saved_name``, or stays on its item."""
-        opening = self._opening
+        opening = self._start
         try:
             found = list_start_items(
                 opening.store,
@@ -173,8 +194,10 @@ class StartScreen(WizardScreen[None]):
                 datetime.now(UTC),
                 self._clusters,
                 self._open_folds,
+                reads_designs=self._is_connected,
             )
-            self._last_deleted = self._designs.find_last_deleted()
+            if self._is_connected:
+                self._last_deleted = self._designs.find_last_deleted()
         except AdvisorError as problem:
             self.notify(str(problem), severity="error", markup=False)
             found = [
@@ -182,9 +205,12 @@ class StartScreen(WizardScreen[None]):
             ]
         self._list.show(found, StartItem(StartItemKind.SAVED, saved_name, "").id)
         self.refresh_bindings()
-        self.call_after_refresh(call_after, self, _PRICE_SECONDS, self._price_next)
+        if self._is_connected:
+            self.call_after_refresh(call_after, self, _PRICE_SECONDS, self._price_next)
 
     def _price_next(self) -> None:
+        from advisor.report.layout.amounts import format_dollars
+
         item = self._list.find_unpriced_item()
         # The list is filled and priced again when the screen resumes.
         if item is None or not self.is_current:
@@ -224,7 +250,9 @@ class StartScreen(WizardScreen[None]):
         event.stop()
         if (item := self.current) is None:
             return
-        if item.origin is StartItemKind.FOLD:
+        if not self._is_connected:  # unlike a click, a key waits for the engine
+            self.app.simulate_key("enter")
+        elif item.origin is StartItemKind.FOLD:
             self._open_folds ^= {item.key}
             self.fill()
             if item.key in self._open_folds:
@@ -235,8 +263,8 @@ class StartScreen(WizardScreen[None]):
             self.post_message(StartChosen(item))
 
     def _preview(self) -> None:
-        if self.current is not None:
-            self.query_one(StartPreview).show(self.current)
+        if self.current is not None and self._details is not None and self._details.is_mounted:
+            self._details.show(self.current)
 
     def action_new_design(self) -> None:
         """Start a new design."""

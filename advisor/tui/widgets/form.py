@@ -100,10 +100,11 @@ class ListField(Select[Any], inherit_bindings=False):
             id=f"field-{name}",
             compact=True,
         )
+        self._first_value = value
 
     def read(self) -> Any:
-        """Return the chosen value."""
-        return self.value
+        """Return the chosen value, which Textual sets only when it mounts the list."""
+        return self._first_value if self.is_blank() else self.value
 
     def check_consume_key(self, key: str, character: str | None) -> bool:
         """Keep letters and digits from running commands, because they start a search."""

@@ -1,36 +1,15 @@
-"""The rows of the form that starts a new design, generated from the declared needs."""
+"""Builds the rows of the form that starts a new design. This needs no engine."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any, Final
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from typing import Final
 
 from textual.suggester import Suggester
 
-from advisor import decisions
-from advisor.actions.new_design import (
-    DEFAULT_NAME,
-    parse_cidrs,
-    parse_manifest_path,
-    parse_name,
-    parse_vpc,
-)
-from advisor.decisions.need import (
-    AnyOf,
-    FormField,
-    Need,
-    Number,
-    OneOf,
-    Parts,
-    Place,
-    Region,
-    Row,
-    Scenarios,
-    Switch,
-)
-from advisor.decisions.needs import NEEDS
-from advisor.model.vocabulary import ScenarioId
-from advisor.scenarios import load_scenarios
+from advisor.errors import AdvisorError
+from advisor.model.need_form import AnyOf, FormNeed, Number, OneOf, Region, Row, Scenarios, Switch
 from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.widgets.form import (
     CheckField,
@@ -45,48 +24,28 @@ from advisor.tui.widgets.form import (
 _MOST_CHOICES_IN_A_LINE: Final = 4
 
 
-def build_rows(
-    place: Place, regions: Mapping[str, str], initial: Mapping[str, Any]
-) -> list[FormRow]:
-    """Return the rows of one place. ``initial`` has the first values of lists, by need."""
+def build_rows(needs: Iterable[FormNeed]) -> list[FormRow]:
+    """Return the rows that ask for ``needs``."""
     parts_by_row: dict[Row, list[Field | str]] = {}
-    for need in (part for each in NEEDS for part in each.parts):
-        if need.form and need.form.row.place is place:
-            parts = parts_by_row.setdefault(need.form.row, [])
-            parts += _build_fields(need, need.form, regions, initial.get(need.name, need.default))
-            if need.name == "pods":
-                parts.append(_build_manifests_field())
-    rows = [FormRow(row.label, row.explanation, *parts) for row, parts in parts_by_row.items()]
-    if place is Place.SETTING:
-        return [_build_name_row(), *rows, *_build_address_rows()]
-    return rows
+    for need in needs:
+        parts = parts_by_row.setdefault(need.form.row, [])
+        parts += _build_fields(need)
+        if need.name == "pods":
+            parts.append(_build_manifests_field())
+    return [FormRow(row.label, row.explanation, *parts) for row, parts in parts_by_row.items()]
 
 
-def pop_needs(values: dict[str, Any]) -> dict[str, Any]:
-    """Take the needs out of the fields' values."""
-    needs: dict[str, Any] = {}
-    for need in NEEDS:
-        if isinstance(need.kind, AnyOf):
-            needs[need.name] = tuple(v for v in need.kind.values if values.pop(_name_box(need, v)))
-        elif isinstance(need.kind, Parts):
-            numbers = tuple(values.pop(part.name) for part in need.parts)
-            needs[need.name] = None if set(numbers) == {None} else numbers
-        else:
-            needs[need.name] = values.pop(need.name)
-    return needs
+def name_box(need: str, value: str) -> str:
+    """Return the name of the box for one value of a need."""
+    return f"{need}-{value}"
 
 
-def _name_box(need: Need, value: str) -> str:
-    return f"{need.name}-{value}"
-
-
-def _build_fields(
-    need: Need, form: FormField, regions: Mapping[str, str], initial: Any
-) -> Iterator[Field | str]:
+def _build_fields(need: FormNeed) -> Iterator[Field | str]:
     """Yield the fields of a need, which are named after it, and the words after them."""
+    form = need.form
     match need.kind:
         case Number(low, high, unit, whole):
-            start = form.initial if initial is None else initial
+            start = form.initial if need.default is None else need.default
             text = "" if start is None else str(start)
             placeholder = "" if text else form.placeholder or "none"
             yield NumberField(
@@ -94,74 +53,44 @@ def _build_fields(
             )
             yield form.suffix or unit
         case Region():
-            yield ListField(need.name, regions, initial)
+            yield ListField(need.name, {"…": ""}, "")  # the Regions arrive with the prices
         case Scenarios():
-            others = (s for s in load_scenarios().values() if s.id is not ScenarioId.ZONE)
-            titles = {scenario.title: (scenario.id,) for scenario in others}
-            yield ListField(need.name, {form.placeholder: (), **titles}, ())
+            yield ListField(need.name, {form.placeholder: (), **(form.labels or {})}, ())
         case AnyOf():
-            for label, value in _label_values(need, form).items():
-                yield CheckField(_name_box(need, value), label)
+            for label, value in (form.labels or {}).items():
+                yield CheckField(name_box(need.name, value), label)
         case OneOf() | Switch():
-            yield _build_choice_field(need, form, initial)
+            yield _build_choice_field(need)
 
 
-def _build_choice_field(need: Need, form: FormField, initial: Any) -> Field:
-    labels = _label_values(need, form)
+def _build_choice_field(need: FormNeed) -> Field:
+    labels = need.form.labels or {}
     if len(labels) == 1:
         return CheckField(need.name, *labels)
-    if form.placeholder:
-        return ListField(need.name, {form.placeholder: None, **labels}, initial)
+    if need.form.placeholder:
+        return ListField(need.name, {need.form.placeholder: None, **labels}, need.default)
     if len(labels) > _MOST_CHOICES_IN_A_LINE:
-        return ListField(need.name, labels, initial)
+        return ListField(need.name, labels, need.default)
     default_first = sorted(labels.items(), key=lambda choice: choice[1] != need.default)
     return ChoiceField(need.name, dict(default_first))
 
 
-def _label_values(need: Need, form: FormField) -> Mapping[str, Any]:
-    if form.labels:
-        return form.labels
-    question = decisions.find_decision_by_path(need.path)
-    assert question is not None, f"{need.name} needs labels or a question"
-    labels = {option.value: option.label for option in question.options}
-    match need.kind:
-        case OneOf() as choice:
-            return {label: choice.values(v) for v, label in labels.items() if v in choice.offered}
-        case _:
-            return {label: value for value, label in labels.items()}
-
-
 def _build_manifests_field() -> TextField:
-    manifests = TextField("manifests", parse_manifest_path, placeholder="path to manifests")
+    manifests = TextField("manifests", _parse_manifest_path, placeholder="path to manifests")
     manifests.suggester = PathSuggester(use_cache=False, case_sensitive=True)
     return manifests
 
 
-def _build_name_row() -> FormRow:
-    return FormRow(
-        "Name",
-        "The name of the design and of its cluster.",
-        TextField("name", parse_name, DEFAULT_NAME),
-    )
-
-
-def _build_address_rows() -> Iterator[FormRow]:
-    yield FormRow(
-        "API allowlist",
-        "The CIDRs that may reach a public API endpoint, separated by commas.",
-        TextField("api_allowlist", parse_cidrs, placeholder="office and CI CIDRs"),
-    )
-    yield FormRow(
-        "VPC",
-        "Type a CIDR, the ID of an existing VPC, or both. Press b to browse the VPCs and "
-        "subnets in AWS CLI output or your account.",
-        _VpcField("vpc_id", parse_vpc, placeholder="CIDR or VPC ID (default: a new VPC)"),
-    )
-
-
-class _VpcField(TextField):
-    def is_command(self, character: str | None) -> bool:
-        return character == "b"
+def _parse_manifest_path(text: str) -> str:
+    """Return an existing file or folder, or an empty string. Raises ``AdvisorError``."""
+    if not text:
+        return ""
+    try:
+        path = Path(text).expanduser()
+        path.stat()
+    except (OSError, RuntimeError, ValueError):
+        raise AdvisorError(f"Cannot find {text}. Enter a file or a folder.") from None
+    return str(path)
 
 
 class PathSuggester(Suggester):

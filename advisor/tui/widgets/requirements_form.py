@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from typing import Any, ClassVar, Final
+from typing import TYPE_CHECKING, ClassVar, Final, TypeVar
 
 from textual import events, on
 from textual.app import ComposeResult
@@ -14,18 +14,22 @@ from textual.content import Content
 from textual.message import Message
 from textual.widgets import Checkbox, Input, RadioSet, Select, Static
 
-from advisor.actions.new_design import NewDesignAnswers
-from advisor.decisions.need import Place
-from advisor.decisions.needs import DEFAULT_PEAK_FACTOR
 from advisor.errors import AdvisorError
+from advisor.model import first_needs
 from advisor.model.vocabulary import Framework, Tool
-from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.tui.widgets.form import CheckField, Field, FormRow, ListField, NumberField
-from advisor.tui.widgets.requirement_rows import build_rows, pop_needs
+from advisor.tui.widgets.form import CheckField, Field, FormRow, ListField, NumberField, TextField
+from advisor.tui.widgets.requirement_rows import build_rows, name_box
 
-_STEADY_DEMAND: Final = "steady_demand"
+if TYPE_CHECKING:
+    from advisor.actions.new_design import NewDesignAnswers
+
+_F = TypeVar("_F", bound=Field)
+
+_STEADY_DEMAND: Final = first_needs.STEADY_DEMAND.name
 """This box sets and follows the peak and the running time."""
 _MORE: Final = "-more"
+_MOVING_KEYS: Final = ("up", "down", "enter", "tab", "shift+tab")
+_EDITING_KEYS: Final = ("left", "right", "home", "end", "space", "backspace", "delete")
 
 
 class _Rows(VerticalScroll, can_focus=False, inherit_bindings=False):
@@ -33,7 +37,10 @@ class _Rows(VerticalScroll, can_focus=False, inherit_bindings=False):
 
 
 class RequirementsForm(Vertical):
-    """The questions, with the explanation or the error of the current one below them."""
+    """The questions, with the explanation or the error of the current one below them.
+
+    They can be answered before the engine is loaded. The answers are reported from ``connect`` on.
+    """
 
     enter_label = "Continue"
 
@@ -48,22 +55,21 @@ class RequirementsForm(Vertical):
         """An answer changed. ``answers`` is None while one of them is invalid."""
 
         answers: NewDesignAnswers | None
+        is_typing: bool
 
     class Completed(Message):
         """The user moved on from the last question."""
 
-    def __init__(self, regions: Mapping[str, str], region: str, tool: Tool | None) -> None:
-        """``regions`` maps labels to Region names. ``region`` and ``tool`` are initial answers."""
+    def __init__(self) -> None:
         super().__init__(classes="pane")
         self.border_title = "What do you need?"
-        self._regions = regions
-        initial = {"region": region, "tool": tool}
-        self._questions = build_rows(Place.QUESTION, regions, initial)
-        optional = build_rows(Place.OPTIONAL, regions, initial)
-        self._optional = [row.add_class("form-optional") for row in optional]
-        settings = build_rows(Place.SETTING, regions, initial)
-        self._settings = [row.add_class("form-setting") for row in settings]
-        self._rows = [*self._questions, *self._optional, *self._settings]
+        self._regions: Mapping[str, str] = {}
+        self._questions = build_rows(first_needs.QUESTIONS)
+        for row in self._questions[1:]:
+            row.add_class("form-next-question")
+        self._optional = build_rows(first_needs.OPTIONAL)
+        self._optional[0].add_class("form-first-optional")
+        self._settings: list[FormRow] = []
         self._note = Static(classes="form-note")
         self._row = self._questions[0]
 
@@ -74,12 +80,55 @@ class RequirementsForm(Vertical):
         yield self._note
 
     def on_mount(self) -> None:
-        """Report the default answers."""
+        """Explain the first question."""
+        self._update_note()
+
+    def connect(self, regions: Mapping[str, str], region: str, tool: Tool | None) -> None:
+        """Add what needs the engine, and report the answers.
+
+        ``regions`` maps labels to Region names. ``region`` and ``tool`` are the initial answers,
+        so a later call keeps the user's.
+        """
+        from advisor.tui.widgets.requirement_settings import build_setting_rows
+
+        self._regions, region = regions, self.chosen_region or region
+        field = self._get_field("region", ListField)
+        with self.prevent(Select.Changed):
+            field.set_options(regions.items())
+            field.value = region
+        if not self._settings:
+            self._settings = [row.add_class("form-setting") for row in build_setting_rows(tool)]
+            self._follow_steady_demand_box()
         self._report_change()
+
+    @property
+    def _rows(self) -> list[FormRow]:
+        return [*self._questions, *self._optional, *self._settings]
+
+    def _get_field(self, name: str, kind: type[_F]) -> _F:
+        """Unlike a query, this also finds the settings that are not mounted yet."""
+        field = next(field for row in self._rows for field in row.fields if field.name == name)
+        assert isinstance(field, kind)
+        return field
+
+    @property
+    def shows_settings(self) -> bool:
+        """Whether the settings beyond the five questions are in view."""
+        return self.has_class(_MORE)
 
     @property
     def _visible_rows(self) -> list[FormRow]:
         return self._rows if self.has_class(_MORE) else [*self._questions, *self._optional]
+
+    def is_answered_by(self, key: events.Key) -> bool:
+        """Return whether ``key`` moves among the fields or edits one, other than the Region."""
+        if (focused := self.screen.focused) is None:
+            return False
+        if key.key in _MOVING_KEYS:
+            return True
+        if isinstance(focused, ListField):
+            return False
+        return key.key in _EDITING_KEYS or focused.check_consume_key(key.key, key.character)
 
     def take_focus(self) -> None:
         """Focus the row that the user last visited."""
@@ -88,12 +137,12 @@ class RequirementsForm(Vertical):
     @property
     def chosen_region(self) -> str:
         """The chosen Region."""
-        return str(self.query_one("#field-region", ListField).value)
+        return str(self._get_field("region", ListField).read())
 
     @property
     def vpc_text(self) -> str:
         """The VPC's ID and CIDR, as they were typed."""
-        return self.query_one("#field-vpc_id", Input).value
+        return self._get_field("vpc_id", TextField).value
 
     def set_vpc(self, text: str, region: str) -> None:
         """Fill in a VPC and its Region. Raises ``AdvisorError`` if the form lacks that Region."""
@@ -102,18 +151,22 @@ class RequirementsForm(Vertical):
                 f"There are no prices for {region}.",
                 hint=f"Run `k8s-advisor prices refresh --region {region}`.",
             )
-        self.query_one("#field-region", ListField).value = region
-        self.query_one("#field-vpc_id", Input).value = text
+        self._get_field("region", ListField).value = region
+        self._get_field("vpc_id", TextField).value = text
         self._report_change()
 
     def set_frameworks(self, frameworks: Collection[Framework]) -> None:
         """Tick these compliance frameworks, and no others."""
         for framework in Framework:
-            box = self.query_one(f"#field-compliance-{framework}", CheckField)
+            box = self._get_field(name_box("compliance", framework), CheckField)
             box.value = framework in frameworks
 
-    def toggle_settings(self) -> None:
+    async def toggle_settings(self) -> None:
         """Show or hide the settings beyond the five questions."""
+        if not self._settings[
+            0
+        ].is_attached:  # even while hidden, they slow every move of the focus
+            await self.query_one(_Rows).mount_all(self._settings)
         self.toggle_class(_MORE)
         self._row = self._settings[0] if self.has_class(_MORE) else self._questions[-1]
         self.screen.set_focus(self._row.fields[0])
@@ -165,51 +218,64 @@ class RequirementsForm(Vertical):
         if event.input.name in ("peak_factor", "hours_per_week"):
             self._update_steady_demand_box()
         if event.input.name != "manifests":
-            self._report_change()
+            self._report_change(is_typing=True)
 
     def on_checkbox_changed(self, event: Checkbox.Changed) -> None:
         """Report a need. Steady demand is stated through the peak and the running time."""
         event.stop()
-        if event.checkbox.name == _STEADY_DEMAND:
-            peak, hours = self._get_demand_fields()
-            with self.prevent(Input.Changed):
-                peak.value = "1" if event.value else str(DEFAULT_PEAK_FACTOR)
-                hours.value = str(HOURS_PER_WEEK)
+        if event.checkbox.name == _STEADY_DEMAND and self._settings:
+            self._follow_steady_demand_box()
         self._report_change()
 
+    def _follow_steady_demand_box(self) -> None:
+        from advisor.decisions.needs import DEFAULT_PEAK_FACTOR
+        from advisor.plan.resources import HOURS_PER_WEEK
+
+        is_steady = self._get_field(_STEADY_DEMAND, CheckField).value
+        peak, hours = self._get_demand_fields()
+        with self.prevent(Input.Changed):
+            peak.value = "1" if is_steady else str(DEFAULT_PEAK_FACTOR)
+            hours.value = str(HOURS_PER_WEEK)
+
     def _update_steady_demand_box(self) -> None:
+        from advisor.plan.resources import HOURS_PER_WEEK
+
         peak, hours = self._get_demand_fields()
         is_valid = not (_find_problem(peak) or _find_problem(hours))
-        box = self.query_one(f"#field-{_STEADY_DEMAND}", CheckField)
+        box = self._get_field(_STEADY_DEMAND, CheckField)
         with self.prevent(Checkbox.Changed):
             box.value = is_valid and peak.read() == 1 and hours.read() == HOURS_PER_WEEK
 
     def _get_demand_fields(self) -> tuple[NumberField, NumberField]:
         return (
-            self.query_one("#field-peak_factor", NumberField),
-            self.query_one("#field-hours_per_week", NumberField),
+            self._get_field("peak_factor", NumberField),
+            self._get_field("hours_per_week", NumberField),
         )
 
     @on(Input.Blurred)
     @on(RadioSet.Changed)
     @on(Select.Changed)
-    def _report_change(self) -> None:
+    def _follow_field(self) -> None:
+        self._report_change()
+
+    def _report_change(self, *, is_typing: bool = False) -> None:
+        self._update_note()
+        if not self._settings:
+            return
         answers = self._read_answers()
         self.set_class(bool(answers and answers.manifests), "-manifests")
         vpc = (answers.vpc_id or answers.vpc_cidr) if answers else ""
         self.border_title = f"What do you need in {vpc}?" if vpc else "What do you need?"
-        self._update_note()
-        self.post_message(self.Changed(answers))
+        self.post_message(self.Changed(answers, is_typing))
 
     def _read_answers(self) -> NewDesignAnswers | None:
+        from advisor.tui.widgets.requirement_settings import convert_to_answers
+
         fields = [field for row in self._rows for field in row.fields]
         try:
-            values: dict[str, Any] = {str(field.name): field.read() for field in fields}
+            return convert_to_answers({str(field.name): field.read() for field in fields})
         except AdvisorError:
             return None
-        needs = pop_needs(values)
-        values["vpc_id"], values["vpc_cidr"] = values["vpc_id"]
-        return NewDesignAnswers(needs, **values)
 
     def _update_note(self) -> None:
         for row in (self._row, *self._rows):

@@ -76,10 +76,12 @@ class SuggestionPane(Vertical):
         self.border_title = "Designs"
         self._suggestions: Suggestions | None = None
         self._shortfall = Static(classes="suggestion-shortfall")
+        self._shortfall.display = False
         self._header = Static(classes="suggestion-header")
         self._list = SuggestionList(compact=True)
         self._open_needs = Static(classes="suggestion-open-needs")
         self._reason = Static(classes="suggestion-reason")
+        self._status, self._is_brief = "", False
 
     def compose(self) -> ComposeResult:
         """Create the table, with the shortfall above it, and the open needs and reason below."""
@@ -98,21 +100,47 @@ class SuggestionPane(Vertical):
 
     def show_status(self, text: str) -> None:
         """Say why the designs do not match the answers yet."""
-        self.border_title = Content.assemble("Designs ", (text, f"not bold {MUTED}"))
-        self.add_class("-stale")
+        self.add_class("-stale", "-incomplete")
+        self._draw_title(text)
+
+    def show_complete(self) -> None:
+        """Say that no further design follows."""
+        self.remove_class("-incomplete")
+        self._draw_title("")
+
+    def _draw_title(self, status: str) -> None:
+        self._status = status
+        count = len(self._suggestions.designs) if self._suggestions else 0
+        if not status and self._is_brief and count > 1:
+            status = f"{(self._list.highlighted or 0) + 1} of {count}"
+        note = Content.styled(f" {status}" if status else "", f"not bold {MUTED}")
+        self.border_title = Content("Designs") + note
+
+    @property
+    def has_warnings(self) -> bool:
+        """Whether there is more to read than the designs and their reasons."""
+        return self._shortfall.display or self.has_class("-open-needs")
+
+    def set_brief(self, is_brief: bool) -> None:
+        """Follow the stylesheet, which leaves only the highlighted row of a brief list."""
+        if is_brief != self._is_brief:
+            self._is_brief = is_brief
+            self._draw_title(self._status)
+            self.call_after_refresh(self._list.scroll_to_highlight)
 
     def show(self, suggestions: Suggestions) -> None:
-        """List the designs, with the cursor on the first one."""
+        """List the designs so far, with the cursor on the first one."""
         notices = (describe_shortfall(suggestions), describe_address_fit(suggestions))
         text = "\n".join(f"▲ {notice}" for notice in notices if notice)
         self._replace(suggestions, Content.styled(text, WARNING))
+        self._draw_title("Searching for alternatives…")
 
     def show_problem(self, text: str) -> None:
         """Replace the designs with the reason why there are none."""
         self._replace(None, Content.styled(f"✖ {text}", ERROR))
 
     def _replace(self, suggestions: Suggestions | None, notice: Content) -> None:
-        self._suggestions, self.border_title = suggestions, "Designs"
+        self._suggestions = suggestions
         self.remove_class("-stale")
         self._shortfall.display = bool(notice)
         self._shortfall.update(notice)
@@ -138,7 +166,9 @@ class SuggestionPane(Vertical):
             self.border_subtitle = ""
         else:
             self._reason.update(Content(explain_suggestion(suggestion, self._suggestions)))
-            summary = render_summary_line(suggestion.evaluation, self.size.width - 2)
+            summary = render_summary_line(
+                suggestion.evaluation, self.size.width - 2, with_total=False
+            )
             self.border_subtitle = "" if self._has_summary_pane() else summary
 
     def _draw_open_needs(self, suggestion: Suggestion | None) -> None:
@@ -154,8 +184,7 @@ class SuggestionPane(Vertical):
         self._open_needs.update(Content.styled("\n".join(lines), WARNING))
 
     def _has_summary_pane(self) -> bool:
-        classes = self.screen.classes
-        return "-high" in classes and classes.isdisjoint(("-narrow", "-slim"))
+        return self.screen.has_class("-high", "-vast")
 
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Explain the highlighted design."""

@@ -10,10 +10,11 @@ import pytest
 from advisor import decisions, presets
 from advisor.decisions import needs as declared
 from advisor.decisions.decision import Input, Option
-from advisor.decisions.need import AnyOf, Need, Number, OneOf, Parts, Question, Scenarios, Switch
+from advisor.decisions.need import Need, Parts, Question
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.need_form import AnyOf, Number, OneOf, Scenarios, Switch
 from advisor.plan import needs as planned_needs
 from advisor.recommend.given import Given
 from tests.unit.recommend.sessions import get_context

@@ -1,0 +1,249 @@
+"""Which screen comes first, what it does before the engine is loaded, and what it keeps."""
+
+import subprocess
+import sys
+import threading
+from dataclasses import replace
+
+import pytest
+
+from advisor import presets
+from advisor.actions.local_clusters import LocalCluster
+from advisor.actions.new_design import suggest_designs
+from advisor.decisions.needs import NEEDS
+from advisor.errors import AdvisorError
+from advisor.inputs import InputKind, LoadedDesign
+from advisor.model import first_needs
+from advisor.store.recovery import RecoveryStore
+from advisor.tui.app import AdvisorApp
+from advisor.tui.early_start import has_own_designs, plan_early_start
+from advisor.tui.screens.new_design import NewDesignScreen
+from advisor.tui.widgets.requirement_settings import label_values
+from tests.support.new_design import build_answers
+from tests.support.screen import settled
+from tests.tui.test_new_design import User, app, context, searches  # noqa: F401
+from tests.unit.recommend.sessions import get_context
+
+# ruff: noqa: F811
+
+_PAINT = """
+import sys
+import advisor.tui
+from advisor.__main__ import main
+
+def run(start):
+    from advisor.tui.app import AdvisorApp
+    from advisor.tui import app
+
+    def report(wizard, *_):
+        loaded = {"pydantic", "advisor.rules", "advisor.catalog"} & set(sys.modules)
+        wizard.exit(advisor.tui.WizardResult(reference=f"{type(wizard.screen).__name__} {loaded}"))
+
+    app.load_engine = report
+    print(AdvisorApp(start).run(headless=True).reference)
+    return advisor.tui.WizardResult()
+
+advisor.tui.run, advisor.tui.require_terminal = run, lambda: None
+main([])
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("screen", ["NewDesignScreen", "StartScreen"])
+def test_the_first_screen_is_painted_without_the_engine(screen, store, monkeypatch):
+    monkeypatch.setenv("K8S_ADVISOR_HOME", str(store.root))
+    if screen == "StartScreen":
+        store.save("shop", presets.text("dev"))
+    done = subprocess.run(
+        [sys.executable, "-c", _PAINT], capture_output=True, text=True, check=True
+    )
+    assert done.stdout == f"{screen} set()\n", done.stderr
+
+
+@pytest.mark.parametrize(
+    ("settings", "theme"),
+    [
+        pytest.param(None, None, id="no file"),
+        pytest.param(b'theme = "nord"\nregion = "us-east-1"', "nord", id="a theme"),
+        pytest.param(b"[keys]", None, id="an empty table of keys"),
+    ],
+)
+def test_settings_that_allow_an_early_start(settings, theme, tmp_path):
+    if settings:
+        (tmp_path / "settings.toml").write_bytes(settings)
+    assert plan_early_start(tmp_path, pytest.fail).theme == theme
+
+
+@pytest.mark.parametrize("settings", [b'[keys]\npropose.more = "M"', b"theme = 1", b"[", b"\xff"])
+def test_settings_that_are_validated_before_the_first_paint(settings, tmp_path):
+    (tmp_path / "settings.toml").write_bytes(settings)
+    assert plan_early_start(tmp_path, pytest.fail) is None
+
+
+@pytest.mark.parametrize("work", [None, "saved", "unsaved", "unreadable"])
+def test_any_own_work_leads_to_the_start_screen(work, store):
+    recoveries = RecoveryStore(store.root)
+    if work == "saved":
+        store.save("shop", presets.text("dev"))
+    elif work == "unsaved":
+        autosave = recoveries.begin()
+        autosave.write(presets.load("dev"))
+        autosave.close()
+    elif work == "unreadable":
+        store.root.mkdir()
+        (store.root / "recovery").touch()
+    assert has_own_designs(store, recoveries) == bool(work)
+
+
+@pytest.mark.parametrize("name", ["environment", "network", "runs", "compliance"])
+def test_the_first_screen_has_the_labels_of_the_later_question(name):
+    first = next(n for n in (*first_needs.QUESTIONS, *first_needs.OPTIONAL) if n.name == name)
+    need = next(need for need in NEEDS if need.name == name)
+    assert list(first.form.labels.items()) == list(label_values(need).items())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("budget", [None, 90], ids=["recommended", "closest"])
+def test_the_design_that_is_shown_first_stays_the_first(budget):
+    answers, shown = build_answers("development", 10, budget, "eu-central-1", "public"), []
+    found = suggest_designs(answers, get_context().judgement, show_first=shown.append)
+    ((first,),) = (each.designs for each in shown)
+    assert first.evaluation.design == found.designs[0].evaluation.design
+    assert first.relaxed == found.designs[0].relaxed
+    assert first.proposal.reason == found.designs[0].proposal.reason
+
+
+@pytest.fixture
+def early(app, store):
+    """A wizard whose engine loads once ``may_load`` is set."""
+
+    def build(load=lambda: app.opening):
+        may_load = threading.Event()
+        wizard = AdvisorApp(plan_early_start(store.root, lambda: may_load.wait(120) and load()))
+        return wizard, may_load
+
+    return build
+
+
+@pytest.mark.slow
+async def test_early_keys_answer_at_once_or_wait_in_their_order(early):
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("left enter 2 0", then="● Development")
+        await user.press("enter enter o h i o enter enter enter 4", then="Loading prices")
+        assert app.focused.name == "region", "a search of the Regions waits for them"
+        may_load.set()
+        await user.wait_for("Before you deploy")
+        design = app.work.design
+    assert (design.goals.environment, design.workload.pods) == ("development", 20)
+    assert design.placement.region == "us-east-2"
+
+
+@pytest.mark.slow
+async def test_enter_through_every_question_opens_the_recommendation_once_it_exists(early):
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter " * 6, then="Loading prices")
+        may_load.set()
+        await user.wait_for("not saved")
+        assert app.work.design.placement.region == "eu-central-1"
+
+
+@pytest.mark.slow
+async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, store):
+    store.save("shop", presets.text("dev"))
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        assert "$" not in await user.press("down down", then="shop")
+        assert app.screen.current.name == "eks-standard"
+        await user.press("enter")
+        may_load.set()
+        await user.wait_for("1 Design")
+        assert app.work.design.name == "eks-standard"
+
+
+@pytest.mark.slow
+async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
+    problem = AdvisorError("Invalid rule pack.")
+
+    def load():
+        raise problem
+
+    app, may_load = early(load)
+    may_load.set()
+    with pytest.raises(AdvisorError):
+        async with app.run_test() as pilot:
+            await settled(pilot)
+    assert app.crash is problem
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("keys", "is_sample", "expected"),
+    [
+        pytest.param("", False, "Clusters in this folder", id="untouched"),
+        pytest.param("down", False, "This folder has a cluster. Press Esc", id="typed"),
+        pytest.param("", True, "You can change every answer", id="only a sample"),
+    ],
+)
+async def test_a_cluster_nearby_is_shown_without_interrupting(app, keys, is_sample, expected):
+    source = LoadedDesign(InputKind.PRESET, presets.load("dev"), None)
+    may_find = threading.Event()
+
+    def find(_progress):
+        may_find.wait(120)
+        return [LocalCluster("orders", source, is_sample=is_sample)]
+
+    app = AdvisorApp(replace(app.opening, find_clusters=find))
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press(keys, then="What do you need?")
+        may_find.set()
+        await app.workers.wait_for_complete()
+        await settled(pilot)
+        await user.wait_for(expected)
+        if keys:
+            assert isinstance(app.screen, NewDesignScreen)
+            await user.press("escape", then="orders")
+
+
+@pytest.mark.slow
+async def test_leaving_the_questions_keeps_their_answers(app):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter 6 0", then="Esc Presets")
+        assert not app.screen.query("#field-name"), "the settings are mounted on demand"
+        await user.press("m s h o p", then="Esc Back")
+        await user.press("escape", then="Esc Presets", without="Name")
+        await user.press("escape", then="Start from a preset")
+        await pilot.resize_terminal(120, 40)
+        await user.press("enter", then="─ Architecture", without="Searching")
+        await user.press("enter enter", then="not saved")
+        assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
+        app.work.session.mark_saved()
+        await user.press("escape o", then="Answer five questions")
+        await user.press("enter", then="★ Recommended", without="Searching")
+        await user.press("enter enter", then="not saved")
+        assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
+
+
+@pytest.mark.slow
+async def test_a_low_screen_has_one_design_with_its_picture_until_the_list_is_entered(app):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        screen = await user.wait_for("Designs 1 of 5")
+        assert "EKS, managed by AWS" in screen
+        assert screen.count("$1") == 1, "the price stands once"
+        await user.press("enter " * 5, then="Self-managed with kops", without="managed by AWS")
+
+
+@pytest.mark.slow
+async def test_a_vpc_id_may_contain_the_key_that_browses_vpcs(app):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("m", then="Name")
+        app.screen.query_one("#field-vpc_id").focus()
+        await user.press("v p c minus 0 a b", then="need in vpc-0ab?")
