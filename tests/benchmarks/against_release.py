@@ -93,7 +93,7 @@ class Revision:
 def measure(home: Path) -> list[Measurement]:
     """Return each figure of the release, followed by this checkout's as a ratio to it."""
     folder = home / "against-release"
-    release = Revision(_extract_release(folder / "tree"), folder / "release")
+    release = Revision(extract_release(folder / "tree"), folder / "release")
     checkout = Revision(_ROOT, folder / "checkout")
     release.warm_up()
     checkout.warm_up()
@@ -139,7 +139,7 @@ def _compare(
         yield Measurement("  peak memory", tuple(each.peak_mib for each in after), floor, "MiB")
 
 
-def _extract_release(tree: Path) -> Path:
+def extract_release(tree: Path) -> Path:
     tree.mkdir(parents=True)
     archive = subprocess.run(
         ["git", "archive", RELEASE], cwd=_ROOT, capture_output=True, check=False

@@ -28,7 +28,7 @@ BARE = ("-m", "tests.benchmarks.bare_app")
 WIZARD = ("-m", "advisor", "ha-kops")
 
 _UP, _DOWN = b"\x1b[A", b"\x1b[B"
-_BARE_PAINTED = b"ready"
+BARE_PAINTED = b"ready"
 WIZARD_PAINTED = b"m6i.2xlarge"
 """The worker nodes in the picture: no frame without them counts."""
 
@@ -48,20 +48,25 @@ REST_SECONDS = 5.0
 class Screen:
     """A program on a pseudo-terminal."""
 
-    def __init__(self, arguments: tuple[str, ...], home: Path) -> None:
+    def __init__(self, arguments: tuple[str, ...], home: Path, tree: Path | None = None) -> None:
+        """With ``tree``, the code comes from there, and runs in ``home``."""
         import fcntl
         import termios
 
         self._master, slave = os.openpty()
         size = struct.pack("HHHH", _LINES, _COLUMNS, 0, 0)
         fcntl.ioctl(slave, termios.TIOCSWINSZ, size)
+        variables = {"COLUMNS": str(_COLUMNS), "LINES": str(_LINES)}
+        if tree is not None:
+            variables["PYTHONPATH"] = str(tree)
         self.started = time.perf_counter()
         self._process = subprocess.Popen(
             [sys.executable, *arguments],
             stdin=slave,
             stdout=slave,
             stderr=slave,
-            env=environment(home) | {"COLUMNS": str(_COLUMNS), "LINES": str(_LINES)},
+            env=environment(home) | variables,
+            cwd=None if tree is None else home,
             start_new_session=True,
         )
         os.close(slave)
@@ -111,6 +116,11 @@ class Screen:
         """Memory of the program; on Linux only."""
         return resident_mib(self._process.pid)
 
+    def peak_mib(self) -> float:
+        """The most memory that the program has had; on Linux only."""
+        status = Path(f"/proc/{self._process.pid}/status").read_text(encoding="utf-8")
+        return int(status.partition("VmHWM:")[2].split()[0]) / 1024
+
     def read(self, seconds: float) -> bytes:
         """What is painted next, at most ``seconds`` from now; empty when nothing is."""
         ready, _, _ = select.select([self._master], [], [], seconds)
@@ -129,9 +139,9 @@ class Screen:
 
 
 @contextlib.contextmanager
-def screen(arguments: tuple[str, ...], home: Path) -> Iterator[Screen]:
+def screen(arguments: tuple[str, ...], home: Path, tree: Path | None = None) -> Iterator[Screen]:
     """A program on a terminal of its own, ended afterwards."""
-    shown = Screen(arguments, home)
+    shown = Screen(arguments, home, tree)
     try:
         yield shown
     finally:
@@ -143,12 +153,12 @@ def measure(home: Path) -> list[Measurement]:
     first = take_turns(
         ROUNDS,
         {
-            "first paint, bare Textual app": lambda: _first_paint(BARE, _BARE_PAINTED, home),
+            "first paint, bare Textual app": lambda: _first_paint(BARE, BARE_PAINTED, home),
             "first paint, wizard": lambda: _first_paint(WIZARD, WIZARD_PAINTED, home),
         },
     )
     keys = {
-        "key to paint, bare Textual app": _keys(BARE, _BARE_PAINTED, home),
+        "key to paint, bare Textual app": _keys(BARE, BARE_PAINTED, home),
         "key to paint, wizard": _keys(WIZARD, WIZARD_PAINTED, home),
     }
     found = [
