@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from advisor.decisions.geographies import is_abroad
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
@@ -12,7 +13,7 @@ from advisor.plan.replication import backup_regions, list_additional_cluster_reg
 
 
 def iter_regulated_needs(evaluation: Evaluation) -> Iterator[OpenNeed]:
-    """Yield the missed controls, and data residency if data leaves the Region."""
+    """Yield the missed controls, and data residency if data leaves the country."""
     if not evaluation.frameworks:
         return
     from advisor.rules.control_status import list_missed_controls  # few designs need it
@@ -26,7 +27,7 @@ def iter_regulated_needs(evaluation: Evaluation) -> Iterator[OpenNeed]:
 
 
 def describe_data_residency(design: Design) -> str:
-    """Say which data leaves the design's Region; empty if none is known to."""
+    """Say which data leaves the country of the design's Region; empty if none is known to."""
     copies = _describe_copies(design)
     return f"Data residency is not modeled. Check that you may keep {copies}." if copies else ""
 
@@ -38,5 +39,8 @@ def _describe_copies(design: Design) -> str:
         "backups": backup_regions(design),
         "application data and logs": list_additional_cluster_regions(design),
     }
-    copies = (f"{what} in {', '.join(regions)}" for what, regions in places.items() if regions)
+    copies = []
+    for what, regions in places.items():
+        if abroad := [name for name in regions if is_abroad(name, design.placement.region)]:
+            copies.append(f"{what} in {', '.join(abroad)}")
     return " and ".join(copies)

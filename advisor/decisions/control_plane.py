@@ -106,7 +106,7 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
             Option(
                 "cloudformation",
                 "CloudFormation",
-                "Defines the network and an EKS or self-managed cluster in one stack. Some stack "
+                "Defines an EKS or self-managed cluster, and any new VPC, in one stack. Some stack "
                 "updates delete and recreate the cluster.",
                 summary="One stack, and AWS keeps its state",
                 also=make_tool_switch_patcher(Tool.CLOUDFORMATION),

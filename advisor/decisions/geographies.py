@@ -49,6 +49,12 @@ def suggest_second_region(region: str) -> str:
     return next(each for each in find_geography(region).backup_regions if each != region)
 
 
+def is_abroad(other: str, region: str) -> bool:
+    """Return whether the Region ``other`` is in another country than ``region``."""
+    geography = find_geography(region)
+    return find_geography(other) != geography or geography.spans_countries
+
+
 def needs_opt_in(region: str) -> bool:
     """Return whether an account must enable ``region`` first, as every new Region requires."""
     if region.startswith(("us-gov-", "cn-")):  # their accounts have both Regions of the partition
@@ -58,10 +64,9 @@ def needs_opt_in(region: str) -> bool:
 
 def describe_backup_location(design: Design) -> str:
     """Say where backups are copied to if that is abroad or needs an opt-in; empty otherwise."""
-    geography = find_geography(design.placement.region)
     for backup in design.regions.backup_regions or ():
         remarks = ["an opt-in Region"] if needs_opt_in(backup) else []
-        if find_geography(backup) != geography or geography.spans_countries:
+        if is_abroad(backup, design.placement.region):
             remarks.append("in another country")
         if remarks:
             return f"Backups are copied to {backup}, {' '.join(remarks)}"

@@ -14,6 +14,7 @@ from advisor.decisions.dependent_changes import (
     patch_all_node_groups,
 )
 from advisor.decisions.geographies import find_geography, suggest_second_region
+from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import EtcdTopology, PoolKind, RegionMode
@@ -77,9 +78,6 @@ def build_region_change_patch(design: Design, region: Value, _: NodePool | None)
         renamed = dict(zip(old_zones, zones, strict=False))
         return [renamed[name] for name in names if name in renamed]
 
-    def swapped(regions: Iterable[str]) -> list[str]:
-        return [old if name == region else name for name in regions]
-
     patch: Patch = {
         "placement.zones": zones,
         "placement.zone_ids": {},
@@ -92,7 +90,7 @@ def build_region_change_patch(design: Design, region: Value, _: NodePool | None)
         "network.vpc_has_public_subnets": None,
         "network.nat.gateway_id": None,
         "security.kms_key": None,
-        "regions.additional": swapped(design.regions.additional),
+        "regions.additional": list(_move_standbys(design, region).values()),
     }
     if design.regions.backup_regions is not None:
         patch["regions.backup_regions"] = list(
@@ -106,7 +104,7 @@ def build_region_change_patch(design: Design, region: Value, _: NodePool | None)
 
 
 def describe_region_change(design: Design, region: str) -> list[str]:
-    """Describe each instance type and backup region that a move to `region` affects."""
+    """Describe how a move to `region` affects instance types, the VPC and backup regions."""
     if region == design.placement.region:
         return []
     notes = [
@@ -114,6 +112,10 @@ def describe_region_change(design: Design, region: str) -> list[str]:
         for field in _list_instance_fields(design)
         for note in _describe_substitutions(field, region)
     ]
+    if design.network.vpc_id:
+        notes.append(
+            f"Your VPC is in {design.placement.region}, so the design now creates a new one."
+        )
     if len(design.placement.zones) >= _MOST_ZONES and (limit := describe_zone_limit(region)):
         notes.append(limit)
     for before, after in _move_backups(design, region).items():
@@ -168,14 +170,25 @@ def _describe_substitutions(field: _InstanceField, region: str) -> Iterator[str]
         yield f"{field.label}: {original} is not offered in {where}; {outcome}."
 
 
+def _move_standbys(design: Design, region: str) -> dict[str, str]:
+    """Map the region of each further cluster to the one that replaces it."""
+    additional = design.regions.additional
+    if is_derived(design, "regions.additional"):  # the next derivation would choose it anyway
+        return dict.fromkeys(additional, suggest_second_region(region))
+    return {name: design.placement.region if name == region else name for name in additional}
+
+
 def _move_backups(design: Design, region: str) -> dict[str, str]:
     """Map each backup region to the one that replaces it when the cluster moves to `region`."""
     old, geography = design.placement.region, find_geography(region)
+    standbys = _move_standbys(design, region)
+    is_chosen = not is_derived(design, "regions.backup_regions")
 
     def move(backup: str) -> str:
+        if backup in standbys:  # a standby cluster needs its copy of the data wherever it runs
+            return standbys[backup]
         target = old if backup == region else backup
-        # A standby cluster needs its copy of the data wherever it runs.
-        if backup in design.regions.additional or find_geography(target) == geography:
+        if is_chosen and find_geography(target) == geography:
             return target
         return suggest_second_region(region)
 

@@ -35,7 +35,7 @@ ZONE_COUNT: Final = Decision(
     title="Number of Availability Zones",
     why=(
         "To survive an AZ outage, the other AZs must take over its pods. Without new nodes, "
-        "that needs twice the load with two AZs, and 1.5 times with three. A self-managed etcd "
+        "that takes 100% spare capacity with two AZs, and 50% with three. A self-managed etcd "
         "cluster keeps its quorum only with three. Each option includes the nodes that it needs."
     ),
     input=Input.CHOICE,

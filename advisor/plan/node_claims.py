@@ -12,7 +12,7 @@ from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.plan.applications import list_applications
 from advisor.plan.facts import choose_max_pods, max_pods_of_type
-from advisor.plan.node_groups import follows_pods, launches_for_pods
+from advisor.plan.node_groups import follows_pods, launches_for_pods, place_desired_nodes
 from advisor.plan.node_templates import build_node_template, list_full_size_types
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.simulation import SchedulingModel, build_scheduling_model
@@ -52,7 +52,7 @@ def list_launched_types(design: Design, catalog: Catalog) -> Mapping[str, Sequen
 
 
 def list_priced_types(pool: NodePool, design: Design, catalog: Catalog) -> Sequence[str]:
-    """Return the instance type of each of the desired nodes; empty if all have the first type."""
+    """Return the type of each desired node, On-Demand first; empty if all have the first type."""
     if len(pool.instance_types) == 1 or not launches_for_pods(pool, design) or is_imported(design):
         return ()
     # A search that traces field access would repeat the packing for every add-on setting.
@@ -60,10 +60,12 @@ def list_priced_types(pool: NodePool, design: Design, catalog: Catalog) -> Seque
     if launched is None:
         return ()
     types = launched[pool.name][: pool.desired]
-    return [*types, *[_choose_full_size_type(pool, design, catalog)] * (pool.desired - len(types))]
+    types = [*types, *[_choose_full_size_type(pool, design, catalog)] * (pool.desired - len(types))]
+    on_demand = sum(nodes.on_demand for nodes in place_desired_nodes(pool, design))
+    return [*types[:on_demand], *(_choose_spot_type(t, pool, catalog) for t in types[on_demand:])]
 
 
-def choose_spot_type(instance_type: str, pool: NodePool, catalog: Catalog) -> str:
+def _choose_spot_type(instance_type: str, pool: NodePool, catalog: Catalog) -> str:
     """Return the first type of that size. EC2 chooses Spot types by capacity as well as price."""
 
     def measure(name: str) -> object:

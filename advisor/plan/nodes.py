@@ -11,7 +11,7 @@ from advisor.catalog import Catalog
 from advisor.model.design import Design, Workload
 from advisor.model.infrastructure import NodePool, list_purchase_shares
 from advisor.model.vocabulary import IpFamily, OperatingSystem, PoolKind, Tool
-from advisor.plan.node_claims import choose_spot_type, list_priced_types
+from advisor.plan.node_claims import list_priced_types
 from advisor.plan.node_groups import expand_pool, place_desired_nodes
 from advisor.plan.provisioning import (
     uses_auto_scaling_groups,
@@ -120,8 +120,6 @@ def _iter_zone_instances(
         if spot:
             stands.append(_ZoneInstances(f"{pool.name}/{zone}/spot", zone, spot, spot=True))
     types = list_priced_types(pool, design, catalog)
-    on_demand = sum(stand.machines for stand in stands if not stand.spot)
-    types = [*types[:on_demand], *(choose_spot_type(t, pool, catalog) for t in types[on_demand:])]
     has_other_types = any(name != pool.instance_types[0] for name in types)
     yield from _divide_by_type(stands, types) if has_other_types else stands
 

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from typing import Final
 
-from advisor.catalog import Catalog
+from advisor.catalog import Catalog, bundled
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.labels import SYSTEM_LABEL, SYSTEM_TAINT
 from advisor.model.vocabulary import Architecture, NodeAutoscaler, OperatingSystem, PoolKind
+from advisor.plan.node_claims import list_priced_types
 from advisor.plan.node_groups import place_desired_nodes
 
 _MAX_LISTED_TYPES: Final = 3
@@ -69,16 +71,17 @@ def uses_spot(design: Design) -> bool:
 
 def describe_nodes(design: Design, catalog: Catalog) -> str:
     """Return the worker nodes in a few words, such as ``6 x m6a.xlarge, 50% Spot``."""
-    nodes, share = describe_instances(design), compute_spot_share(design, catalog)
+    nodes, share = describe_instances(design, catalog), compute_spot_share(design, catalog)
     return f"{nodes}, {share:.0%} Spot" if share else nodes
 
 
-def describe_instances(design: Design) -> str:
-    """Return the counts and types of the worker nodes, such as ``6 x m6a.xlarge``."""
-    counts: dict[str, int] = {}
-    for pool in sorted(design.nodes.pools, key=lambda pool: -pool.desired):
-        if pool.desired:
-            counts[pool.instance_types[0]] = counts.get(pool.instance_types[0], 0) + pool.desired
+def describe_instances(design: Design, catalog: Catalog | None = None) -> str:
+    """Return the worker nodes that the estimate prices, such as ``6 x m6a.xlarge``."""
+    pools, counts = design.nodes.pools, Counter[str]()
+    for pool in sorted(pools, key=lambda pool: -pool.desired):
+        launched = list_priced_types(pool, design, catalog or bundled())
+        counts.update(launched or [pool.instance_types[0]] * pool.desired)
     if len(counts) > _MAX_LISTED_TYPES:
-        return f"{sum(counts.values()):,} nodes in {len(design.nodes.pools)} groups"
+        kinds = f"of {len(counts)} types" if len(counts) > len(pools) else f"in {len(pools)} groups"
+        return f"{counts.total():,} nodes {kinds}"
     return " + ".join(f"{count:,} x {name}" for name, count in counts.items()) or "no nodes"

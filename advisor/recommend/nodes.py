@@ -179,7 +179,10 @@ def choose_instance_types(design: Design, group: str, catalog: Catalog) -> Choic
 
 
 def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) -> str:
-    if group.name != list_workers_first(design, catalog)[0].name or group.taints:
+    is_first = group.name == list_workers_first(design, catalog)[0].name
+    if group.spot_percent and not (is_first or group.taints):
+        return _STEADY_TYPE  # it follows the On-Demand workers, so another size can cost less
+    if group.taints or not is_first:
         return "Among current instance types, it runs these pods at the lowest cost."
     request = NodeRequest(compute_spot_share(design, catalog), is_confirmed=False)
     try:

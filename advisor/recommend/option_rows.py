@@ -96,11 +96,8 @@ class OptionRow:
         return change._replace(nodes_usd=change.priced_usd - own.priced_usd)
 
     def compare_cost_with(self, other: OptionRow) -> CostChange:
-        """Return the option's own price over that of another option of its question.
-
-        Recommendations use this, because rounding to whole nodes is no reason for an option.
-        """
-        return self._compare_cost(other.priced_alone if other.evaluation else other.baseline)
+        """Return the option's own price over that of another option of its question."""
+        return self._compare_cost(other.on_same_nodes or other.with_prerequisite or other._result)
 
     def describe_as_alternative(self, recommended: OptionRow, condition: str) -> str:
         """Say when to choose this option, with amounts that add up to the change of the total."""
@@ -116,8 +113,8 @@ class OptionRow:
     def _compare_cost(self, base: Evaluation) -> CostChange:
         if self.decision is None:
             return compute_cost_change(base, self._result)
-        if self.on_same_nodes or self.with_prerequisite:
-            return compute_cost_change(base, self.priced_alone)
+        if alone := self.on_same_nodes or self.with_prerequisite:
+            return compute_cost_change(base, alone)
         return compute_own_cost_change(base, self._result, self.decision)
 
     @cached_property
@@ -229,7 +226,10 @@ class OptionRow:
     @cached_property
     def needs(self) -> str:
         """What the option needs from outside the design, such as "an existing NAT gateway"."""
-        return self.option.needs or find_outside_need(self.baseline.design, self._result.design)
+        before, after = self.baseline.design, self._result.design
+        if before.network.vpc_id and before.placement.region != after.placement.region:
+            return f"another VPC (yours is in {before.placement.region})"
+        return self.option.needs or find_outside_need(before, after)
 
 
 def _format_change(dollars: int) -> str:

@@ -12,11 +12,12 @@ from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.text import format_count
 from advisor.report.search.proposal_notes import list_assumptions
 from advisor.report.search.proposals import label_requirements
-from advisor.report.summary.trade_offs import describe_cost_change, describe_scenario_differences
+from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.report.wording.designs import (
+    describe_backends,
     describe_excess,
+    describe_network_savings,
     find_difference,
-    list_network_savings,
     name_design,
     summarize_difference,
 )
@@ -76,26 +77,26 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
     """Say why a design is recommended, what it gives up, or how it differs from the first one."""
     first = suggestions.designs[0]
     if suggestion.offer:
-        savings = list_network_savings(suggestion.evaluation.design, first.evaluation.design)
-        return join_sentences(suggestion.offer.explanation, *(f"{each}." for each in savings))
+        savings = describe_network_savings(suggestion.evaluation.design, first.evaluation.design)
+        return join_sentences(suggestion.offer.explanation, savings)
     if suggestion.relaxed:
         return f"It meets every requirement except {label_requirements(suggestion.relaxed)}."
     if suggestion is first:
         return f"{suggestion.proposal.reason} {suggestions.proposals.trade_off}".rstrip()
     before, after = first.evaluation, suggestion.evaluation
-    cost = describe_cost_change(before, after)
+    cost = describe_cost_change(before, after, rounded=True)
     if suggestion.proposal is suggestions.proposals.lean:
         return join_sentences(
             describe_lean_losses(after.design, before.design),
             f"This design {cost}.",
-            *describe_scenario_differences(before, after),
+            *explain_scenario_differences(before, after),
         )
     return join_sentences(
         find_difference(after.design, before.design).explanation,
-        *(f"{saving}." for saving in list_network_savings(after.design, before.design)),
+        describe_network_savings(after.design, before.design),
         f"This design {cost}.",
         _compare_with_eks(suggestion, suggestions),
-        *describe_scenario_differences(before, after),
+        *explain_scenario_differences(before, after),
     )
 
 
@@ -108,7 +109,7 @@ def _compare_with_eks(suggestion: Suggestion, suggestions: Suggestions) -> str:
     for other in suggestions.designs:
         eks = other.evaluation.design
         if eks.control_plane.managed and (eks.autoscaling.engine, uses_spot(eks)) == nodes:
-            cost = describe_cost_change(other.evaluation, suggestion.evaluation)
+            cost = describe_cost_change(other.evaluation, suggestion.evaluation, rounded=True)
             return "" if other is first else f"Against {label_platform(eks)}, it {cost}."
     return ""
 
@@ -131,6 +132,7 @@ def list_suggestion_notes(suggestions: Suggestions) -> list[str]:
         workload,
         *(note for design in first for note in suggestions.answers.defaults.list_notes(design)),
         *vpc_notes,
+        *filter(None, map(describe_backends, first)),
         *(assumption.text for assumption in assumptions),
         *proposals.notes,
     ]

@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.model.unseen_resources import is_load_balancer_unseen
 from advisor.model.vocabulary import LoadBalancerKind, ServiceDns, TargetType, WafMode
+from advisor.plan.provisioning import nat_zones
 from advisor.scenarios.cluster import SHARED_NAT, RunningCluster
 from advisor.scenarios.failure import (
     ALB,
@@ -134,9 +135,7 @@ def check_egress(cluster: RunningCluster, failure: Failure) -> ServiceHealth:
         detail = "outbound traffic stops in every AZ"
         if failure.zones and cluster.nat_routes[cut_off[0]].name == SHARED_NAT:
             detail = "outbound traffic stops if the shared NAT gateway is in a failed AZ"
-        shared = len(set(cluster.nat_routes.values())) == 1
-        cause = "the only NAT gateway is lost" if shared else "every NAT gateway is lost"
-        return ServiceHealth(EGRESS, Impact(Outcome.DOWN, cause), detail)
+        return ServiceHealth(EGRESS, Impact(Outcome.DOWN, _name_lost_gateways(cluster)), detail)
     if no_dns:
         cause = "pods cannot resolve names outside the cluster"
         return ServiceHealth(EGRESS, Impact(Outcome.DEGRADED, cause))
@@ -144,6 +143,15 @@ def check_egress(cluster: RunningCluster, failure: Failure) -> ServiceHealth:
     detail = f"{cause} but pass health checks, so they keep getting requests"
     served = 1 - len(cut_off) / len(living)
     return ServiceHealth(EGRESS, Impact(Outcome.DEGRADED, cause, served=served), detail)
+
+
+def _name_lost_gateways(cluster: RunningCluster) -> str:
+    """The VPC can have further gateways, in AZs without nodes."""
+    if len(set(cluster.nat_routes.values())) > 1:
+        return "every NAT gateway of the nodes is lost"
+    if len(nat_zones(cluster.design)) > 1:
+        return "the NAT gateway that all nodes use is lost"
+    return "the only NAT gateway is lost"
 
 
 def _compute_request_share(cluster: RunningCluster, zones: Collection[str]) -> float:

@@ -9,6 +9,7 @@ import pytest
 from advisor import api, presets
 from advisor.actions.input_spec import FRAMEWORKS
 from advisor.actions.regulated_needs import describe_data_residency, iter_regulated_needs
+from advisor.cost.preset_prices import load_preset_in_region
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.vocabulary import Framework
@@ -143,6 +144,15 @@ def test_data_residency_is_named_only_if_data_leaves_the_region(regions, copies)
     assert bool(text) == bool(copies)
     unread = paths.replace(design, {"origin.assumed": {"regions": None}})
     assert describe_data_residency(unread) == ""
+
+
+def test_copies_in_the_same_country_raise_no_question_of_data_residency():
+    design = load_preset_in_region("eks-standard", "us-east-1")
+    regions = {"mode": "backup-copy", "backup_regions": ["us-west-2"]}
+    assert describe_data_residency(paths.replace(design, {"regions": regions})) == ""
+    regions["backup_regions"].append("ca-central-1")
+    text = describe_data_residency(paths.replace(design, {"regions": regions}))
+    assert text.endswith("you may keep backups in ca-central-1.")
 
 
 def test_a_proposal_names_each_missed_control_only_if_it_is_regulated():

@@ -15,6 +15,7 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
+from advisor.plan.provisioning import vpc_exists
 from advisor.recommend import OptionRow
 from advisor.recommend.answers import get_question
 from advisor.recommend.ordering import Candidate, choose
@@ -28,10 +29,10 @@ TOOL_QUESTION: Final = get_question("tool")
 
 _MERITS: Final = {
     Tool.KOPS: "kops creates the instances, replaces failed ones and backs up etcd.",
-    Tool.CLOUDFORMATION: "CloudFormation creates the network and the cluster in one stack, and "
-    "AWS keeps its state.",
-    Tool.EKSCTL: "eksctl creates the network and the cluster from one short config file.",
-    Tool.TERRAFORM: "Terraform creates the network and the cluster from plain resources.",
+    Tool.CLOUDFORMATION: "CloudFormation creates {resources} with one stack, and AWS keeps its "
+    "state.",
+    Tool.EKSCTL: "eksctl creates {resources} from one short config file.",
+    Tool.TERRAFORM: "Terraform creates {resources} from plain resources.",
     Tool.CAPA: "Cluster API creates the instances and replaces failed ones.",
     Tool.KUBEADM: "kubeadm sets up this control plane on instances that you create.",
 }
@@ -144,6 +145,12 @@ def _find_architecture_change(label: str, before: Design, after: Design) -> Obst
     return None
 
 
+def describe_merit(tool: Tool, design: Design) -> str:
+    """Say why to build ``design`` with ``tool``."""
+    resources = "the cluster in your VPC" if vpc_exists(design) else "the network and the cluster"
+    return _MERITS[tool].format(resources=resources)
+
+
 def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolRecommendation | None:
     """Recommend one of ``tools``, which are in order of preference; None if none builds it.
 
@@ -162,7 +169,7 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
         return None
     best, failed = choose([*candidates], by_cost=False)
     first, winner = next(iter(candidates)), best[0]
-    reason = _MERITS[Tool(candidates[winner])]
+    reason = describe_merit(Tool(candidates[winner]), winner.evaluation.design)
     if is_self_managed_stack(winner.evaluation.design):
         reason += " This stack is meant for learning; production is safer on kops or EKS."
     if first is not winner:

@@ -44,7 +44,7 @@ from advisor.report.search.proposal_notes import list_assumptions, list_scheduli
 from advisor.report.search.scenario_matrix import build_scenario_matrix
 from advisor.report.wording import downtime
 from advisor.report.wording.controls import regulated_cost_data
-from advisor.report.wording.designs import name_design
+from advisor.report.wording.designs import describe_backends, name_design
 from advisor.report.wording.lean import LEAN_NAME, list_lean_losses
 from advisor.report.wording.scenarios import describe_result, scenario_data
 from advisor.report.wording.totals import (
@@ -127,6 +127,7 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
             f"Recommended: {describe_proposal_nodes(recommended)}, for {price}.",
             " ".join(filter(None, (recommended.reason, found.trade_off))),
             f"It has {describe_architecture(recommended.design)}.",
+            *filter(None, [describe_backends(recommended.design)]),
         ]
     if found.closest is None or wishes.budget_usd is None:
         return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]

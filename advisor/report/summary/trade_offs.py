@@ -11,6 +11,7 @@ from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import format_count, join_words
+from advisor.report.wording.outages import name_event
 from advisor.report.wording.scenarios import name_failure, qualify_change
 from advisor.report.wording.totals import explain_unknown_difference
 from advisor.rules import Finding, Severity
@@ -56,26 +57,49 @@ def list_own_problems(evaluation: Evaluation, others: Sequence[Evaluation]) -> l
 
 
 def describe_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
-    """Return a sentence for the failures in which ``after`` does worse, and one for the gains."""
-    changes = list(filter(_is_known, list_differences(before.scenarios, after.scenarios)))
+    """Return for a table cell the failures in which ``after`` does worse, and then its gains."""
+    phrases = []
+    for comparison, changes in _group_differences(before, after).items():
+        names = (name_failure(each.scenario) + qualify_change(each) for each in changes)
+        phrases.append(f"{comparison.capitalize()} if: {', '.join(names)}.")
+    return phrases
+
+
+def explain_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
+    """Return the same as ``describe_scenario_differences``, in whole sentences."""
     sentences = []
-    for comparison, is_worse in (("Worse", True), ("Better", False)):
-        alike = [change for change in changes if change.worse == is_worse]
-        if names := [name_failure(c.scenario) + qualify_change(c) for c in alike]:
-            sentences.append(f"{comparison} if: {', '.join(names)}.")
+    for comparison, changes in _group_differences(before, after).items():
+        events = [name_event(each.scenario.id) + qualify_change(each) for each in changes]
+        sentences.append(f"It copes {comparison} with {join_words(events)}.")
     return sentences
 
 
-def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
-    """Return a phrase such as ``costs $240/month less (-10%)``."""
+def _group_differences(before: Evaluation, after: Evaluation) -> dict[str, list[ScenarioChange]]:
+    changes = list(filter(_is_known, list_differences(before.scenarios, after.scenarios)))
+    groups = {
+        "worse": [change for change in changes if change.worse],
+        "better": [change for change in changes if not change.worse],
+    }
+    return {comparison: group for comparison, group in groups.items() if group}
+
+
+def describe_cost_change(before: Evaluation, after: Evaluation, *, rounded: bool = False) -> str:
+    """Return a phrase such as ``costs $240/month less (-10%)``.
+
+    Args:
+        rounded: Whether it stands beside totals in whole dollars, and must be their difference.
+    """
     if reason := explain_unknown_difference(before.bill, after.bill):
         return f"has an unknown cost difference ({reason})"
     change = compute_cost_change(before, after)
     usd = change.priced_usd
+    if rounded:
+        usd = Decimal(round(after.bill.total) - round(before.bill.total))
     has_share = before.bill.total and not before.bill.is_lower_bound
     share = usd / before.bill.total if has_share else Decimal(0)
     percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
-    amount = f"{format_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}{percent}"
+    dollars = f"${abs(usd):,}" if rounded else format_dollars(abs(usd))
+    amount = f"{dollars}/month {'more' if usd > 0 else 'less'}{percent}"
     text = f"costs {amount}" if usd else "costs the same"
     if change.usd is None:  # charges without a price could reverse the sign
         text += f" before usage charges for {join_words((*change.added, *change.removed))}"

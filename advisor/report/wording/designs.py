@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from advisor.decisions.eviction_wording import describe_spot_interruption
+from advisor.decisions.labels import label
 from advisor.decisions.offers import name_tool
 from advisor.evaluate import Evaluation
 from advisor.model.derived_fields import SPOT_SHARE
@@ -14,7 +15,7 @@ from advisor.model.vocabulary import NatMode, NodeAutoscaler, NodeSubnets
 from advisor.recommend.layouts import compute_spot_share, uses_spot
 from advisor.recommend.platform_names import label_platform
 from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import format_count
+from advisor.report.layout.text import format_count, join_words, lowercase_first
 
 
 class Difference(NamedTuple):
@@ -85,6 +86,21 @@ def summarize_difference(evaluation: Evaluation, first: Design) -> str:
     if not (phrases and difference is _SELF_MANAGED):  # the name says it, and the cell is full
         phrases.append(difference.phrase)
     return describe_excess(evaluation) or ". ".join(phrases)
+
+
+def describe_backends(design: Design) -> str:
+    """Name the metrics and logging backends, if the design had to provide them."""
+    if not design.goals.needs_monitoring:
+        return ""
+    metrics = label("observability.metrics", design.observability.metrics)
+    logs = label("observability.logging", design.observability.logging)
+    return f"Metrics: {metrics}. Logs: {logs}."
+
+
+def describe_network_savings(design: Design, first: Design) -> str:
+    """Return ``list_network_savings`` as a sentence; empty if there are none."""
+    savings = [lowercase_first(saving) for saving in list_network_savings(design, first)]
+    return f"It has {join_words(savings)}." if savings else ""
 
 
 def list_network_savings(design: Design, first: Design) -> list[str]:

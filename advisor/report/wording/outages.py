@@ -48,6 +48,12 @@ def name_damage(workloads: Impact, api: Impact) -> str:
     return f"{'stops' if worst is Outcome.DOWN else 'degrades'} {affected}"
 
 
+def name_event(scenario: ScenarioId) -> str:
+    """Return a failure for use inside a sentence, such as ``a degraded AZ``."""
+    name = _FAILURES[scenario]
+    return name[0].lower() + name[1:]
+
+
 def suggest_scenario(scenario: str) -> str:
     """Return the next step for an outage that no rule reports."""
     return f"Run `whatif --scenario {scenario}` on this cluster to see what would help."

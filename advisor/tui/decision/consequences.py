@@ -128,10 +128,13 @@ def _render_finding(finding: Finding) -> Content:
 
 
 def _render_scenario_change(change: ScenarioChange) -> Content:
-    symbol, style = OUTCOME_SYMBOLS[change.after.outcome]
-    is_degraded = change.after.outcome is Outcome.DEGRADED  # too vague without its cause
-    has_cause = is_degraded and (change.worse or not change.is_api_only)
-    result = change.cause if has_cause else describe_outcome(change.after)
+    outcome, result = change.after.outcome, describe_outcome(change.after)
+    if change.is_api_only and not change.worse:  # the workloads' outcome would hide the gain
+        outcome = change.after.api.outcome
+        result = f"API {'survives' if outcome is Outcome.UNAFFECTED else outcome.value}"
+    elif outcome is Outcome.DEGRADED:  # too vague without its cause
+        result = change.cause
+    symbol, style = OUTCOME_SYMBOLS[outcome]
     return Content.styled(f"{symbol} {name_failure(change.scenario)}: {result}", style)
 
 

@@ -6,12 +6,15 @@ from advisor import api, presets
 from advisor.actions.export.tool_choice import (
     TOOL_QUESTION,
     assess_target,
+    describe_merit,
     recommend_tool,
     sort_targets,
 )
 from advisor.actions.recommend import fix_answers
 from advisor.errors import AdvisorError
 from advisor.formats.writing import targets
+from advisor.model import paths
+from advisor.model.vocabulary import Tool
 from advisor.recommend.answers import get_question
 from advisor.session import Session
 
@@ -101,3 +104,11 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
     assert obstacles.keys() == {"kops", "eksctl", "terraform", "capa"}
     assert 'from "External" to "Stacked"' in obstacles["kops"].explanation
     assert obstacles["eksctl"].summary == "needs EKS"
+
+
+@pytest.mark.parametrize("tool", [Tool.CLOUDFORMATION, Tool.EKSCTL, Tool.TERRAFORM])
+def test_no_tool_is_said_to_create_an_existing_network(tool):
+    new = presets.load("eks-standard")
+    existing = paths.replace(new, {"network.vpc_id": "vpc-1"})
+    assert "creates the network and the cluster " in describe_merit(tool, new)
+    assert "creates the cluster in your VPC " in describe_merit(tool, existing)

@@ -3,12 +3,14 @@
 import pytest
 
 from advisor import presets
+from advisor.actions.designs import move_to_region
 from advisor.catalog import bundled
 from advisor.catalog.instance_types import substitute_types
 from advisor.cost.preset_prices import load_preset_in_region
 from advisor.decisions import describe_region_change
 from advisor.explore.platforms import apply_decision
 from advisor.model import paths
+from advisor.model.derived_fields import record_given_fields
 
 
 def test_types_that_spain_lacks_are_replaced_and_reported():
@@ -78,3 +80,30 @@ def test_a_standby_keeps_its_backup_copy():
     design = apply_decision(presets.load("eks-standard"), "region-mode", "warm-standby")
     regions = apply_decision(design, "region", "us-east-1").regions
     assert regions.backup_regions == regions.additional == ("eu-west-1",)
+
+
+def test_a_move_says_that_it_leaves_the_existing_vpc():
+    design = paths.replace(presets.load("eks-standard"), {"network.vpc_id": "vpc-1"})
+    note = "Your VPC is in eu-central-1, so the design now creates a new one."
+    assert describe_region_change(design, "eu-west-3") == [note]
+
+
+@pytest.mark.parametrize(
+    ("is_given", "has_standby", "expected"),
+    [
+        pytest.param(False, False, "eu-central-1", id="a derived backup Region is chosen again"),
+        pytest.param(True, False, "eu-north-1", id="a given one swaps with the cluster"),
+        pytest.param(False, True, "eu-central-1", id="a derived standby takes its backups along"),
+        pytest.param(True, True, "eu-north-1", id="a given standby swaps"),
+    ],
+)
+def test_the_backup_region_that_is_named_is_the_one_that_stays(is_given, has_standby, expected):
+    fields = {"regions.backup_regions": ["eu-west-1"]}
+    fields |= {"regions.additional": ["eu-west-1"]} if has_standby else {}
+    mode = {"regions.mode": "warm-standby" if has_standby else "backup-copy"}
+    design = paths.replace(load_preset_in_region("eks-standard", "eu-north-1"), fields | mode)
+    design = record_given_fields(design, fields if is_given else ())
+    note = f"Backups are copied to {expected} instead of eu-west-1."
+    assert describe_region_change(design, "eu-west-1") == [note]
+    regions = move_to_region(design, "eu-west-1", bundled()).regions
+    assert (regions.backup_regions, regions.additional) == ((expected,), (expected,) * has_standby)

@@ -414,3 +414,16 @@ def test_counts_after_a_fix(needs, changes, keep, counts):
 )
 def test_copied_counts(source, names, counts):
     assert get_counts(copy_node_counts(eks(sizes(3, 4, 9), source), eks(), names)) == counts
+
+
+@named_cases(
+    "fields, because",
+    {
+        "Spot nodes beside the workers": ({"spot_percent": 100}, "stays a good fit"),
+        "tainted Spot nodes": ({"spot_percent": 100, "taints": TAINTS}, "lowest cost"),
+        "On-Demand nodes": ({}, "lowest cost"),
+    },
+)
+def test_only_a_group_that_is_sized_alone_claims_the_lowest_cost(fields, because):
+    design = mark(eks(groups(group("workers"), group("other", **fields))))
+    assert because in choose_instance_types(design, "other", CATALOG).reason

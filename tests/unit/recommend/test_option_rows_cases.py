@@ -261,6 +261,27 @@ def test_the_price_of_an_alternative_adds_up_to_that_of_its_row(after, fields, p
     assert row.describe_as_alternative(best, "you like") == f"Choose istio{price} if you like."
 
 
+def test_a_row_that_misses_the_budget_still_says_what_the_nodes_add():
+    after = with_nodes(80, 500, eks(MORE_NODES, {BUDGET: 450}))
+    row = option_row("nat", "single", after, BASE, on_same_nodes=with_nodes(80, 300))
+    assert row.price_note == "-$20 for the option and +$200 for the nodes"
+
+
+@named_cases(
+    "vpc, region, need",
+    {
+        "your VPC in another Region": ("vpc-1", "eu-west-1", "another VPC (yours is in {})"),
+        "your VPC in its Region": ("vpc-1", None, ""),
+        "a new VPC": (None, "eu-west-1", ""),
+    },
+)
+def test_another_region_needs_another_vpc(vpc, region, need):
+    before = eks({"network.vpc_id": vpc})
+    after = eks({"placement.region": region, "placement.zones": [f"{region}a"]} if region else {})
+    row = option_row("region", region, sketch(design=after), sketch(design=before))
+    assert row.needs == need.format(before.placement.region)
+
+
 @named_cases(
     "budget, usd",
     {

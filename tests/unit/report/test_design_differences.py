@@ -1,10 +1,20 @@
-"""An alternative that a budget made cheaper says what its network gives up."""
+"""How a proposed design is described, and how it differs from the first one."""
+
+from decimal import Decimal
 
 import pytest
 
 from advisor import presets
 from advisor.model import paths
-from advisor.report.wording.designs import list_network_savings
+from advisor.recommend import layouts
+from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
+from advisor.report.wording.designs import (
+    describe_backends,
+    describe_network_savings,
+    list_network_savings,
+)
+from advisor.tui.decision.consequences import list_consequences
+from tests.unit.recommend.records import eks, option_row, sketch
 
 FIRST = presets.load("eks-standard")
 TWO_ZONES = {"placement.zones": list(FIRST.placement.zones[:2])}
@@ -24,3 +34,58 @@ PUBLIC = {"network.node_subnets": "public"}
 )
 def test_what_the_network_gives_up(own, first, savings):
     assert list_network_savings(paths.replace(FIRST, own), paths.replace(FIRST, first)) == savings
+
+
+def test_the_savings_make_one_sentence():
+    lean = paths.replace(FIRST, TWO_ZONES | ONE_GATEWAY)
+    assert describe_network_savings(lean, FIRST) == "It has only 2 AZs and one NAT gateway."
+    assert describe_network_savings(FIRST, FIRST) == ""
+
+
+def test_the_backends_are_named_only_if_the_design_provides_them():
+    backends = {"observability.metrics": "prometheus", "observability.logging": "cloudwatch"}
+    design = paths.replace(FIRST, backends)
+    assert describe_backends(design) == ""
+    text = describe_backends(paths.replace(design, {"goals.needs_monitoring": True}))
+    assert text == "Metrics: Self-managed Prometheus. Logs: CloudWatch."
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "exact", "rounded"),
+    [
+        ("250.10", "250.09", "$0.01/month less", "the same"),
+        ("1107.60", "1296.30", "$189/month more (+17%)", "$188/month more (+17%)"),
+        ("1623.40", "1631.08", "$7.68/month more", "$8/month more"),
+    ],
+)
+def test_a_difference_beside_whole_totals_is_theirs(before, after, exact, rounded):
+    old, new = sketch(Decimal(before)), sketch(Decimal(after))
+    assert describe_cost_change(old, new) == f"costs {exact}"
+    assert describe_cost_change(old, new, rounded=True) == f"costs {rounded}"
+
+
+def test_failures_that_differ_are_explained_in_sentences():
+    fragile = sketch(zone="down", node="degraded")
+    events = "losing one node and an AZ outage"
+    assert explain_scenario_differences(sketch(), fragile) == [f"It copes worse with {events}."]
+    assert explain_scenario_differences(fragile, sketch()) == [f"It copes better with {events}."]
+
+
+@pytest.mark.parametrize(
+    ("types", "expected"),
+    [
+        ([], "3 x m6i.large"),
+        (["c6a.large", "r6a.large", "c6a.large"], "2 x c6a.large + 1 x r6a.large"),
+        (["a", "b", "c"], "1 x a + 1 x b + 1 x c"),
+        (["a", "b", "c", "d"], "4 nodes of 4 types"),
+    ],
+)
+def test_the_nodes_are_named_by_the_types_that_are_priced(monkeypatch, types, expected):
+    monkeypatch.setattr(layouts, "list_priced_types", lambda *_: types)
+    assert layouts.describe_instances(eks()) == expected
+
+
+def test_a_gain_for_the_api_is_not_shown_as_the_outcome_of_the_workloads():
+    before, after = sketch(dns=("degraded", "down")), sketch(dns=("degraded", "unaffected"))
+    phrases = list_consequences(option_row("cni", "cilium", after, before))
+    assert [phrase.plain for phrase in phrases] == ["✓ VPC DNS outage: API survives"]

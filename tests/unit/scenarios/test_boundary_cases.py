@@ -387,6 +387,23 @@ def test_egress(changes, failed, outcome):
 
 
 @named_cases(
+    "changes, zones, cause",
+    {
+        "one gateway": (SINGLE_NAT, [A], "the only NAT gateway"),
+        "three gateways, and nodes in one AZ": (
+            workers(zones=[A]),
+            [A],
+            "the NAT gateway that all nodes use",
+        ),
+        "nodes in two AZs": (workers(zones=[A, B]), [A, B], "every NAT gateway of the nodes"),
+    },
+)
+def test_the_lost_gateway_is_the_only_one_only_if_there_is_no_other(changes, zones, cause):
+    failed = [f"nat:{zone}" for zone in zones]
+    assert get_impact(changes, failed, EGRESS).cause == f"{cause} is lost"
+
+
+@named_cases(
     "changes, failed, function, served",
     {
         "a degraded AZ of three": ({}, [f"degraded:{A}"], INGRESS, 2 / 3),
