@@ -114,3 +114,30 @@ def test_large_amounts_are_not_cut(describe, nodes):
     large = describe("ha-kops", {"nodes.pools[0].max": nodes, "nodes.pools[0].desired": nodes})
     total = find_line(draw(large, describe("ha-kops"), width=74), "Total")
     assert re.fullmatch(r"Total +\+\d+(,\d{3})+ +\d+(,\d{3})+", total)
+
+
+def test_an_internal_load_balancer_is_drawn_apart_from_a_public_one(describe):
+    both = describe("eks-standard", {"workload.clients": "both"})
+    lines = draw(both, height=32)
+    labels = ("Public subnet", "Ingress", "Private subnet", "Internal ingress")
+    found = [find_line(lines, label) for label in labels]
+    assert found == sorted(found, key=lines.index)
+    assert " ALB, internet-facing " in found[1]
+    assert " ALB, internal " in found[3]
+    arrows = {(each.source, each.target) for each in both.connections}
+    assert ("private-network", "internal-load-balancer") in arrows
+    assert ("internal-load-balancer", "nodes:workers") in arrows
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"load_balancing.scheme": "internal"}, "ALB, internal"),
+        ({"load_balancing.count": 2}, "2 x ALB, internet-facing"),
+        ({"workload.protocols": ["http", "tcp"]}, "ALB + NLB, internet-facing"),
+    ],
+)
+def test_load_balancers_of_one_scheme_share_a_row(describe, changes, expected):
+    lines = draw(describe("eks-standard", changes))
+    assert f"━ {expected} ━" in find_line(lines, "Ingress")
+    assert not any(line.startswith("Internal") for line in lines)

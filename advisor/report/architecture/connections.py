@@ -47,12 +47,16 @@ def _connect_ingress(design: Design, plan: Plan, parts: Mapping[str, Part]) -> I
         return
     clients = _list_hops_to_balancer(plan, ResourceRole.INGRESS)
     yield from _chain(Flow.INGRESS, *clients, model.INGRESS_BALANCER)
+    balancers = [model.INGRESS_BALANCER]
+    if model.INTERNAL_BALANCER in parts:
+        balancers.append(model.INTERNAL_BALANCER)
+        yield Connection(model.PRIVATE_NETWORK, model.INTERNAL_BALANCER, Flow.INGRESS)
     # As in the failure graph, applications run on the node groups without taints.
     pools = design.nodes.pools
     serving = {pool.name for pool in pools if not pool.taints} or {pool.name for pool in pools}
     for part in parts.values():
         if serving.intersection(part.node_groups):
-            yield Connection(model.INGRESS_BALANCER, part.key, Flow.INGRESS)
+            yield from (Connection(key, part.key, Flow.INGRESS) for key in balancers)
 
 
 def _connect_api(design: Design, plan: Plan, parts: Mapping[str, Part]) -> Iterator[Connection]:

@@ -38,6 +38,7 @@ _GATES: Final = {
     model.EKS: "api",
     model.API_BALANCER: "api-balancer",
     model.INGRESS_BALANCER: "balancer",
+    model.INTERNAL_BALANCER: "balancer",
     f"{SERVICE_PREFIX}{ResourceKind.HOSTED_ZONE}": "aws:dns",
 }
 """The component that decides whether a part without members works."""

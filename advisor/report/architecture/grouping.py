@@ -10,7 +10,7 @@ from typing import Final
 
 from advisor.cost.lines import Line
 from advisor.evaluate import Evaluation
-from advisor.plan.resources import EndpointSize, Resource, ResourceKind, ResourceRole
+from advisor.plan.resources import BalancerSize, EndpointSize, Resource, ResourceKind, ResourceRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import PartCost
 
@@ -61,8 +61,14 @@ def group_resources(
     planned = evaluation.plan.resources
     resources: defaultdict[str, list[Resource]] = defaultdict(list)
     keys = {}
+    balancers = planned.of(ResourceKind.LOAD_BALANCER, ResourceRole.INGRESS)
+    internal = [b for b in balancers if isinstance(b.size, BalancerSize) and not b.size.public]
+    has_both_schemes = len(internal) < len(balancers)
     for each in (*planned, *planned.elsewhere):
-        key = keys[each.name, each.kind, each.role] = _get_part_key(each, merged)
+        key = _get_part_key(each, merged)
+        if has_both_schemes and each in internal:  # they are in other subnets
+            key = model.INTERNAL_BALANCER
+        keys[each.name, each.kind, each.role] = key
         resources[key].append(each)
     lines: defaultdict[str, list[Line]] = defaultdict(list)
     for line in evaluation.bill.lines:

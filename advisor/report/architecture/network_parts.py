@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Final
 
@@ -24,6 +25,7 @@ from advisor.report.layout.text import capitalize_first, format_count
 
 _BALANCERS: Final = (
     (model.INGRESS_BALANCER, "Ingress load balancer", LOAD_BALANCER_FIELDS),
+    (model.INTERNAL_BALANCER, "Internal load balancer", LOAD_BALANCER_FIELDS),
     (
         model.API_BALANCER,
         "API load balancer",
@@ -101,10 +103,10 @@ def build_load_balancers(
         sizes = [(e.quantity, e.size) for e in group.resources if isinstance(e.size, BalancerSize)]
         if not sizes:
             continue
-        quantity, first = sizes[0]
+        first = sizes[0][1]
         listed = " + ".join(f"{count} x {_describe_balancer(size)}" for count, size in sizes)
-        many = f"{quantity} x " if quantity > 1 else ""
-        kinds = " + ".join(size.kind.value.upper() for _, size in sizes)
+        counts = Counter(size.kind.value.upper() for count, size in sizes for _ in range(count))
+        kinds = " + ".join(f"{n} x {kind}" if n > 1 else kind for kind, n in counts.items())
         is_assumed = is_stand_in(design, *fields)
         listed = mark_assumed(listed) if is_assumed else listed
         yield Part(
@@ -114,15 +116,17 @@ def build_load_balancers(
             symbol=Symbol.BALANCER,
             place=SubnetRole.PUBLIC if first.public else inside,
             zones=first.zones,
-            brief=model.ASSUMED * is_assumed
-            + many
-            + (kinds if len(sizes) > 1 else _describe_balancer(first)),
+            brief=f"{model.ASSUMED * is_assumed}{kinds}, {_name_scheme(first)}",
             cost=group.cost,
         )
 
 
 def _describe_balancer(size: BalancerSize) -> str:
-    return f"{size.kind.value.upper()}, {'internet-facing' if size.public else 'internal'}"
+    return f"{size.kind.value.upper()}, {_name_scheme(size)}"
+
+
+def _name_scheme(size: BalancerSize) -> str:
+    return "internet-facing" if size.public else "internal"
 
 
 def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[Part]:

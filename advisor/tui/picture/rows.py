@@ -13,6 +13,7 @@ from advisor.report.architecture.model import Architecture, Area, Member, Part
 
 _LABELS: Final = {
     model.INGRESS_BALANCER: "Ingress",
+    model.INTERNAL_BALANCER: "Internal ingress",
     model.API_BALANCER: "API endpoint",
     model.NAT: "NAT",
     model.EKS: "Control plane",
