@@ -367,9 +367,9 @@ _ADDRESSES: Final = (
         in_dialogue=True,
         title="VPC CIDR",
         why=(
+            "Enter the CIDR that you were allocated: subnets are planned for a /16 to a /24. "
             "Networks with overlapping CIDRs cannot be routed to each other, and changing the "
-            "CIDR requires a new cluster. Enter the one that you were allocated: subnets are "
-            "planned for a /16 to a /24."
+            "CIDR requires a new cluster."
         ),
         platform_notes={
             "eks": "If it is too small for the pods on EKS, they get a secondary CIDR."

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from advisor.decisions.conditions import has_private_nodes, may_face_internet
+from advisor.decisions.conditions import has_private_nodes, is_self_managed, may_face_internet
 from advisor.decisions.decision import Condition, Decision, always_applies
 from advisor.decisions.main_questions import (
     has_heavy_cross_az_traffic,
@@ -19,6 +19,7 @@ from advisor.decisions.main_questions import (
 )
 from advisor.model.api_access import has_public_api
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.node_zones import count_node_zones
 
 
@@ -31,13 +32,15 @@ class RouteScreen(NamedTuple):
 
 COMPANY_SCREEN: Final = "Access, tags and account"
 
+OPENING_QUESTIONS: Final = frozenset({"zone-count"})
+"""Their screens open at them, because the rows above are among a new design's first answers."""
+
 ROUTE: Final = (
     RouteScreen(
         "Requirements and workload",
         ("survive-zone-loss", "budget", "pods", "cpu-requests", "memory-requests"),
     ),
-    RouteScreen("Region", ("region",)),
-    RouteScreen("Availability Zones", ("zone-count", "zone-loss-capacity")),
+    RouteScreen("Region and AZs", ("region", "zone-count", "zone-loss-capacity")),
     RouteScreen("Control plane", ("control-plane",)),
     RouteScreen("Control plane nodes", ("control-plane-count",)),
     RouteScreen("etcd", ("etcd-topology",)),
@@ -67,6 +70,8 @@ ROUTE: Final = (
 )  # fmt: skip
 
 _FOLLOW_UPS: Final[Mapping[str, Condition]] = {
+    "etcd-topology": is_self_managed,
+    "cni": lambda design: not uses_auto_mode(design),
     "subnets": has_vpc_id,
     "secondary-ranges": has_subnet_outside_primary_cidr,
     "pod-subnet-range": lambda design: design.network.pod_vpc_cidr is not None,
@@ -78,7 +83,7 @@ _FOLLOW_UPS: Final[Mapping[str, Condition]] = {
     "east-west-traffic": lambda design: count_node_zones(design) > 1,
     "zone-aware-routing": has_heavy_cross_az_traffic,
 }
-"""The questions that are on the route only after another answer raises them."""
+"""The questions that are on the route only after another answer raises them, or leaves a choice."""
 
 _SCREENS: Final = {question: screen for screen in ROUTE for question in screen.questions}
 _POSITIONS: Final = {question: position for position, question in enumerate(_SCREENS)}

@@ -14,6 +14,7 @@ from advisor.tui.questions import WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.actions.problems import Problem
+    from advisor.tui.field_lookup import QuestionLocation
 
 
 @dataclass(eq=False, repr=False)
@@ -127,6 +128,13 @@ class StepLeft(Message):
     """The user moved past the last (1) or first (-1) question of a step."""
 
     direction: int
+
+
+@dataclass(eq=False, repr=False)
+class PartChosen(Message):
+    """The user clicked a part of the picture, which the question at ``location`` decides."""
+
+    location: QuestionLocation
 
 
 @dataclass(eq=False, repr=False)

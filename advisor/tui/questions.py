@@ -51,7 +51,7 @@ class AnswerStatus(StrEnum):
 
     GIVEN = "your answer"
     DERIVED = "follows your answers"
-    ESTIMATED = "estimate, follows the pods"
+    ESTIMATED = "estimate"
     DEFAULT = "default"
     USER_DEFAULT = "your defaults"
     TEAM_DEFAULT = "team's defaults"
@@ -107,6 +107,8 @@ class WizardQuestion:
     status: AnswerStatus | None = None
     can_follow: bool = False
     """Whether the answer is the user's, and would follow the others if it were handed back."""
+    hint: str = ""
+    """What the toggle for advanced questions does, for the border of its step's questions."""
 
     @property
     def source(self) -> str:

@@ -139,7 +139,8 @@ def build_step_questions(
 
 def _build_advanced_toggle(hidden: Sequence[Decision]) -> WizardQuestion:
     if not hidden:
-        why = "Hide the advanced questions again."
-        return WizardQuestion(MORE, QuestionKind.MORE, "Show fewer questions (m)", why)
-    title = f"Show {len(hidden)} more question{'' if len(hidden) == 1 else 's'} (m)"
-    return WizardQuestion(MORE, QuestionKind.MORE, title, " · ".join(d.title for d in hidden))
+        hint, why = "fewer questions", "Hide the advanced questions again."
+    else:
+        hint = f"{len(hidden)} more question{'' if len(hidden) == 1 else 's'}"
+        why = " · ".join(each.title for each in hidden)
+    return WizardQuestion(MORE, QuestionKind.MORE, f"Show {hint} (m)", why, hint=hint)

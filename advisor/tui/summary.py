@@ -33,6 +33,7 @@ from advisor.tui.theme import (
 
 _CAPACITY_RULES: Final = frozenset({"AZ-006", "NODE-047", "NODE-048", "NODE-074"})
 """Rules that report insufficient node capacity for the workload."""
+_TOO_FEW_NODES: Final = Content.styled("but too few nodes", WARNING)
 _VERDICTS: Final = {
     True: ("✓", "met", SUCCESS),
     False: ("✖", "missed", ERROR),
@@ -59,10 +60,14 @@ def render_price_basis(evaluation: Evaluation) -> Content:
         return Content.styled("some prices missing", WARNING)
     if bill.omitted:
         return Content.styled("some costs omitted", WARNING)
-    if any(finding.rule in _CAPACITY_RULES for finding in evaluation.findings.fired):
-        return Content.styled("but too few nodes", WARNING)
+    if _has_too_few_nodes(evaluation):
+        return _TOO_FEW_NODES
     basis = "at estimated rates" if bill.estimated else "at list price"
     return Content.styled(format_without_commitment(bill, format_dollars) or basis, MUTED)
+
+
+def _has_too_few_nodes(evaluation: Evaluation) -> bool:
+    return any(finding.rule in _CAPACITY_RULES for finding in evaluation.findings.fired)
 
 
 def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
@@ -169,9 +174,11 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
         part = _append_exceptions(part, requirement.exceptions, available)
         parts.append(part)
         room -= part.cell_length + 3
-    line, exclusions = Content("   ").join(parts), format_exclusions(evaluation.bill)
-    if exclusions and line.cell_length + len(exclusions) < width:
-        parts[0] += Content.styled(f"{' ' if with_total else ''}{exclusions}", MUTED)
+    caveat = Content.styled(format_exclusions(evaluation.bill), MUTED)
+    if _has_too_few_nodes(evaluation):
+        caveat = _TOO_FEW_NODES
+    if caveat and Content("   ").join(parts).cell_length + len(caveat) < width:
+        parts[0] += caveat.pad_left(1) if with_total else caveat
     return Content("   ").join(filter(None, parts))
 
 

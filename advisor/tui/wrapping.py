@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import accumulate
 from typing import Final
 
 from textual.content import Content
@@ -67,6 +68,12 @@ def fit_whole_phrases(phrases: Sequence[Content], width: int, height: int) -> li
             break
         lines += wrapped
     return lines
+
+
+def count_fitting_texts(texts: Sequence[str], max_words: int) -> int:
+    """Return how many leading ``texts`` have at most ``max_words`` together, but at least one."""
+    totals = accumulate(len(text.split()) for text in texts)
+    return max(1, sum(total <= max_words for total in totals))
 
 
 def join_whole_names(names: Sequence[str], width: int) -> str:

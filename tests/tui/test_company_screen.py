@@ -69,7 +69,7 @@ async def test_roles_are_added_edited_and_removed(start):
         await user.press("up x", without="AWSReservedSSO")
         assert format_roles(user.design.identity.roles) == f"view {ARN} billing,shop"
         await user.press("x x", then="Optional.")
-        await user.press("u u", then="2 listed")
+        await user.press("u u", then="billing, shop")
         await user.press("enter")
         await settled(user.pilot)
         assert user.app.screen.look.view == "export"

@@ -5,6 +5,8 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from advisor import decisions, presets
 from advisor.evaluate import evaluate
@@ -17,8 +19,10 @@ from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.previews import iter_previews
 from advisor.tui.questions import build_question
+from advisor.tui.screens.help import render_question_help
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import QuestionFilter, build_step_questions, list_route_steps
+from advisor.tui.wrapping import NUMBER
 from tests.tui.conftest import TODAY
 
 SMALL, USUAL = (76, 12), (116, 18)
@@ -43,6 +47,7 @@ def open_session(catalog):
 def ask(catalog, open_session):
     """Return a question of a preset with its evaluated options."""
 
+    @cache
     def run(preset, decision_id):
         session = open_session(preset)
         offered = {each.id: each for each in decisions.list_wizard_decisions(session.design)}
@@ -161,7 +166,7 @@ def test_the_short_route_has_no_cut_text_and_its_reasons_are_sentences(
     assert [text for text in reasons if text and not sentences.fullmatch(text)] == []
 
 
-def test_the_lead_says_why_to_leave_an_answer_that_is_not_the_runner_up(ask):
+def test_the_lead_has_the_caution_and_the_help_compares_with_other_answers(ask):
     question, previews = ask("ha-kops", "ingress")
     advice = replace(
         previews.advice.recommendation,
@@ -171,7 +176,10 @@ def test_the_lead_says_why_to_leave_an_answer_that_is_not_the_runner_up(ask):
     )
     previews = replace(previews, advice=replace(previews.advice, recommendation=advice))
     text = " ".join(line.text.plain for line in lay_out((question, previews), USUAL))
-    assert f"Why change: {advice.reason_to_change}" in text
+    background = render_question_help(question, previews).plain
+    for comparison in (f"Why change: {advice.reason_to_change}", advice.runner_up):
+        assert comparison in background
+        assert comparison not in text
     assert "▲ This replaces the nodes." in text
 
 
@@ -196,6 +204,7 @@ def test_a_platform_option_says_who_sets_it_up(ask, size):
     assert re.search(r"manual step \$[\d,]+\+ unknown", read_row(lines, asked, "Loki"))
     if size == USUAL:  # a small terminal has no line left for details
         assert any("Manual step: " in line.text.plain for line in lines)
+    assert "Manual step: " in render_question_help(*asked).plain
 
 
 def test_an_architecture_question_has_no_setup_column(ask):
@@ -212,3 +221,36 @@ def test_only_a_step_that_replaces_the_export_leads_the_details(ask, kind, start
     row = replace(previews.rows[1], setup=AnswerSetup(kind, "a step"), refused="a problem")
     (line,) = render_option_details(question.choices[1], row, "", (80, 1))
     assert line.plain.startswith(start)
+
+
+def test_only_another_option_than_the_answer_has_details(ask):
+    asked = ask("ha-kops", "control-plane-count")
+    panes = ["\n".join(line.text.plain for line in lay_out(asked, USUAL, at)) for at in (1, 2)]
+    assert "─" not in panes[0]
+    assert "─ 5 nodes ─" in panes[1]
+
+
+@pytest.mark.parametrize(
+    ("decision_id", "screen", "is_whole"),
+    [("vpc", "Addresses", False), ("vpc", "", True), ("tags", "Company", True)],
+)
+def test_the_route_leaves_a_long_explanation_to_the_help(ask, decision_id, screen, is_whole):
+    question, previews = ask("ha-kops", decision_id)
+    lines = lay_out((replace(question, screen=screen), previews), USUAL)
+    text = " ".join(line.text.plain for line in lines)
+    assert question.why.startswith(text)
+    assert text.endswith(".")
+    assert (text == question.why) == is_whole
+
+
+@pytest.mark.slow
+@given(st.sampled_from(MAIN_QUESTIONS), st.integers(56, 130), st.integers(4, 20), st.integers(0, 1))
+def test_no_number_of_a_question_is_cut(ask, decision_id, width, height, cursor):
+    asked = ask("ha-kops", decision_id)
+
+    def list_numbers(size):
+        lines = (line.text.plain for line in lay_out(asked, size, cursor))
+        return set(NUMBER.findall(re.sub(r"\d+ more", "", " ".join(lines))))
+
+    background = set(NUMBER.findall(render_question_help(*asked).plain))
+    assert list_numbers((width, height)) <= list_numbers((400, 60)) | background

@@ -26,7 +26,7 @@ async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wiz
         user = User(pilot)
         await user.wait_for("Requirements 1/")
         user.app.screen.open_question("vpc")
-        await user.wait_for("Press b to browse")
+        await user.wait_for("b browse existing VPCs")
         before = user.app.work.design
         await user.press("b", then="Paste AWS CLI output")
         with running(LoopbackServer(LoopbackHandler)) as server:

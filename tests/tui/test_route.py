@@ -1,13 +1,21 @@
 """The one route of questions: walking it, adding a node group, and coming back to it."""
 
+from dataclasses import replace
+
 import pytest
 
 from advisor import presets
+from advisor.decisions import Step
 from advisor.errors import NotFoundError
 from advisor.inputs import open_design
 from advisor.model import paths
+from advisor.recommend.answers import get_question
 from advisor.tui import previews
+from advisor.tui.decision.frame import render_question_keys
 from advisor.tui.navigation import NavigationState
+from advisor.tui.questions import build_question
+from advisor.tui.route_screens import find_first_question
+from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.screen import settled, until
 from tests.tui.typing_text import type_text
@@ -104,3 +112,59 @@ def test_a_stored_position_follows_its_question_to_another_step():
         look.restore_position({"step": "control-plane", "question": "api-ranges"}) == "api-ranges"
     )
     assert look.step == "network"
+
+
+@pytest.mark.parametrize(
+    ("step", "short_path", "expected"),
+    [
+        (Step.WHERE, True, "zone-count"),
+        (Step.WHERE, False, "region"),
+        (Step.NETWORK, True, "vpc-range"),
+    ],
+)
+def test_the_question_at_which_a_step_opens(catalog, step, short_path, expected):
+    sight = QuestionFilter(short_path=short_path)
+    questions = build_step_questions(presets.load("ha-kops"), catalog, step, sight, {})
+    assert questions[find_first_question(questions)].key == expected
+
+
+@pytest.mark.parametrize(
+    ("question", "screen", "is_typing", "width", "expected"),
+    [
+        pytest.param("nat", "Egress", False, 76, "? details · m 3 more", id="a choice"),
+        pytest.param("nat", "Egress", False, 35, "? details · m 3 more", id="just enough room"),
+        pytest.param("nat", "Egress", False, 34, "? details", id="a narrow border"),
+        pytest.param("vpc", "Addresses", True, 99, "m 3 more", id="no ID starts with m"),
+        pytest.param("pods", "", True, 99, "m 3 more", id="a number"),
+        pytest.param("name", "", True, 99, "? details", id="m would be typed"),
+        pytest.param("name", "", False, 99, "m 3 more", id="after Esc"),
+    ],
+)
+def test_the_border_leads_to_the_rest(catalog, question, screen, is_typing, width, expected):
+    asked = build_question(get_question(question), presets.load("dev"), catalog, None, None)
+    keys = render_question_keys(
+        replace(asked, screen=screen),
+        is_typing=is_typing,
+        is_offered=False,
+        origin="",
+        has_next_row=False,
+        can_follow=False,
+        more="3 more",
+        width=width,
+    )
+    assert keys.plain.endswith(expected)
+
+
+@pytest.mark.slow
+async def test_the_advanced_questions_bring_their_list(wizard):
+    async with wizard(short_path=True).run_test(size=WIDE) as pilot:
+        route = await settled(pilot)
+        assert "Answers:" not in route
+        assert "✓ Survive an AZ outage: met" in route
+        await pilot.press("m")
+        listed = await settled(pilot)
+        assert "Answers: Requirements" in listed
+        assert "m fewer questions" in listed
+        assert listed.count("Survive an AZ outage") == 1
+        await pilot.press("m")
+        assert await settled(pilot) == route

@@ -14,7 +14,7 @@ from advisor.model import paths
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.rules import RuleBook
 from advisor.tui.field_lookup import find_finding_field
-from advisor.tui.questions import AnswerStatus
+from advisor.tui.questions import AnswerStatus, QuestionKind
 from advisor.tui.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.screen import settled
@@ -25,6 +25,30 @@ pytestmark = pytest.mark.slow
 
 VPC = "vpc-0a1b2c3d4e5f67890"
 CUT = re.compile(r"…|([↑↓] |\+)\d+ more")
+MAX_LOOSE_WORDS = 60
+OPTION_ROW = re.compile(r"│ [▸ ↑↓] ?(●|○|\[[x ]\]|[+-]) ")
+
+
+def list_loose_words(screen, text):
+    """List the words and numbers outside the option table, the picture and the frame.
+
+    The frame is the title bar, the tabs, the steps, the footer and the borders of the panes. The
+    line with the cost and the requirements counts, and so do the rows of a shared screen.
+    """
+    pane, lines = screen.query_one(QuestionPane).region, text.splitlines()
+    frame = screen.query("#title-bar, #view-bar, #step-bar, Footer")
+    skipped = {y for widget in frame for y in widget.region.line_range}
+    skipped |= {pane.y, pane.bottom - 1}
+    picture = screen.query_one("#picture").region
+    for y in picture.line_range:
+        lines[y] = lines[y][picture.right :]
+    for y in pane.line_range:
+        if OPTION_ROW.match(lines[y]):
+            skipped |= {y - 1, y}  # a table starts with its headings
+        elif "█" in lines[y]:  # the picture of one node
+            skipped.add(y)
+    words = " ".join(line for y, line in enumerate(lines) if y not in skipped).split()
+    return [word for word in words if re.search(r"\w", word)]
 
 
 class Walker(User):
@@ -90,15 +114,16 @@ def start(wizard, context, store):
 @pytest.mark.parametrize(
     ("answers", "tool", "limit"),
     [
-        pytest.param({}, None, 13, id="eks"),
-        pytest.param({"control-plane": False, "control-plane-count": 3}, "kops", 15, id="kops"),
+        pytest.param({}, None, 12, id="eks"),
+        pytest.param({"control-plane": False, "control-plane-count": 3}, "kops", 14, id="kops"),
         pytest.param(
-            {"control-plane": False, "etcd-topology": "dedicated"}, None, 16, id="external-etcd"
+            {"control-plane": False, "etcd-topology": "dedicated"}, None, 15, id="external-etcd"
         ),
     ],
 )
 async def test_route(start, screens, answers, tool, limit):
-    pages, cut, enters, answers = [], [], 0, dict(answers)
+    """The walk starts after the requirements, so ``limit`` is one less than the route's."""
+    pages, cut, crowded, enters, answers = [], [], {}, 0, dict(answers)
     async with start() as user:
         pane = user.pane
         while user.app.screen.look.view == "decide":
@@ -106,7 +131,10 @@ async def test_route(start, screens, answers, tool, limit):
             for position in find_screen(pane.questions, opened):
                 pane.activate(position)
                 pages.append(await user.read())
-                cut += [line for line in pages[-1].splitlines() if CUT.search(line)]
+                if pane.current.kind is not QuestionKind.LIST:  # the Regions scroll
+                    cut += [line for line in pages[-1].splitlines() if CUT.search(line)]
+                if len(words := list_loose_words(user.app.screen, pages[-1])) > MAX_LOOSE_WORDS:
+                    crowded[pane.current.key] = len(words), " ".join(words)
                 platform = get_platform_key(user.design)
                 if pane.current.is_text:
                     assert set(re.findall("eks|kops", pane.current.why.lower())) <= {platform}
@@ -121,18 +149,28 @@ async def test_route(start, screens, answers, tool, limit):
             assert enters <= limit
         assert (user.app.screen.look.view, answers) == ("export", {})
         assert tool in (None, user.design.provisioner.tool)
+    assert (cut, crowded) == ([], {})
     assert "\n".join(pages) == screens
-    assert cut == []
+
+
+async def test_the_requirements_have_few_words(start):
+    async with start() as user:
+        await user.open("budget")
+        for position in find_screen(user.pane.questions, 0):
+            user.pane.activate(position)
+            screen = await user.read()
+            assert len(list_loose_words(user.app.screen, screen)) <= MAX_LOOSE_WORDS, screen
 
 
 async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
     async with start() as user:
-        await user.press("enter enter enter", then="Address plan")
+        await user.press("enter enter", then="Address plan")
         assert "Secondary CIDR for pods: not set →" in await user.enter("10.20.30.0/24")
         await user.press("enter", then="example, enter yours")
         await user.enter("52.28.10.0/24")
         await user.press("enter enter", then="[x] HTTP")
-        await user.choose("grpc")
+        await user.press("down", then="Preview: with gRPC")
+        assert "Preview" not in await user.press("space", then="[x] gRPC")
         assert user.design.workload.protocols == ("http", "grpc")
         fired = user.app.work.evaluation.findings.fired
         assert [each.rule for each in fired if each.severity in ("error", "warning")] == []

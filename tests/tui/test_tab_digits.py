@@ -110,6 +110,25 @@ async def test_a_value_can_be_typed_after_an_answer(answer_pods, keys, vcpus):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("title", "text", "following"),
+    [("Size in pods", "600", "cpu-requests"), ("Tags", "team=shop", "permissions-boundary")],
+)
+async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, text, following):
+    async with wizard("eks-standard", short_path=True).run_test(size=(120, 40)) as pilot:
+        user = Walker(pilot)
+        await user.press("slash")
+        await user.type(title)
+        await settled(pilot)
+        await user.press("enter", then=f"▸ {title}")
+        await user.enter(text)
+        answered = user.design
+        assert user.pane.current.key == following
+        await user.press("4")
+        assert (user.app.screen.look.view, user.design) == ("export", answered)
+
+
+@pytest.mark.slow
 async def test_enter_keeps_the_answer_and_goes_on(answer_pods):
     async with answer_pods() as user:
         before = user.design
@@ -138,5 +157,7 @@ def test_the_border_names_space_if_needed(number, screen, is_typing, is_offered,
         origin="",
         has_next_row=False,
         can_follow=False,
+        more="",
+        width=76,
     )
     assert ("Space edit" in keys.plain) == is_named

@@ -192,9 +192,9 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
 
 async def test_one_key_shows_the_rest_of_the_questions(start):
     async with start("ha-kops") as user:
-        await user.press("]", then="Region and AZs 1/2")
-        await user.press("m", then="Region and AZs 1/5")
-        await user.press("m", then="Region and AZs 1/2")
+        await user.press("]", then="m 3 more questions")
+        await user.press("m", then="Region and AZs 1/4")
+        await user.press("m", then="m 3 more questions")
 
 
 async def test_search_and_enter_lead_to_each_findings_own_field(start):

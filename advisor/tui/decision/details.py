@@ -31,9 +31,11 @@ def render_option_details(
     if choice.written:
         sentences = choice.written.sentences.items()
         unseen = [Content(sentence) for phrase, sentence in sentences if phrase not in visible]
+        if choice.chosen:  # the question opens here, with only what its row has no room for
+            return fit_whole_phrases(unseen, width, height)
         # The worst consequence for this design comes before what holds for any design.
-        ranked = [*unseen, *phrases[:1], Content(choice.written.detail), *phrases[1:]]
-        return _render_whole_phrases(choice.label, [*filter(None, ranked)], row, size)
+        ranked = [*filter(None, (*phrases, Content(choice.written.detail)))]
+        return _render_whole_phrases(choice.label, [*unseen, *ranked[:1]], row, size)
     tradeoff = Content("" if choice.tradeoff in visible else choice.tradeoff)
     changes = _render_dependent_changes(row, width) if row else []
     if not (phrases or tradeoff or changes):
@@ -58,15 +60,12 @@ def _render_whole_phrases(
         lines = fit_whole_phrases(named, width, height)
         return lines if lines != named[:1] else fit_whole_phrases(phrases, width, height)
     changes = _render_dependent_changes(row, width) if row else []
-    room = height - 1 - (len(changes) if height > _HEIGHT_WITH_RULE + 1 else 0)
-    lines, is_whole = [], True
+    room = height - 1 - (len(changes) if height > _HEIGHT_WITH_RULE else 0)
+    lines: list[Content] = []
     for phrase in phrases:
-        fitted = fit_whole_phrases([phrase], width, room - len(lines))
-        lines += fitted
-        is_whole = is_whole and bool(fitted)
+        lines += fit_whole_phrases([phrase], width, room - len(lines))
     lines += changes
-    hint = "" if is_whole and len(lines) < height else " · ? shows more"
-    return [_render_rule(title, width, hint), *lines][:height] if lines or hint else []
+    return [_render_rule(title, width), *lines][:height] if lines else []
 
 
 def render_typed_details(row: OptionRow | None, width: int, height: int) -> list[Content]:
@@ -98,8 +97,6 @@ def _render_dependent_changes(row: OptionRow, width: int) -> list[Content]:
     return [line] if changes else []
 
 
-def _render_rule(title: str, width: int, hint: str = "") -> Content:
-    rule = Content.assemble(
-        ("─ ", FRAME), (title, "bold"), (hint, MUTED), (f" {'─' * width}", FRAME)
-    )
+def _render_rule(title: str, width: int) -> Content:
+    rule = Content.assemble(("─ ", FRAME), (title, "bold"), (f" {'─' * width}", FRAME))
     return rule.truncate(width)

@@ -11,8 +11,7 @@ from advisor.tui.questions import AnswerStatus, QuestionKind, WizardQuestion
 from advisor.tui.route_screens import find_screen, list_screens
 from advisor.tui.theme import MUTED, ONE_WAY, WARNING, render_key_hints
 
-_MOST_KEYS: Final = 4
-"""More do not fit the border at 80 columns."""
+_BORDER_MARGIN: Final = 2
 _STATUS_STYLES: Final = {
     AnswerStatus.GIVEN: "$foreground",
     AnswerStatus.EXAMPLE: WARNING,
@@ -51,11 +50,7 @@ def render_question_title(step: str, questions: Sequence[WizardQuestion], positi
         f" of {question.pool}" if question.pool and question.decision else "",
         ("" if name.startswith(place) else f" · {place}", f"not bold {MUTED}"),
     )
-    if is_shared:  # its rows say the rest
-        return title
-    if question.status:
-        title += Content.styled(" · ", f"not bold {MUTED}") + render_answer_status(question)
-    return title + render_irreversible_mark(question)
+    return title if is_shared else title + render_question_marks(question)  # or its row has them
 
 
 def render_answer_status(question: WizardQuestion) -> Content:
@@ -66,10 +61,14 @@ def render_answer_status(question: WizardQuestion) -> Content:
     return Content.styled(question.status.value, f"not bold {style}")
 
 
-def render_irreversible_mark(question: WizardQuestion) -> Content:
-    """Render the warning after the title of an irreversible question."""
-    text = f" · {ONE_WAY} irreversible" if question.one_way else ""
-    return Content.styled(text, f"not bold {WARNING}")
+def render_question_marks(question: WizardQuestion) -> Content:
+    """Render what follows a question's title: its status, and whether it is irreversible."""
+    marks = Content()
+    if question.status:
+        marks += Content.styled(" · ", f"not bold {MUTED}") + render_answer_status(question)
+    if question.one_way:
+        marks += Content.styled(f" · {ONE_WAY} irreversible", f"not bold {WARNING}")
+    return marks
 
 
 def render_question_keys(
@@ -80,10 +79,32 @@ def render_question_keys(
     origin: str,
     has_next_row: bool,
     can_follow: bool,
+    more: str,
+    width: int,
 ) -> Content:
-    """Render the keys that a question adds to the footer's. Esc returns to the tab ``origin``."""
+    """Render the keys that a question adds to the footer's. Esc returns to the tab ``origin``.
+
+    ``more`` says what the key for the advanced questions does, if the step has any.
+    """
     if question is None:
         return Content()
+    keys = _list_answer_keys(question, origin, has_next_row=has_next_row, can_follow=can_follow)
+    # The other texts of the route are CIDRs and IDs, which cannot be mistaken for tab keys.
+    may_look_like_tab_keys = question.number or not question.screen
+    needs_space = not is_typing or (is_offered and may_look_like_tab_keys)
+    if question.kind is QuestionKind.ENTRY and needs_space:
+        keys.append(("Space", "edit"))
+    if origin or is_typing:
+        keys.append(("Esc", f"back to {origin}" if origin else "stop typing"))
+    for key in _list_minor_keys(question, more, is_typing=is_typing):
+        if render_key_hints([*keys, key]).cell_length <= width - _BORDER_MARGIN:
+            keys.append(key)
+    return render_key_hints(keys)
+
+
+def _list_answer_keys(
+    question: WizardQuestion, origin: str, *, has_next_row: bool, can_follow: bool
+) -> list[tuple[str, str]]:
     keys = list(_KEYS[question.kind])
     if question.kind is QuestionKind.SUBNETS and question.text and not origin:
         keys = [("Space", "edit")]
@@ -96,13 +117,20 @@ def render_question_keys(
     if can_follow:
         keys.append(("y", "let it follow"))
     keys += (hint for action, hint in _GROUP_KEYS.items() if action in question.group_actions)
-    # The other texts of the route are CIDRs and IDs, which cannot be mistaken for tab keys.
-    may_look_like_tab_keys = question.number or not question.screen
-    needs_space = not is_typing or (is_offered and may_look_like_tab_keys)
-    if question.kind is QuestionKind.ENTRY and needs_space:
-        keys.append(("Space", "edit"))
-    if origin or is_typing:
-        keys.append(("Esc", f"back to {origin}" if origin else "stop typing"))
-    minor = [("/", "save as defaults")] if question.is_on_company_screen else []
-    minor += [("?", "background")] if question.decision is not None else []
-    return render_key_hints([*keys, *minor[: max(0, _MOST_KEYS - len(keys))]])
+    if question.can_read_vpc:
+        keys.append(("b", "browse existing VPCs"))
+    return keys
+
+
+def _list_minor_keys(
+    question: WizardQuestion, more: str, *, is_typing: bool
+) -> list[tuple[str, str]]:
+    """List the keys that a narrow border leaves out, most important first."""
+    if question.kind is QuestionKind.MORE:
+        return []
+    keys = [("/", "save as defaults")] if question.is_on_company_screen else []
+    keys.append(("?", "details"))
+    takes_letters = is_typing and question.is_text and not question.is_address
+    if more and not takes_letters:
+        keys.append(("m", more))
+    return keys

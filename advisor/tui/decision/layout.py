@@ -7,13 +7,13 @@ from typing import Final
 from textual.content import Content
 
 from advisor.tui.decision.details import render_option_details, render_typed_details
-from advisor.tui.decision.lead import render_lead, render_runner_up
+from advisor.tui.decision.lead import render_lead
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
 from advisor.tui.decision.trade_off_table import TradeOffTable
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.theme import ERROR, WARNING
-from advisor.tui.wrapping import fit_whole_phrases, wrap_text
+from advisor.tui.wrapping import wrap_text
 
 _BLANK: Final = TableLine(Content())
 _MIN_TABLE_HEIGHT: Final = 4
@@ -22,7 +22,6 @@ _LOW_PANE_HEIGHT: Final = 14
 _MAX_SCROLLING_HEIGHT: Final = 20
 _DETAIL_HEIGHTS: Final = (2, 4)
 """The lines for the details of an option: at least in a low pane, and at most."""
-_WRITTEN_DETAIL_HEIGHTS: Final = (5, 6)
 
 
 class DecisionLayout:
@@ -42,7 +41,6 @@ class DecisionLayout:
         self._spare = height - len(self._lead)
         self._table_height = self._detail_height = self._gap = self._detail_gap = 0
         self._table = None
-        self._footnotes: list[Content] = []
         if question.choices:
             table = TradeOffTable if self._has_written_trade_offs() else OptionTable
             self._table = table(question, state.previews, width, wrap_headings=not is_low)
@@ -51,8 +49,7 @@ class DecisionLayout:
             self._detail_height = self._take(_DETAIL_HEIGHTS[0])
 
     def _share_lines(self, table: OptionTable) -> None:
-        is_written = self._has_written_trade_offs()
-        fewest, most = _WRITTEN_DETAIL_HEIGHTS if is_written else _DETAIL_HEIGHTS
+        fewest, most = _DETAIL_HEIGHTS
         is_entry = self._question.kind is QuestionKind.ENTRY
         has_details = self._question.kind is not QuestionKind.MORE
         if self._question.kind is QuestionKind.LIST and table.count_lines(1) > self._spare:
@@ -61,20 +58,13 @@ class DecisionLayout:
         self._table_height = self._take(table.count_lines(1))
         extra = table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT)
         self._table_height += self._take(extra)
-        runner_up = render_runner_up(self._previews, self._width)
-        # The table already says when to choose another option, so the details come first.
-        reserved = fewest if is_written else 0
-        if len(runner_up) <= self._spare - reserved:
-            self._lead += runner_up[: self._take(len(runner_up))]
         if self._spare > fewest + 1:
             self._table_height += self._take(
                 table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT + 1) - extra
             )
         if has_details and (is_entry or self._has_details()):
             self._detail_height = self._take(fewest)
-        self._footnotes = fit_whole_phrases(table.list_footnotes(), self._width, self._spare)
-        self._take(len(self._footnotes))
-        self._gap = self._take(1) if self._lead and table.heading_height == 1 else 0
+        self._gap = self._take(1) if self._lead else 0
         if self._detail_height and not is_entry:
             self._detail_height += self._take(most - fewest)
         self._table_height += self._take(table.count_lines(MAX_ROW_HEIGHT) - self._table_height)
@@ -109,14 +99,13 @@ class DecisionLayout:
             details = render_option_details(
                 self._question.choices[state.cursor],
                 self._previews.rows.get(state.cursor),
-                " ".join(text.plain.strip() for text in (*own, *self._footnotes)),
+                " ".join(text.plain.strip() for text in own),
                 (self._width, self._detail_height),
             )
         return [
             *map(TableLine, self._lead),
             *[_BLANK] * self._gap,
             *rows,
-            *map(TableLine, self._footnotes),
             *[_BLANK] * self._detail_gap,
             *map(TableLine, details),
             *[_BLANK] * (self._detail_height - len(details)),

@@ -13,7 +13,7 @@ from textual.content import Content
 
 from advisor.report.wording.scenarios import name_failure
 from advisor.report.wording.setup import SETUP_LABELS
-from advisor.scenarios import Outcome, ScenarioId
+from advisor.scenarios import ScenarioId
 from advisor.tui.decision.consequences import (
     describe_switch,
     gives_up_external_etcd,
@@ -39,7 +39,7 @@ from advisor.tui.theme import (
     WARNING,
     render_finding_counts,
 )
-from advisor.tui.wrapping import fit_whole_phrases
+from advisor.tui.wrapping import cut_text, fit_whole_phrases
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
@@ -143,7 +143,7 @@ class OptionTable:
         label = Content(choice.label)
         room = self._label_width
         if label.cell_length > room:
-            label = label.split(" (")[0].truncate(room + 4, ellipsis=True)
+            label = cut_text(label.split(" (")[0], room + 4)
         return Content.assemble(
             (_get_symbol(self._question, choice), "bold $text-primary" if choice.chosen else FAINT),
             " ",
@@ -241,22 +241,6 @@ class OptionTable:
             notes.insert(0, Content.styled(ASSUMED, WARNING))
         return notes
 
-    def list_footnotes(self) -> list[Content]:
-        """Give the cause of each "degraded" in the table, which says too little by itself."""
-        labels: dict[str, list[str]] = {}
-        for scenario in (each for each in ScenarioId if each not in self._scenarios_in_notes):
-            for position, row in sorted(self._rows.items()):
-                if row.evaluation is None or _is_outside_design(row):
-                    continue
-                result = row.evaluation.scenarios[scenario]
-                if result.outcome is Outcome.DEGRADED:
-                    cause = f"{name_failure(result.scenario)}: {result.cause}"
-                    labels.setdefault(cause, []).append(self._question.choices[position].label)
-        return [
-            Content.assemble(("▲ ", WARNING), (f"{', '.join(names)} · {cause}", MUTED))
-            for cause, names in labels.items()
-        ]
-
     def count_lines(self, row_height: int) -> int:
         """Return the height of the table if each row has up to ``row_height`` lines."""
         positions = range(len(self._question.choices))
@@ -322,7 +306,7 @@ class OptionTable:
         mark = mark or (Content() if first.plain[0].isalnum() else first[:1])
         phrases = [phrase for phrase in (mark, _render_summary(choice)) if phrase]
         fitted = fit_whole_phrases(phrases, self._notes_width, 1) if choice.summary else []
-        return fitted[0] if fitted else first.truncate(max(1, self._notes_width), ellipsis=True)
+        return fitted[0] if fitted else cut_text(first, max(1, self._notes_width))
 
     def draw(self, cursor: int | None, height: int) -> list[TableLine]:
         """Draw the table in ``height`` lines. A longer list scrolls to keep ``cursor`` visible."""
@@ -363,7 +347,7 @@ class OptionTable:
         beside, *below = self._fit_notes(position, height)
         marker = Content.styled(f"{CURSOR} " if is_cursor else "  ", "bold $text-primary")
         lines = [marker + _join([*cells, beside]), *below]
-        lines = [line.truncate(self._width, ellipsis=True, pad=is_cursor) for line in lines]
+        lines = [cut_text(line, self._width, pad=is_cursor) for line in lines]
         return [
             TableLine(line.stylize(CURSOR_LINE) if is_cursor else line, position) for line in lines
         ]

@@ -23,6 +23,7 @@ from advisor.recommend.type_comparison import (
 from advisor.sizing.group_roles import list_workers_first
 from advisor.sizing.node_split import PodBasis
 from advisor.tui.decision.state import Previews
+from advisor.tui.nodes.wording import list_caveats
 from advisor.tui.questions import AnswerStatus, QuestionChoice, WizardQuestion
 
 if TYPE_CHECKING:
@@ -75,6 +76,9 @@ def build_nodes_question(outline: WizardQuestion, session: Session) -> NodesQues
     )
     values = {each.name: getattr(outline, each.name) for each in fields(WizardQuestion)}
     values |= {"choices": choices, "group_actions": tuple(edits)}
+    for option in (each for each in options if each.is_current):
+        caveats = list_caveats(option.group, option.node, basis, evaluation.design)
+        values["why"] = " ".join((*caveats, outline.why))
     if shown is not None and follows_from_answers(design):
         is_given = any(
             p.startswith(format_group_path(shown.name)) for p in list_given_fields(design)

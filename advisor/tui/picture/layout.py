@@ -16,6 +16,7 @@ from advisor.scenarios import Outcome
 from advisor.tui.outcomes import OUTCOME_SYMBOLS
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Picture, Row
+from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
 from advisor.tui.theme import ERROR, FAINT, MUTED
 from advisor.tui.wrapping import cut_text, join_whole_names
 
@@ -30,6 +31,7 @@ _CORE_PARTS: Final = (
     model.NAT,
     model.INGRESS_BALANCER,
     model.ETCD,
+    model.INTERNAL_BALANCER,
     model.API_SERVERS,
     model.API_BALANCER,
 )
@@ -135,14 +137,14 @@ class _Layout:
         architecture = self._picture.architecture
         lines = [_draw_outcome(outcome) for outcome in architecture.outcomes]
         if _Detail.NETWORK in details:
-            place = f"{architecture.region} · {architecture.vpc}"
-            lines.append(
-                Content.styled(place if len(place) <= self._width else architecture.vpc, MUTED)
-            )
+            vpc = mark_target(Content(architecture.vpc), VPC)
+            place = mark_target(Content(architecture.region), model.REGION) + " · " + vpc
+            lines.append((place if len(place) <= self._width else vpc).stylize(MUTED))
         if _Detail.MARGINS in details:
             lines.append(Content())
         heading = Content.styled("$/month".rjust(self._cost_width + self._change_width), MUTED)
-        lines.append(self._align(self._explain_mark(), self._zones.draw_top()) + heading)
+        zones = mark_target(self._zones.draw_top(), ZONES)
+        lines.append(self._align(self._explain_mark(), zones) + heading)
         lines += self._draw_zonal_rows([row for row in rows if row.is_zonal], details)
         if _Detail.BOTTOM in details:
             lines.append(self._align(self._draw_legend(), self._zones.draw_bottom()))
@@ -164,7 +166,9 @@ class _Layout:
             if _Detail.SUBNETS in details and place is not row.part.place:
                 place = row.part.place
                 if isinstance(place, SubnetRole) and place in subnets:
-                    title = Content.styled(subnets[place].title, f"italic {FAINT}")
+                    title = mark_target(
+                        Content.styled(subnets[place].title, f"italic {FAINT}"), VPC
+                    )
                     yield self._align(title, self._zones.draw_texts(subnets[place].addresses))
             yield self._draw_line(row, self._zones.draw_row(row))
             if _Detail.SPACING in details and row is not rows[-1]:
@@ -180,7 +184,8 @@ class _Layout:
             if fact and len(label) + len(fact) + 2 <= self._label_width:
                 label += Content.styled(f" {fact}", FAINT if is_removed else MUTED)
         cost = "" if is_removed or part.cost is None else format_cost([row])
-        return self._align(label, middle) + self._draw_cost(row.change_usd, cost)
+        line = self._align(label, middle) + self._draw_cost(row.change_usd, cost)
+        return mark_target(line, part.key)
 
     def _explain_mark(self) -> Content:
         picture = self._picture
@@ -200,7 +205,8 @@ class _Layout:
         names = []
         for name, change in sorted(self._picture.software, key=lambda s: s[1] is Change.NONE):
             sign, style = styles.get(change, ("", MUTED))
-            names.append(Content.styled(f"{sign}{name}", style))
+            text = Content.styled(f"{sign}{name}", style)
+            names.append(mark_target(text, f"{SOFTWARE_PREFIX}{name}"))
         label, software = Content("In the cluster  "), Content.styled(" · ", FAINT).join(names)
         indent = min(self._label_width + 1, self._width - software.cell_length)
         if indent < len(label):  # the names say more than their label

@@ -26,7 +26,7 @@ from advisor.tui.problem_marks import (
     list_problem_marks,
 )
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.route_screens import find_next_screen
+from advisor.tui.route_screens import find_first_question, find_next_screen
 from advisor.tui.screens.answering import AnswerController
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import (
@@ -126,7 +126,9 @@ class DecideView(Vertical):
         covers_picture = is_long and height - _FRAME_LINES - picture < _LONG_SCREEN_LINES
         self._results.display = not covers_picture
         is_enlarged |= covers_picture
-        self.pane.limit_height(height - _FRAME_LINES - (0 if is_enlarged else picture))
+        has_both_bars = self._step_bar.display and self.summary_bar.display
+        lines = height - _FRAME_LINES - has_both_bars
+        self.pane.limit_height(lines - (0 if is_enlarged else picture))
 
     def take_focus(self) -> None:
         """Move the focus to the active question."""
@@ -145,6 +147,7 @@ class DecideView(Vertical):
     def draw(self, active: str | None = None) -> None:
         """Draw the steps and the current step's questions, with the one with key ``active``."""
         design, look = self.work.design, self.look
+        self.screen.set_class(not look.sight.is_short, "-listing")
         progress = StepProgress(
             look.step,
             list_route_steps(design, look.sight),
@@ -200,6 +203,7 @@ class DecideView(Vertical):
         route = list_route_steps(self.work.design, self.look.sight)
         if not any(question.decision for question in following) and self.look.step in route[:-1]:
             following = self._build_questions(route[route.index(self.look.step) + 1])
+            del following[: find_first_question(following)]
         return next((question for question in following if question.decision), None)
 
     def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
@@ -222,7 +226,8 @@ class DecideView(Vertical):
             label = choice.label
             if question.kind is QuestionKind.MANY:
                 label = f"{'without' if choice.chosen else 'with'} {label}"
-            if not choice.chosen or question.kind is QuestionKind.MANY:
+            # After a toggle, the picture shows its result, and not the way back.
+            if self.pane.is_pointing if question.kind is QuestionKind.MANY else not choice.chosen:
                 row = state.previews.rows.get(state.cursor)
         current = self.work.quick_evaluation
         shown = row.evaluation if row and row.evaluation and not row.is_current else current
@@ -234,7 +239,8 @@ class DecideView(Vertical):
         title = "Requirements" if shown is current else "Requirements (preview)"
         set_border_title(self._summary, Content(title))
         if self.look.view == DECIDE:
-            self.summary_bar.show(shown, self.look.change if shown is current else ())
+            is_said = shown is not current or self.pane.effect_phrases
+            self.summary_bar.show(shown, () if is_said else self.look.change)
 
     def on_focused(self, event: messages.Focused) -> None:
         """Follow the pane to another question. The screen remembers it."""

@@ -48,6 +48,7 @@ from advisor.tui.widgets.tab_digits import TabDigits
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
+    from advisor.tui.field_lookup import QuestionLocation
     from advisor.tui.file_watch import FileWatch
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.screens.problems import ProblemsView
@@ -412,7 +413,10 @@ class DesignScreen(WizardScreen[None]):
         found = locate_question(path, self.work.design, self.look.sight.pool)
         if found is None:
             self.action_edit(path)
-            return
+        else:
+            self._open_location(found)
+
+    def _open_location(self, found: QuestionLocation) -> None:
         self.look.sight = replace(
             self.look.sight, pool=found.pool or self.look.sight.pool, pinned=found.decision_id
         )
@@ -424,6 +428,16 @@ class DesignScreen(WizardScreen[None]):
         event.stop()
         origin = self.look.view
         self.jump(event.path)
+        self._offer_return(origin)
+
+    def on_part_chosen(self, event: messages.PartChosen) -> None:
+        """Open the question that decides a part of the picture."""
+        event.stop()
+        origin = self.look.view
+        self._open_location(event.location)
+        self._offer_return(origin)
+
+    def _offer_return(self, origin: str) -> None:
         if self.look.view == DECIDE != origin:
             self._pane.origin = VIEWS[origin]
             self._pane.draw_keys()
@@ -445,6 +459,7 @@ class DesignScreen(WizardScreen[None]):
                 self.open_question(item.question.key)  # it shares its field with the AZ list
             elif item.path:
                 self.jump(item.path)
+            self._pane.is_found = item.question is not None
 
         keys = self.app.get_system_commands(self)
         index = build_search_index(

@@ -11,6 +11,7 @@ from textual.content import Content
 from textual.screen import Screen
 
 from advisor.recommend import OptionRow
+from advisor.report.wording.setup import explain_setup
 from advisor.tui.decision.consequences import list_consequences
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
@@ -46,6 +47,8 @@ def render_question_help(question: WizardQuestion, previews: Previews) -> Conten
     if previews.advice is not None and (recommendation := previews.advice.recommendation):
         parts += ["\n", (f"{RECOMMENDED} Recommended: {recommendation.label}\n", f"bold {SUCCESS}")]
         parts += [f"{recommendation.full_reason} {recommendation.runner_up}".strip(), "\n"]
+        if recommendation.reason_to_change:
+            parts += [("Why change: ", MUTED), recommendation.reason_to_change, "\n"]
         parts += [(f"Source: {recommendation.source}\n" if recommendation.source else "", MUTED)]
     if question.one_way:
         parts += ["\n", ("⊘ Irreversible. ", "bold $text-warning"), question.one_way, "\n"]
@@ -74,6 +77,7 @@ def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Conten
         lines.append(Content.styled(f"Source: {choice.written.source}", MUTED))
     if row is not None:
         lines += list_consequences(row)
+        lines.append(Content(explain_setup(row)))
         lines += (
             Content.styled(f"  {change.title}: {change.before} → {change.after}", MUTED)
             for change in row.dependent_changes

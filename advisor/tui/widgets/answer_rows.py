@@ -9,15 +9,18 @@ from textual import events
 from textual.content import Content
 from textual.geometry import Size
 
-from advisor.tui.decision.frame import render_answer_status, render_irreversible_mark
+from advisor.tui.decision.frame import render_answer_status, render_question_marks
 from advisor.tui.messages import QuestionChosen
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.questions import AnswerStatus, WizardQuestion
 from advisor.tui.route_screens import find_screen
 from advisor.tui.theme import CURSOR, FRAME, KEY, MUTED, render_severity_symbol
 from advisor.tui.widgets.lines import LinesWidget
+from advisor.tui.wrapping import cut_text
 
 _GAP: Final = 3
 _NARROWEST_ANSWER: Final = 16
+_USUAL_STATUSES: Final = (None, AnswerStatus.DERIVED, AnswerStatus.DEFAULT)
+"""Most answers have one of these, so only the active row names them."""
 
 
 class AnswerRows(LinesWidget):
@@ -44,43 +47,45 @@ class AnswerRows(LinesWidget):
         return height
 
     def lay_out(self, size: Size) -> list[Content]:
-        """Return the rows, and a rule that names the active question."""
+        """Return the rows, and a rule above the active question."""
         if not self._listed:
             return []
         shared = [self._questions[position] for position in self._shared]
         title_width = max(len(question.title) for question in shared) + _GAP
-        status_width = max(len(question.status or "") for question in shared) + _GAP
+        status_width = max(len(_render_unusual_status(question)) for question in shared) + _GAP
         room = max(_NARROWEST_ANSWER, size.width - len(f"{CURSOR} ") - title_width - status_width)
         answer_width = min(room, max(len(question.shorten_answer(room)) for question in shared))
         rows = [self._render_row(at, title_width, answer_width) for at in self._listed]
-        return [line.truncate(size.width) for line in (*rows, self._render_rule(size.width))]
+        return [cut_text(line, size.width) for line in (*rows, self._render_rule(size.width))]
 
     def _render_row(self, position: int, title_width: int, answer_width: int) -> Content:
-        question, is_active = self._questions[position], position == self._active
+        question = self._questions[position]
+        if position == self._active:  # its answer is in the table or the input below
+            title = Content.assemble((CURSOR, KEY), (f" {question.title}", "bold"))
+            return title + render_question_marks(question)
         mark = render_severity_symbol(question.mark) if question.mark else Content(" ")
         answer = Content.styled(question.shorten_answer(answer_width), "$text-primary")
         return Content.assemble(
-            (CURSOR, KEY) if is_active else mark,
-            (f" {question.title.ljust(title_width)}", "bold" if is_active else ""),
-            answer.truncate(answer_width, ellipsis=True, pad=True),
+            mark,
+            f" {question.title.ljust(title_width)}",
+            cut_text(answer, answer_width, pad=True),
             " " * _GAP,
-            render_answer_status(question),
+            _render_unusual_status(question),
         )
 
     def _render_rule(self, width: int) -> Content:
-        question = self._questions[self._active]
-        title = Content.assemble(
-            ("─ ", FRAME), (question.title, "bold"), render_irreversible_mark(question), " "
-        )
         hidden = {
             "↑": self._listed.start - self._shared.start,
             "↓": self._shared.stop - self._listed.stop,
         }
         more = "".join(f" {arrow} {count} more" for arrow, count in hidden.items() if count)
-        line = "─" * (width - title.cell_length - len(more))
-        return Content.assemble(title, (line, FRAME), (more, MUTED))
+        return Content.assemble(("─" * (width - len(more)), FRAME), (more, MUTED))
 
     def on_click(self, event: events.Click) -> None:
         """Open the clicked question."""
         if 0 <= event.y < len(self._listed):
             self.post_message(QuestionChosen(self._listed[event.y]))
+
+
+def _render_unusual_status(question: WizardQuestion) -> Content:
+    return Content() if question.status in _USUAL_STATUSES else render_answer_status(question)

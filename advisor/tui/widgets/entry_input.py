@@ -36,9 +36,7 @@ class EntryInput(Input):
     @property
     def is_offered(self) -> bool:
         """Whether nothing shows yet that the user wants to type here."""
-        # The company's screen opens on the roles, so its inputs are never reached in passing.
-        is_chosen = self._is_chosen or self.question.is_on_company_screen
-        return self._is_untouched and not is_chosen
+        return self._is_untouched and not self._is_chosen
 
     def set_chosen(self, is_chosen: bool) -> None:
         """Record whether the user has asked for this question."""

@@ -18,12 +18,13 @@ from advisor.tui.questions import WizardQuestion
 from advisor.tui.theme import CHOSEN, CURSOR, CURSOR_LINE, ERROR, MUTED, OPEN, RECOMMENDED
 from advisor.tui.widgets.columns import align_columns
 from advisor.tui.widgets.node_bars import render_bars
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.wrapping import count_fitting_texts, wrap_text
 
 _BLANK: Final = TableLine(Content())
 _WIDE: Final = 88
 _FEWEST_ROWS: Final = 3
 _NOTE_LINES: Final = 3
+_MAX_NOTE_WORDS: Final = 35
 
 
 class NodesLayout:
@@ -157,11 +158,12 @@ class NodesLayout:
         return "Newer" if kind.name[0] == own.name[0] and kind.generation > own.generation else ""
 
     def _fit_notes(self, position: int, height: int) -> list[Content]:
-        """Return the notes for an instance type, without the last ones if they would be cut."""
+        """Return the notes for an instance type, as far as they fit. The help has the caveats."""
         notes = self._explain_type(position)
         option, design = self._options[position], self._question.evaluation.design
         caveats = wording.list_caveats(option.group, option.node, self._question.basis, design)
         notes += (Content.styled(text, MUTED) for text in caveats)
+        del notes[count_fitting_texts([note.plain for note in notes], _MAX_NOTE_WORDS) :]
         while (
             notes[1:] and len(wrap_text(Content(" ").join(notes), self._width, height + 1)) > height
         ):

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from textual import events
 from textual.content import Content
 from textual.geometry import Size
 
@@ -12,7 +14,9 @@ from advisor.decisions import Step, find_decision_by_path
 from advisor.report.architecture import Architecture, model
 from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import ScenarioId
-from advisor.tui.theme import ERROR
+from advisor.tui.messages import PartChosen
+from advisor.tui.picture.targets import TARGET, highlight_target
+from advisor.tui.theme import CURSOR_LINE, ERROR, render_key_hints
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 
@@ -20,6 +24,7 @@ if TYPE_CHECKING:
     from advisor.plan.address_table import AddressTable
     from advisor.scenarios.outcomes import Impact
     from advisor.tui.displayed import Evaluation
+    from advisor.tui.field_lookup import QuestionLocation
 
 _SUBJECTS: Final = {
     Step.CONTROL_PLANE: model.CONTROL_PLANE,
@@ -31,7 +36,8 @@ _ADDRESS_QUESTIONS: Final = frozenset(
     {"vpc", "vpc-range", "subnets", "secondary-ranges", "peer-ranges", "ip-family", "pod-range",
      "pod-subnet-range", "service-range", "custom-networking", "prefix-delegation"}
 )  # fmt: skip
-_HINTS: Final = {False: "z fail an AZ", True: "z next AZ · Esc restore"}
+_KEYS: Final = (("Click", "a part to change it"), ("a", "all scenarios"), ("z", "fail an AZ"))
+_FAILURE_KEYS: Final = (("z", "next AZ"), ("Esc", "restore"))
 
 
 class PreviewPicture(ArchitecturePicture):
@@ -48,6 +54,8 @@ class PreviewPicture(ArchitecturePicture):
         self._is_suggested = False
         self._wants_addresses = False
         self._addresses: AddressTable | None = None
+        self._hovered = ""
+        """The key of the part under the mouse pointer."""
 
     @property
     def has_failure(self) -> bool:
@@ -96,12 +104,16 @@ class PreviewPicture(ArchitecturePicture):
     def lay_out(self, size: Size) -> list[Content]:
         """Return the lines of the address plan or of the architecture."""
         if self._addresses is None:
-            return super().lay_out(size)
+            lines = super().lay_out(size)
+            if self._locate_question(self._hovered) is None:
+                return lines
+            return [highlight_target(line, self._hovered, CURSOR_LINE) for line in lines]
         from advisor.tui.picture.addresses import render_address_plan
 
         return render_address_plan(self._addresses, size.width, size.height)
 
     def _draw(self) -> None:
+        self._hover("")  # another part may now be under the pointer
         before, self._addresses = self._addresses, None
         if self._wants_addresses and not self._failures:
             self._draw_addresses()
@@ -135,8 +147,49 @@ class PreviewPicture(ArchitecturePicture):
             architecture = mark_zone_failure(architecture, zone, result)
             title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
         set_border_title(self, title)
-        set_border_subtitle(self, Content(_HINTS[self.has_failure]))
+        self._draw_keys()
         self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
+
+    def _draw_keys(self) -> None:
+        if self._addresses is not None:
+            return
+        keys: Sequence[tuple[str, str]] = _FAILURE_KEYS if self.has_failure else _KEYS
+        if found := self._locate_question(self._hovered):
+            keys = [("Click", f"to open {found[1]}")]
+        while keys[1:] and render_key_hints(keys).cell_length > self.size.width - 2:
+            keys = keys[1:]
+        set_border_subtitle(self, render_key_hints(keys))
+
+    def _locate_question(self, key: str) -> tuple[QuestionLocation, str] | None:
+        if not key:
+            return None
+        from advisor.tui.picture.part_questions import locate_part_question  # only for the mouse
+
+        return locate_part_question(key, self._current.design)
+
+    def _hover(self, key: str) -> None:
+        if key != self._hovered:
+            self._hovered = key
+            self.styles.pointer = "pointer" if self._locate_question(key) else "default"
+            self._draw_keys()
+            self.redraw()
+
+    def on_resize(self) -> None:
+        """Name the keys that fit."""
+        self._draw_keys()
+
+    def on_mouse_move(self, event: events.MouseMove) -> None:
+        """Highlight the part under the pointer, and name its question."""
+        self._hover(event.style.meta.get(TARGET, ""))
+
+    def on_leave(self) -> None:
+        """Remove the highlight."""
+        self._hover("")
+
+    def on_click(self, event: events.Click) -> None:
+        """Open the question of the clicked part."""
+        if found := self._locate_question(event.style.meta.get(TARGET, "")):
+            self.post_message(PartChosen(found[0]))
 
 
 def _name_missing_answer(impact: Impact) -> Impact:

@@ -19,7 +19,12 @@ from advisor.tui.answers import get_value_after_choice
 from advisor.tui.decision.frame import render_question_keys
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.route_screens import find_next_row, find_next_screen, find_screen
+from advisor.tui.route_screens import (
+    find_first_question,
+    find_next_row,
+    find_next_screen,
+    find_screen,
+)
 from advisor.tui.theme import KEY
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.answer_rows import AnswerRows
@@ -30,11 +35,11 @@ from advisor.tui.wrapping import fit_whole_phrases
 if TYPE_CHECKING:
     from advisor.tui.widgets.entry_input import EntryInput
 
-_HELP_HINT: Final = Content.styled("  ? more", KEY)
+_HELP_HINT: Final = Content.styled("  ? details", KEY)
 _PAGE: Final = 8
 _QUESTION_LINES: Final = 6
 """What the rows of a shared screen leave for the active question, at least."""
-_PANE_LINES_PER_EFFECT_LINE: Final = 9
+_PANE_LINES_PER_EFFECT_LINE: Final = 8
 _SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
 _ACTIONS_OF_SOME_QUESTIONS: Final[Mapping[str, Callable[..., bool]]] = {
     "group": lambda question, action: action in question.group_actions,
@@ -89,6 +94,8 @@ class QuestionPane(Vertical, can_focus=True):
         self.state = DecisionState()
         self.origin = ""
         """The title of the tab that opened the active question, to which Esc and Enter return."""
+        self.is_found = False
+        """Whether Find opened the active question, so the user did not come for the next one."""
         self._active = 0
         self._max_lines = 0
         self._rows = AnswerRows()
@@ -97,7 +104,7 @@ class QuestionPane(Vertical, can_focus=True):
         self.effect_phrases: Sequence[Content] = ()
         self._effect_height = 0
         self._moves_since_effects = 0
-        self._is_pointing = False
+        self.is_pointing = False
         """Whether the user moved to the highlighted option, and has not toggled it since."""
         self._input: EntryInput | None = None
 
@@ -155,8 +162,10 @@ class QuestionPane(Vertical, can_focus=True):
         self.questions = tuple(questions)
         if wanted in keys:
             self._active = keys.index(wanted)
+        elif active is None:
+            self._active = min(self._active, max(0, len(keys) - 1))
         else:
-            self._active = min(self._active, max(0, len(keys) - 1)) if active is None else 0
+            self._active = find_first_question(questions)
         self._open(before)
 
     def update_state(self, **fields: object) -> None:
@@ -228,7 +237,7 @@ class QuestionPane(Vertical, can_focus=True):
         question = self.current
         is_same = before is not None and question is not None and before.key == question.key
         self.origin = self.origin if is_same else ""
-        self._is_pointing = self._is_pointing and is_same
+        self.is_pointing = self.is_pointing and is_same
         if not is_same and self._input is not None:
             self._input.submit_if_changed()
             self.offer_input()
@@ -236,6 +245,11 @@ class QuestionPane(Vertical, can_focus=True):
             self.state = DecisionState(cursor=_find_answer(question))
         had_focus = self.has_focus_within or self.has_focus
         self._show_input(question)
+        if not is_same:
+            # The company's screen opens on the roles, so Enter alone never reaches its inputs.
+            if self._input and question and question.is_on_company_screen and not self.is_found:
+                self._input.set_chosen(True)
+            self.is_found = False
         self._moves_since_effects += not is_same
         if self._moves_since_effects > 1:  # they stay for the question that the answer leads to
             self.show_effects(())
@@ -264,6 +278,7 @@ class QuestionPane(Vertical, can_focus=True):
         self._text.show(self.current, self.state, max(3, lines))
         self.draw_keys()
 
+    @on(events.Resize)
     @on(events.DescendantFocus)
     @on(events.DescendantBlur)
     @on(messages.Typing)
@@ -277,6 +292,8 @@ class QuestionPane(Vertical, can_focus=True):
             origin=self.origin,
             has_next_row=self._has_next_row,
             can_follow=self._can_follow,
+            more=self.questions[-1].hint if self.questions else "",
+            width=self.size.width,
         )
         set_border_subtitle(self, keys)
 
@@ -326,7 +343,7 @@ class QuestionPane(Vertical, can_focus=True):
         self._move_within_question(direction * _PAGE)
 
     def _move_within_question(self, distance: int) -> None:
-        self._is_pointing = True
+        self.is_pointing = True
         self.move_cursor(max(0, min(self._count_rows() - 1, self.cursor + distance)))
 
     def _count_rows(self) -> int:
@@ -388,7 +405,7 @@ class QuestionPane(Vertical, can_focus=True):
         )
         is_confirmed = (is_given or question.kind is QuestionKind.ENTRY) and not question.assumed
         if question.kind is QuestionKind.MANY:  # Enter on "gRPC" must not go on without it
-            is_confirmed = not self._is_pointing or question.choices[self.cursor].chosen
+            is_confirmed = not self.is_pointing or question.choices[self.cursor].chosen
         elif question.kind is QuestionKind.SUBNETS:
             is_confirmed = bool(question.text) and not self.origin
         elif question.kind is QuestionKind.ROLES:
@@ -434,7 +451,7 @@ class QuestionPane(Vertical, can_focus=True):
         self.post_message(messages.VpcWanted())
 
     def _select_choice(self, position: int, *, finished: bool = False) -> None:
-        self._is_pointing = False
+        self.is_pointing = False
         question = self.current
         if question is None:
             return

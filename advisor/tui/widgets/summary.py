@@ -11,6 +11,7 @@ from textual.widget import Widget
 from advisor.tui.messages import ViewChosen
 from advisor.tui.summary import render_summary, render_summary_line
 from advisor.tui.widgets.lines import LinesWidget
+from advisor.tui.wrapping import cut_text
 
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation
@@ -69,7 +70,7 @@ class SummaryBar(Widget):
             if line.cell_length + text.cell_length > self.size.width:
                 break
             line += text
-        return line.truncate(self.size.width, ellipsis=True)
+        return cut_text(line, self.size.width)
 
     def on_click(self) -> None:
         """Open the Problems view."""

@@ -30,4 +30,17 @@ def test_follow_up_questions_keep_the_route_within_its_limit(preset):
     asked = {each.id for each in offered if is_on_route(each, design)}
     assert {"pods", "zone-count", "vpc-range", "subnets", "api-ranges", "protocols"} <= asked
     screens = set(map(get_screen_title, (*asked, "pools")))
-    assert len(screens) <= (15 if design.control_plane.managed else 17)
+    assert len(screens) <= (13 if design.control_plane.managed else 15)
+
+
+@pytest.mark.parametrize(
+    ("preset", "question", "is_asked"),
+    [
+        ("ha-kops", "etcd-topology", True),
+        ("eks-standard", "etcd-topology", False),
+        ("eks-standard", "cni", True),
+        ("eks-auto", "cni", False),
+    ],
+)
+def test_the_route_skips_what_the_platform_decides(preset, question, is_asked):
+    assert is_on_route(decisions.find_decision_by_id(question), presets.load(preset)) == is_asked
