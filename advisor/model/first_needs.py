@@ -21,7 +21,7 @@ ENVIRONMENT: Final = FormNeed(
     FormField(
         Row(
             "Environment",
-            "Production and staging must survive the loss of an Availability Zone (AZ). "
+            "By default, production and staging survive an Availability Zone (AZ) outage. "
             "Production also keeps backups in another Region.",
         ),
         {

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 _CHOICES: Final = (
     DialogChoice("production", "p", "Production   An outage is a problem, and all rules apply"),
-    DialogChoice("staging", "s", "Staging      Outages are listed, but surviving them is optional"),
+    DialogChoice("staging", "s", "Staging      Surviving an outage is optional"),
     DialogChoice("development", "d", "Development  Cost comes before availability"),
 )
 

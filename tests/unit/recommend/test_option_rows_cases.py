@@ -261,6 +261,12 @@ def test_the_price_of_an_alternative_adds_up_to_that_of_its_row(after, fields, p
     assert row.describe_as_alternative(best, "you like") == f"Choose istio{price} if you like."
 
 
+def test_the_prerequisite_of_the_recommended_option_is_not_counted_as_nodes():
+    best = option_row("nat", "single", BASE, BASE, with_prerequisite=sketch(330))
+    sentence = option_row("nat", "a", BASE, BASE).describe_as_alternative(best, "you like")
+    assert sentence == "Choose a (+$70/month) if you like."
+
+
 def test_a_row_that_misses_the_budget_still_says_what_the_nodes_add():
     after = with_nodes(80, 500, eks(MORE_NODES, {BUDGET: 450}))
     row = option_row("nat", "single", after, BASE, on_same_nodes=with_nodes(80, 300))

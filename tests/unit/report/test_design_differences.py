@@ -81,8 +81,10 @@ def test_failures_that_differ_are_explained_in_sentences():
     ],
 )
 def test_the_nodes_are_named_by_the_types_that_are_priced(monkeypatch, types, expected):
-    monkeypatch.setattr(layouts, "list_priced_types", lambda *_: types)
-    assert layouts.describe_instances(eks()) == expected
+    prices = object()
+    by_catalog = {prices: types}
+    monkeypatch.setattr(layouts, "list_priced_types", lambda *arguments: by_catalog[arguments[-1]])
+    assert layouts.describe_instances(eks(), prices) == expected
 
 
 def test_a_gain_for_the_api_is_not_shown_as_the_outcome_of_the_workloads():
