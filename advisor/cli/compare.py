@@ -67,9 +67,9 @@ def compare(
 ) -> int:
     """Compare two or more designs, and say which one to choose.
 
-    The verdict is followed by the answers that differ, what follows from them, and where the
-    difference in cost comes from. No design wins if the workloads or requirements differ. Decisions
-    that are irreversible on a running cluster are marked with !.
+    The verdict is followed by why the costs differ, what the cheaper design risks, and a table of
+    the differences. No design wins if the workloads or requirements differ. Decisions that are
+    irreversible on a running cluster are marked with !.
 
     With --base REF, the arguments are one or more paths in a git repository. Each is compared with
     its version at REF, without changing the work tree. The output shows the change in cost and

@@ -12,7 +12,8 @@ from advisor.cost.lines import Line
 from advisor.model.design import Design
 from advisor.plan.node_groups import is_reserved_for_addons
 
-_SYSTEM_NODES: Final = "System nodes"
+SYSTEM_NODES: Final = "System nodes"
+OTHER_REGIONS: Final = "Other Regions"
 _FEES: Final = {
     Charge.AUTO_MODE_HOURS: "EKS Auto Mode fee",
     Charge.EKS_EXTENDED_HOURS: "EKS extended support",
@@ -52,15 +53,20 @@ def sum_lines(lines: Iterable[Line]) -> Decimal:
     return sum((line.amount or _NOTHING for line in lines), _NOTHING)
 
 
-def split_costs(designs: Sequence[Design], bills: Sequence[Bill]) -> list[CostPart]:
+def split_costs(
+    designs: Sequence[Design], bills: Sequence[Bill], *, separates_regions: bool = False
+) -> list[CostPart]:
     """Return the parts, the largest difference first. Every line is in exactly one of them.
 
     The parts are the cost categories. System nodes and optional fees are apart from theirs,
-    because each is the price of one decision.
+    because each is the price of one decision. So are other Regions, with ``separates_regions``.
     """
-    grouped = [_group_lines(design, bill) for design, bill in zip(designs, bills, strict=True)]
+    grouped = [
+        _group_lines(design, bill, separates_regions)
+        for design, bill in zip(designs, bills, strict=True)
+    ]
     parts = []
-    for label in (*map(str, Category), _SYSTEM_NODES, *_FEES.values()):
+    for label in (*map(str, Category), SYSTEM_NODES, OTHER_REGIONS, *_FEES.values()):
         lines = tuple(tuple(groups.get(label, ())) for groups in grouped)
         is_partial = tuple(
             bill.is_category_partial(label) or any(line.amount is None for line in own)
@@ -81,7 +87,7 @@ def merge_cost_parts(label: str, parts: Sequence[CostPart]) -> CostPart:
     )
 
 
-def _group_lines(design: Design, bill: Bill) -> dict[str, list[Line]]:
+def _group_lines(design: Design, bill: Bill, separates_regions: bool) -> dict[str, list[Line]]:
     pools = design.nodes.pools
     system = {pool.name for pool in pools if is_reserved_for_addons(pool, design)}
     if len(system) == len(pools):
@@ -89,6 +95,8 @@ def _group_lines(design: Design, bill: Bill) -> dict[str, list[Line]]:
     groups: dict[str, list[Line]] = {}
     for line in bill.lines:
         is_system = line.category is Category.NODES and line.group in system
-        label = _FEES.get(line.charge, _SYSTEM_NODES if is_system else str(line.category))
+        label = _FEES.get(line.charge, SYSTEM_NODES if is_system else str(line.category))
+        if separates_regions and line.region:
+            label = OTHER_REGIONS
         groups.setdefault(label, []).append(line)
     return groups

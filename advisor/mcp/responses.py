@@ -189,6 +189,9 @@ class CompareResponse(InputSummary):
     differences: list[DecisionDifference]
     recommended: str | None = Field(default=None, description="Absent if no design is the best.")
     reason: str = ""
+    explanation: list[str] = Field(
+        default=[], description="Why the costs differ, and what the cheaper design risks."
+    )
     scenarios: list[ScenarioOutcomes] = []
 
 

@@ -68,10 +68,19 @@ def explain_choice(
         budget = format_dollars(winner.evaluation.design.goals.monthly_budget_usd or 0)
         verb = "stays within" if test is BUDGET_TEST else "comes closest to"
         return f"{subject} {verb} your budget of {budget}. {price}"
+    # A loss is the consequence of a saving, but not of any other change in cost.
+    opening = (
+        f"{_open_sentence(rival)} would {cost}{'. That' if _saves(rival, winner) else ', and'}"
+    )
     if rival.shortfall > winner.shortfall:  # an error that goes with it says less
-        return _explain_goal(winner, rival, subject, price)
-    sentence = f"{price} That would {_describe_problem(winner, rival)}."
+        return _explain_goal(winner, rival, subject, opening)
+    sentence = f"{opening} would {_describe_problem(winner, rival)}."
     return _lead_with_preference(winner, failed, sentence)
+
+
+def _saves(one: Candidate, other: Candidate) -> bool:
+    is_known = compute_cost_change(other.evaluation, one.evaluation).usd is not None
+    return is_known and _subtract_totals(one, other) < 0
 
 
 def _lead_with_preference(
@@ -131,27 +140,27 @@ def _describe_problem(winner: Candidate, rival: Candidate) -> str:
     return f'raise the {kind} "{worst.title}"'
 
 
-def _explain_goal(winner: Candidate, rival: Candidate, subject: str, price: str) -> str:
+def _explain_goal(winner: Candidate, rival: Candidate, subject: str, opening: str) -> str:
     also_missed = {goal.id for goal in winner.missed_goals}
     goal = min(rival.missed_goals, key=lambda missed: missed.id in also_missed)
     result = next((r for r in rival.evaluation.scenarios.missed if r.scenario.id == goal.id), None)
     if result is None:
-        return _explain_need(goal, subject, price)
+        return _explain_need(goal, subject, opening)
     event = lower_first_word(result.scenario.title)
     basis = "an assumed requirement" if _has_assumed_goals(winner) else "as you require"
     lead = f"{subject} keeps working when {event}, {basis}"
     if goal.id in also_missed:
         lead = f"{subject} loses the least when {event}"
-    return f"{lead}. {price} That {_describe_loss(result)}."
+    return f"{lead}. {opening} {_describe_loss(result)}."
 
 
-def _explain_need(goal: Requirement, subject: str, price: str) -> str:
+def _explain_need(goal: Requirement, subject: str, opening: str) -> str:
     if goal.id == "control-plane-access":
         lead = f"{subject} gives you the API server flags and access to etcd that you need"
-        return f"{lead}. {price} That would give you neither."
+        return f"{lead}. {opening} would give you neither."
     detail = f": {lower_first_word(goal.detail)}" if goal.detail else ""
     verb = "would miss that goal" if goal.met is False else "may miss that goal"
-    return f'{subject} meets your goal "{goal.title}". {price} That {verb}{detail}.'
+    return f'{subject} meets your goal "{goal.title}". {opening} {verb}{detail}.'
 
 
 def _describe_loss(result: ScenarioResult) -> str:

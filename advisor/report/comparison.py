@@ -14,10 +14,10 @@ from advisor.compare import (
     compute_known_differences,
     find_scenario_differences,
     list_answering_designs,
-    split_compared_costs,
     sum_environments,
 )
 from advisor.cost.assumed_usage import sum_assumed_usage
+from advisor.cost.parts import split_costs
 from advisor.decisions import STEPS
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
@@ -32,6 +32,10 @@ from advisor.report.layout.text import (
     label_with_colon,
 )
 from advisor.report.summary.comparison import list_shown_decisions
+from advisor.report.summary.comparison_explanation import (
+    describe_explanations,
+    serialize_explanation,
+)
 from advisor.report.summary.comparison_rows import build_scenario_rows
 from advisor.report.wording import downtime
 from advisor.report.wording.findings import SEVERITY_HEADINGS
@@ -307,13 +311,16 @@ def comparison_data(
     """
     verdict = choose_design(comparison.evaluations, names)
     answering = list_answering_designs(comparison)
+    names = list(names or _list_design_names(comparison))
+    explanations = describe_explanations(comparison.evaluations, names, verdict)
     return {
-        "designs": list(names or _list_design_names(comparison)),
+        "designs": names,
         "verdict": {
             "winner": verdict.winner,
             "reason": verdict.reason,
             "comparable": verdict.comparable,
         },
+        "explanations": list(map(serialize_explanation, explanations)),
         "scenarios": [list(map(scenario_data, each.scenarios)) for each in comparison.evaluations],
         "differing_scenarios": [
             results[0].scenario.id.value
@@ -382,7 +389,8 @@ def comparison_data(
 
 def _serialize_cost_differences(evaluations: Sequence[Evaluation]) -> list[dict[str, Any] | None]:
     """Return each design's difference from the first, with the parts that add up to it."""
-    parts = [(part.label, part.amounts) for part in split_compared_costs(evaluations)]
+    designs, bills = [e.design for e in evaluations], [e.bill for e in evaluations]
+    parts = [(part.label, part.amounts) for part in split_costs(designs, bills)]
     differences: list[dict[str, Any] | None] = []
     for position, total in enumerate(compute_known_differences(evaluations)):
         changes = {label: amounts[position] - amounts[0] for label, amounts in parts}

@@ -176,7 +176,7 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
         await pilot.press("c", "down", "enter")
         text = await settled(pilot)
         assert "What differs" in text
-        assert "eks-auto" in text
+        assert "ha-kops with EKS" in text
 
 
 async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizard) -> None:
@@ -221,10 +221,10 @@ async def test_the_design_in_work_is_not_offered_as_its_own_match(
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c")
-        assert "[ ] ha-kops " not in await settled(pilot)
+        assert "[ ] ha-kops  " not in await settled(pilot)
         await pilot.press("escape", "down", "enter", "c")
         type_text(app, "ha-kops")
-        assert "[ ] ha-kops " in await settled(pilot), "what has been changed since the preset?"
+        assert "[ ] ha-kops  " in await settled(pilot), "what has been changed since the preset?"
 
 
 async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
@@ -235,9 +235,9 @@ async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
     app = AdvisorApp(opening(None, source=source))
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c")
-        assert "[ ] mine" not in await settled(pilot)
+        assert "[ ] mine  " not in await settled(pilot)
         await pilot.press("escape", "down", "enter", "c")
-        assert "[ ] mine" in await settled(pilot)
+        assert "[ ] mine  " in await settled(pilot)
 
 
 async def test_what_was_read_from_another_tool_is_called_so(

@@ -7,23 +7,31 @@ from collections.abc import Iterator, Sequence
 from advisor.compare import compare
 from advisor.evaluate import Evaluation
 from advisor.recommend import choose_design
-from advisor.report.document import Block, Paragraph, TableBlock
+from advisor.report.document import Block, ListBlock, Paragraph, TableBlock
+from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_rows import describe_verdict
 from advisor.report.summary.comparison_table import ComparisonTable, Section
 from advisor.report.wording.gaps import describe_compared_gaps
 from advisor.rules import RuleBook
 
 
-def build_comparison(before: Evaluation, after: Evaluation, rules: RuleBook) -> Iterator[Block]:
-    """Yield the verdict, the sections of the comparison and the risks of the change."""
+def build_comparison(
+    before: Evaluation, after: Evaluation, rules: RuleBook, names: tuple[str, str]
+) -> Iterator[Block]:
+    """Yield the verdict, its explanation, the differences and the risks of the change."""
     pair = (before, after)
     comparison = compare(pair, rules)
-    names = (before.design.name, after.design.name)
     if names[0] == names[1]:
         names = ("before", "after")
     verdict, table = choose_design(pair, names), ComparisonTable(comparison)
-    steps = table.describe_differences(verdict, names)
-    yield Paragraph(" ".join((describe_verdict(verdict, names), *steps, *table.similarities)))
+    notes = filter(None, (table.combined_cost, *table.similarities))
+    yield Paragraph(" ".join((describe_verdict(verdict, names), *notes)))
+    for text in describe_explanations(pair, names, verdict):
+        yield Paragraph(text.lead)
+        if text.causes:
+            yield ListBlock(tuple(map(str, text.causes)))
+        if text.risks:
+            yield Paragraph(text.risks)
     yield from (_build_table(section, names) for section in table.list_document_sections())
     yield from map(Paragraph, describe_compared_gaps(names[:1], [before.design]))
     risks = tuple(

@@ -52,16 +52,24 @@ _MAX_NODE_GROUPS: Final = 5
 
 
 def build_decision_record(
-    evaluation: Evaluation, bench: RecordContext, against: Evaluation | None = None
+    evaluation: Evaluation,
+    bench: RecordContext,
+    against: Evaluation | None = None,
+    names: tuple[str, str] | None = None,
 ) -> DecisionRecord:
-    """Build the decision record for ``evaluation``, optionally compared with ``against``."""
+    """Build the decision record for ``evaluation``, optionally compared with ``against``.
+
+    ``names`` replaces the names of ``against`` and ``evaluation``, in that order.
+    """
     session = Session(
         evaluation.design, bench.judge, catalog=bench.catalog, rules=bench.rules, keeps_answers=True
     )
-    split = [
-        split_section(Section(title, tuple(blocks)), max_lines)
-        for title, blocks, max_lines in _iter_main_sections(evaluation, bench, session, against)
-    ]
+    main = list(_iter_main_sections(evaluation, bench, session))
+    if against is not None:
+        names = names or (against.design.name, evaluation.design.name)
+        comparison = build_comparison(against, evaluation, bench.rules, names)
+        main.insert(0, (f"Compared with {names[0]}", comparison, 40))
+    split = [split_section(Section(title, tuple(blocks)), limit) for title, blocks, limit in main]
     appendix = [
         *(continued for _, continued in split),
         *(
@@ -70,7 +78,7 @@ def build_decision_record(
         ),
     ]
     return DecisionRecord(
-        title=evaluation.design.name,
+        title=names[1] if names else evaluation.design.name,
         about=f"Decision record, evaluated as of {evaluation.today.isoformat()}.",
         sections=tuple(section for section, _ in split),
         appendix=tuple(section for section in appendix if section.blocks),
@@ -78,7 +86,7 @@ def build_decision_record(
 
 
 def _iter_main_sections(
-    evaluation: Evaluation, context: RecordContext, session: Session, against: Evaluation | None
+    evaluation: Evaluation, context: RecordContext, session: Session
 ) -> Iterator[tuple[str, Iterable[Block], int]]:
     """Yield each section's title, its blocks and the printed lines that its tables may fill."""
     architecture = build_architecture(evaluation, max_node_groups=_MAX_NODE_GROUPS)
@@ -90,9 +98,6 @@ def _iter_main_sections(
     yield "Findings", build_findings(evaluation, problems, session, context.rules), 50
     if evaluation.frameworks:
         yield "Controls", build_controls(evaluation), 80
-    if against is not None:
-        title = f"Compared with {against.design.name}"
-        yield title, build_comparison(against, evaluation, context.rules), 40
     yield "Cost", build_cost_summary(evaluation), 20
     yield "Availability", _note_stand_ins(evaluation, build_scenario_table(evaluation)), 40
     yield "Recommendations", _note_stand_ins(evaluation, build_recommendations(session)), 40

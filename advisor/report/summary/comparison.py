@@ -21,6 +21,7 @@ from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.layout.text import format_count
 from advisor.report.summary.comparison_costs import build_cost_row
+from advisor.report.summary.comparison_explanation import ExplanationText, describe_explanations
 from advisor.report.summary.comparison_rows import (
     TableRow,
     build_finding_count_rows,
@@ -37,8 +38,8 @@ from advisor.report.wording.totals import (
     describe_compared_totals,
 )
 
-_MAX_ROWS: Final = 20
-"""With the headings, the verdict and the notes, this many rows fit on a screen of 40 lines."""
+_MAX_ROWS: Final = 16
+"""With the verdict, its explanation and the notes, this many rows fit on a screen of 40 lines."""
 _MAX_PROBLEMS: Final = 3
 _IRREVERSIBLE_LEGEND: Final = "! = irreversible on a running cluster."
 
@@ -60,14 +61,22 @@ def summarize_comparison(result: ComparisonResult, screen: Screen) -> str:
         Cell(join_sentences(*_describe_transition_risks(result, names))),
         join_sentences(*_list_hints(sections, minor_gaps)),
     )
-    steps = table.describe_differences(result.verdict, names)
+    explanations = describe_explanations(evaluations, names, result.verdict)
     return join_blocks(
         screen.wrap(describe_verdict(result.verdict, names), Style.BOLD)
-        + screen.wrap_each([*steps, _suggest_workload(result)])
+        + [line for each in explanations for line in _format_explanation(each, screen)]
+        + screen.wrap_each([table.combined_cost, _suggest_workload(result)])
         + screen.wrap_each(warnings, Style.WARNING),
         _format_sections(sections, names, screen),
         screen.format_notes(notes),
     )
+
+
+def _format_explanation(text: ExplanationText, screen: Screen) -> list[str]:
+    lines = screen.wrap(text.lead)
+    for cause in text.causes:
+        lines += screen.wrap(str(cause), indent="  ", hanging="  ")
+    return lines + screen.wrap_each([text.risks])
 
 
 def _format_sections(
@@ -119,12 +128,12 @@ def _list_hints(sections: Sequence[Section], gaps: str) -> Iterator[str]:
         yield _IRREVERSIBLE_LEGEND
     yield gaps
     hidden = [row for section in sections for row in section.hidden]
-    more = ""
+    more = "details"
     if hidden:
         doors = sum(bool(row.irreversible) for row in hidden)
         irreversible = f" ({doors} irreversible)" if doors else ""
-        more = f"{format_count(len(hidden), 'more difference')}{irreversible}, "
-    yield f"Add -v for {more}the causes and the downtime estimate."
+        more = f"{format_count(len(hidden), 'more difference')}{irreversible}"
+    yield f"Add -v for {more} and the downtime estimate."
 
 
 def _has_irreversible_rows(sections: Sequence[Section]) -> bool:
@@ -138,15 +147,24 @@ def render_comparison_markdown(result: ComparisonResult) -> str:
     sections = table.list_document_sections()
     legend = [_IRREVERSIBLE_LEGEND] if _has_irreversible_rows(sections) else []
     notes = (*table.similarities, *legend, *_list_notes(result, names))
+    explanations = describe_explanations(result.comparison.evaluations, names, result.verdict)
     return join_blocks(
         [f"**{escape_markdown(describe_verdict(result.verdict, names))}**"],
-        *([escape_markdown(step)] for step in table.describe_differences(result.verdict, names)),
+        *(block for each in explanations for block in _iter_markdown_blocks(each)),
+        [escape_markdown(table.combined_cost)] if table.combined_cost else [],
         *(
             format_markdown_table((section.title, *names), list(map(_format_row, section.rows)))
             for section in sections
         ),
         *([escape_markdown(note)] for note in notes),
     )
+
+
+def _iter_markdown_blocks(text: ExplanationText) -> Iterator[list[str]]:
+    yield [escape_markdown(text.lead)]
+    yield [f"- {escape_markdown(str(cause))}" for cause in text.causes]
+    if text.risks:
+        yield [escape_markdown(text.risks)]
 
 
 def build_outcome_rows(evaluations: Sequence[Evaluation]) -> list[Row]:

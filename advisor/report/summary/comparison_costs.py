@@ -20,7 +20,6 @@ from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, TableRow
-from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.totals import FormatUsd, describe_total, format_total, name_commitments
 
 _REST: Final = "Everything else"
@@ -122,16 +121,4 @@ def build_caveat_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
         TableRow(label, tuple(Cell(text or "-") for text in row))
         for label, row in texts.items()
         if any(row)
-    ]
-
-
-def explain_unknown_differences(
-    names: Sequence[str], evaluations: Sequence[Evaluation]
-) -> list[str]:
-    """Say for each design whose total has no difference beside it why that is."""
-    differences = compute_known_differences(evaluations)
-    return [
-        f"Compared with {names[0]}, {name} {describe_cost_change(evaluations[0], evaluation)}."
-        for name, evaluation, change in zip(names, evaluations, differences, strict=True)
-        if change is None
     ]

@@ -11,7 +11,7 @@ from advisor.model.text import printable
 from advisor.recommend import Verdict
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.layout.text import lowercase_first
-from advisor.report.summary.trade_offs import describe_cost_and_scenario_change, describe_outcome
+from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenarios import describe_impact, name_failure
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
@@ -51,14 +51,6 @@ def split_verdict(verdict: Verdict, names: Sequence[str]) -> tuple[str, str]:
 def describe_verdict(verdict: Verdict, names: Sequence[str]) -> str:
     """Return the verdict and its reason as one paragraph."""
     return " ".join(split_verdict(verdict, names))
-
-
-def describe_step(verdict: Verdict, names: Sequence[str], evaluations: Sequence[Evaluation]) -> str:
-    """Compare two designs in a sentence if neither wins. A winner's reason says the same."""
-    if verdict.winner is not None or len(names) != 2:
-        return ""
-    change = describe_cost_and_scenario_change(*evaluations)
-    return f"Compared with {names[0]}, {names[1]} {change}."
 
 
 def build_finding_count_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:

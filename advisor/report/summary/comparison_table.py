@@ -7,14 +7,11 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from advisor.compare import Comparison, split_compared_costs, sum_environments
-from advisor.model.siblings import are_siblings
-from advisor.recommend import Verdict
 from advisor.report.layout.amounts import format_usd
 from advisor.report.summary.comparison_costs import (
     build_caveat_rows,
     build_cost_row,
     build_part_rows,
-    explain_unknown_differences,
 )
 from advisor.report.summary.comparison_decisions import build_decision_rows
 from advisor.report.summary.comparison_rows import (
@@ -22,7 +19,6 @@ from advisor.report.summary.comparison_rows import (
     build_finding_count_rows,
     build_overhead_rows,
     build_scenario_rows,
-    describe_step,
 )
 from advisor.report.wording.siblings import describe_combined_cost
 
@@ -71,6 +67,9 @@ class ComparisonTable:
             build_cost_row(evaluations, "Total", format_usd),
             *build_caveat_rows(evaluations),
         ]
+        combined = sum_environments(evaluations)
+        self.combined_cost = describe_combined_cost(combined) if combined else ""
+        """What the designs cost together, if they are for different environments."""
         self.similarities = []
         """Sentences in place of the sections that have no rows."""
         if not (self._answers or self._consequences):
@@ -103,16 +102,6 @@ class ComparisonTable:
         sections = self.list_sections(_DOCUMENT_ROWS)
         others = [row for section in sections for row in section.hidden]
         return [*sections, Section(_OTHERS, others)] if others else sections
-
-    def describe_differences(self, verdict: Verdict, names: Sequence[str]) -> list[str]:
-        """Return the sentences that follow the verdict."""
-        combined = sum_environments(self._evaluations)
-        total = [describe_combined_cost(combined)] if combined else []
-        if are_siblings([evaluation.design for evaluation in self._evaluations]):
-            return total  # the table has the rest, and there is no choice to make
-        if step := describe_step(verdict, names, self._evaluations):
-            return [step, *total]
-        return [*explain_unknown_differences(names, self._evaluations), *total]
 
     def _count_rows(self, max_rows: int) -> dict[str, int]:
         available = {

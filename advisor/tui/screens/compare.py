@@ -1,31 +1,32 @@
-"""The screen that says which design to choose, and shows how the designs differ."""
+"""The screen that says which design to choose and why, and shows how the designs differ."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, ClassVar, Final
 
+from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Container, Vertical
+from textual.containers import Container, Vertical, VerticalScroll
 from textual.content import Content
 from textual.widgets import Static
 
 from advisor.compare import compare
 from advisor.recommend import choose_design
+from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_rows import split_verdict
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.tui.messages import DesignWanted
+from advisor.tui.screens.compare_page import ComparedDesign, write_comparison_page
 from advisor.tui.small_terminal import WizardScreen
 from advisor.tui.theme import MUTED, SUCCESS
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.banner import build_banner
-from advisor.tui.widgets.columns import wrap_lines
 from advisor.tui.widgets.comparison import DifferenceTable
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
-    from advisor.rules import RuleBook
+    from advisor.tui import WizardContext
 
 _PICTURE_MIN_WIDTH: Final = 44
 _PICTURE_HEIGHT: Final = 13
@@ -42,6 +43,7 @@ class CompareScreen(WizardScreen[None]):
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("escape", "app.pop_screen", "Back", key_display="Esc", id="compare.back"),
         Binding("o", "open", "Open ★", id="compare.open"),
+        Binding("w", "write", "Write page", id="compare.write"),
         Binding("m", "more", "More rows", id="compare.more"),
         Binding("space", "pictures", "Architecture", id="compare.pictures"),
         Binding("c", "app.compare", "Select designs", id="compare.other"),
@@ -49,29 +51,21 @@ class CompareScreen(WizardScreen[None]):
         Binding("q", "app.leave", "Quit", id="compare.quit"),
     ]
 
-    def __init__(
-        self,
-        names: Sequence[str],
-        evaluations: Sequence[Evaluation],
-        rules: RuleBook | None = None,
-        references: Sequence[str] = (),
-    ) -> None:
-        """Create the screen. With ``rules``, changes from the first design are also checked.
-
-        ``references`` contains the name that opens each design, or an empty string for the open
-        one.
-        """
+    def __init__(self, designs: Sequence[ComparedDesign], opening: WizardContext) -> None:
+        """Create the screen. With rules, changes from the first design are also checked."""
         super().__init__()
-        self._names, self._evaluations = tuple(names), tuple(evaluations)
-        self._references = tuple(references)
+        self._designs, self._opening = tuple(designs), opening
+        self._names = names = tuple(design.name for design in designs)
+        self._evaluations = evaluations = tuple(design.evaluation for design in designs)
         self._verdict = choose_design(evaluations, names)
         self._titles = [
             f"★ {name}" if index == self._verdict.winner else name
             for index, name in enumerate(names)
         ]
-        comparison = compare(evaluations, rules)
+        comparison = compare(evaluations, opening.rules)
         self._contents = ComparisonTable(comparison)
         self._table = DifferenceTable(comparison, self._contents, self._names, self._titles)
+        self._explanation = self._render_explanation()
         self._wants_pictures: bool | None = None
         """None until the user shows or hides them."""
 
@@ -81,9 +75,10 @@ class CompareScreen(WizardScreen[None]):
         yield build_banner("Compare", f"{len(self._names)} designs, as of {today}")
         with Container(id="compare-body"):
             with Vertical(id="compare-text"):
-                verdict = Static(self._render_verdict(), id="verdict", classes="pane")
-                verdict.border_title = "Verdict"
-                yield verdict
+                with VerticalScroll(id="verdict", classes="pane") as verdict:
+                    verdict.border_title = "Verdict"
+                    for text, classes in self._explanation:
+                        yield Static(text, classes=classes)
                 yield self._table
             with Container(id="architectures"):
                 for title, evaluation in zip(self._titles, self._evaluations, strict=True):
@@ -92,26 +87,44 @@ class CompareScreen(WizardScreen[None]):
                     picture.show(evaluation)
                     yield picture
 
-    def _render_verdict(self) -> Content:
+    def _render_explanation(self) -> list[tuple[Content, str]]:
+        """Return each paragraph with its CSS class."""
         headline, reason = split_verdict(self._verdict, self._names)
         if self._verdict.winner is None:
             lead = Content.styled(headline, "bold")
         else:
             lead = Content.styled(f"★ {headline}", f"bold {SUCCESS}")
-        steps = self._contents.describe_differences(self._verdict, self._names)
-        notes = " ".join(steps or self._contents.similarities)
-        return Content.assemble(lead, f" {reason}", (f"\n{notes}" if notes else "", MUTED))
+        paragraphs = [(Content.assemble(lead, f" {reason}"), "choice")]
+        explanations = describe_explanations(self._evaluations, self._names, self._verdict)
+        for text in explanations:
+            paragraphs.append((Content(text.lead), "lead"))
+            paragraphs += (
+                (Content.assemble((f"{cause.heading}:", "bold"), f" {cause.reason}"), "cause")
+                for cause in text.causes
+            )
+            if text.risks:
+                paragraphs.append((Content(text.risks), ""))
+        notes = [self._contents.combined_cost]
+        if not any(text.risks for text in explanations):
+            notes += self._contents.similarities
+        if note := " ".join(filter(None, notes)):
+            paragraphs.append((Content.styled(note, MUTED), ""))
+        return paragraphs
 
     def on_resize(self) -> None:
         """Show the pictures if they fit."""
         self.call_after_refresh(self._place_pictures)
 
     def _place_pictures(self) -> None:
-        """Unless the user wants them, the pictures take no room that the differences need."""
-        is_wanted = self._wants_pictures
+        """Unless the user wants them, the pictures take no room from the main differences."""
+        is_wanted, is_beside = self._wants_pictures, self.has_class("-vast")
+        height = _PICTURE_HEIGHT
         if is_wanted is None:
-            is_wanted = self.has_class("-vast") or self._count_spare_lines() >= _PICTURE_HEIGHT
-        self.query_one("#architectures").display = is_wanted and self._can_show_pictures
+            height = min(height, self._count_spare_lines())
+            is_wanted = is_beside or height >= _PICTURE_MIN_HEIGHT
+        pictures = self.query_one("#architectures")
+        pictures.display = is_wanted and self._can_show_pictures
+        pictures.styles.height = None if is_beside else max(height, _PICTURE_MIN_HEIGHT)
         self.refresh_bindings()
 
     @property
@@ -123,9 +136,8 @@ class CompareScreen(WizardScreen[None]):
 
     def _count_spare_lines(self) -> int:
         width, height = self.app.size
-        frame = self.query_one("#verdict").gutter
-        verdict = len(wrap_lines(self._render_verdict(), width - frame.width)) + frame.height
-        return height - _BARS_HEIGHT - verdict - self._table.measure_height(width)
+        verdict = self.query_one("#verdict").outer_size.height
+        return height - _BARS_HEIGHT - verdict - self._table.measure_min_height(width)
 
     def take_focus(self) -> None:
         """Focus the table."""
@@ -133,16 +145,28 @@ class CompareScreen(WizardScreen[None]):
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Offer to open a design only if one wins, and the pictures only if they fit."""
+        if action == "write":
+            return self._opening.rules is not None
         if action == "more":
-            return self._table.has_minor_rows
+            return self._table.has_minor_rows or not self.has_class("-high")
         if action == "pictures":
             return self._can_show_pictures
-        return action != "open" or (bool(self._references) and self._verdict.winner is not None)
+        return action != "open" or self._winner_reference is not None
+
+    @property
+    def _winner_reference(self) -> str | None:
+        winner = self._verdict.winner
+        return None if winner is None else self._designs[winner].reference
 
     def action_open(self) -> None:
         """Open the design that the verdict names."""
-        if self._verdict.winner is not None:
-            self.post_message(DesignWanted(self._references[self._verdict.winner]))
+        if self._winner_reference is not None:
+            self.post_message(DesignWanted(self._winner_reference))
+
+    @in_background(exclusive=True, group="dialog")
+    async def action_write(self) -> None:
+        """Write the comparison as the page of ``compare -o FILE.html``."""
+        await write_comparison_page(self.app, self._designs, self._opening)
 
     def action_pictures(self) -> None:
         """Show or hide the architecture of each design."""
@@ -150,5 +174,6 @@ class CompareScreen(WizardScreen[None]):
         self._place_pictures()
 
     def action_more(self) -> None:
-        """Show or hide the minor differences."""
+        """Show or hide the minor differences. In a low terminal, they replace the explanation."""
+        self.toggle_class("-more-rows")
         self._table.toggle_all_rows()

@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from textual.app import App
 
 from advisor import presets
+from advisor.decisions.decision import Value
+from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
+from advisor.model.design import is_imported
+from advisor.recommend.answers import get_question
 from advisor.tui.screens.compare import CompareScreen
+from advisor.tui.screens.compare_page import ComparedDesign
 from advisor.tui.screens.dialogs import show_error_dialog
+from advisor.tui.screens.export_writing import list_design_files
 from advisor.tui.screens.picker import Picker, PickerItem
 
 if TYPE_CHECKING:
@@ -18,6 +24,26 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 _MAX_DESIGNS: Final = 4
+
+
+class _Variant(NamedTuple):
+    """The open design with another answer to one question."""
+
+    question: str
+    value: Value
+    label: str
+
+
+_VARIANTS: Final = (
+    _Variant("zone-count", 2, "with 2 AZs"),
+    _Variant("zone-count", 3, "with 3 AZs"),
+    _Variant("control-plane", True, "with EKS"),
+    _Variant("control-plane", False, "without EKS"),
+    _Variant("etcd-topology", "stacked", "with stacked etcd"),
+    _Variant("etcd-topology", "dedicated", "with external etcd"),
+    _Variant("nat", "single", "with one NAT gateway"),
+    _Variant("nat", "per-zone", "with a NAT gateway per AZ"),
+)
 
 
 async def choose_designs(
@@ -29,6 +55,7 @@ async def choose_designs(
 ) -> CompareScreen | None:
     """Ask which designs to compare with the open or the named one; None when it is cancelled.
 
+    An open design can also be compared with a variant of itself, which needs no saved copy.
     ``originals`` has the design that each copy was made from, which is offered first.
     """
     subject = (work.origin or work.design.name) if work else saved_name
@@ -39,6 +66,7 @@ async def choose_designs(
     saved = sorted(opening.store.names(), key=lambda name: name != original)
     listed = [
         *(PickerItem(name, name, notes.get(name, "saved")) for name in saved if name != saved_name),
+        *(_list_variants(work, subject) if work else ()),
         *(PickerItem(name, name, presets.summary(name)[0]) for name in presets.names()),
     ]
     items = [item for item in listed if not _is_unchanged_open_design(item, work)]
@@ -51,19 +79,49 @@ async def choose_designs(
     # The open design has an empty reference. Differences count from the first design.
     references = [saved_name, *chosen] if subject else chosen
     references.sort(key=lambda name: name != original)
-    names, evaluated = [], []
-    for name in references:
-        if work is not None and not name:
-            names.append(subject if work.is_saved else f"{subject} (unsaved)")
-            evaluated.append(work.evaluation)
-            continue
+    designs = []
+    for reference in references:
         try:
-            evaluated.append(opening.evaluator(opening.load_listed(name).design))
+            designs.append(_load_design(reference, subject, opening, work))
         except AdvisorError as problem:
-            await show_error_dialog(app, f"Cannot read {name}", problem)
+            await show_error_dialog(app, "Cannot compare these designs", problem)
             return None
-        names.append(name)
-    return CompareScreen(names, evaluated, opening.rules, references)
+    return CompareScreen(designs, opening)
+
+
+def _list_variants(work: OpenDesign, subject: str) -> list[PickerItem]:
+    """An imported cluster has none, because most of these answers cannot change in its files."""
+    design = work.design
+    if is_imported(design):
+        return []
+    items = []
+    for variant in _VARIANTS:
+        question = get_question(variant.question)
+        if not question.applies(design) or get_answer(question, design) == variant.value:
+            continue
+        if any(option.value == variant.value for option in work.session.list_options(question)):
+            name = f"{subject} {variant.label}"
+            items.append(PickerItem(variant, name, "one answer changed"))
+    return items
+
+
+def _load_design(
+    reference: str | _Variant, subject: str, opening: WizardContext, work: OpenDesign | None
+) -> ComparedDesign:
+    if isinstance(reference, _Variant):
+        assert work is not None, "only an open design has variants"
+        name = f"{subject} {reference.label}"
+        row = work.session.preview(get_question(reference.question), reference.value)
+        if row.evaluation is None:
+            raise AdvisorError(f"{name} is not possible. {row.refused}")
+        return ComparedDesign(name, row.evaluation)
+    if work is not None and not reference:
+        name = subject if work.is_saved else f"{subject} (unsaved)"
+        return ComparedDesign(name, work.evaluation, reference, list_design_files(work))
+    loaded = opening.load_listed(reference)
+    files = (loaded.saved.path,) if loaded.saved else ()
+    evaluation = opening.evaluator(loaded.design)
+    return ComparedDesign(reference, evaluation, reference, files, loaded.warnings)
 
 
 def _is_unchanged_open_design(item: PickerItem, work: OpenDesign | None) -> bool:

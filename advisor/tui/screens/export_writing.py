@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 from shlex import quote
@@ -186,21 +187,38 @@ async def write_report(
 
     text = html(record) if page == "html" else markdown(record)
     suggested = f"{work.design.name}.{'html' if page == 'html' else 'md'}"
+    store = work.build_export_request().store
+    return await write_page(app, "report", text, suggested, store, list_design_files(work))
+
+
+def list_design_files(work: OpenDesign) -> tuple[Path | str, ...]:
+    """Return the design's own file and the files that it was read from."""
+    inputs = list_input_files(work.files.input) if work.files else ()
+    return tuple(filter(None, (work.build_export_request().design_file, *inputs)))
+
+
+async def write_page(
+    app: App[Any],
+    noun: str,
+    text: str,
+    suggested: str,
+    store: DesignStore,
+    inputs: Iterable[Path | str],
+) -> WriteOutcome | None:
+    """Prompt for a path and write a page, but never over ``inputs``. Return None if cancelled."""
     if app.is_web:
         send_to_browser(app, suggested, text.encode())
         return WriteOutcome(f"Sent to your browser: {suggested}")
-    path = await _prompt_for_output_path(app, "Write the report", "Enter a file name.", suggested)
+    path = await _prompt_for_output_path(app, f"Write the {noun}", "Enter a file name.", suggested)
     if path is None:
         return None
-    request = work.build_export_request()
-    inputs = list_input_files(work.files.input) if work.files else ()
     try:
-        reject_input(path, filter(None, (request.design_file, *inputs)))
+        reject_input(path, inputs)
         if not await _accepts_existing_file(app, path):
             return None
-        copy = replace_file(path, text, request.store)
+        copy = replace_file(path, text, store)
     except AdvisorError as problem:
-        await show_error_dialog(app, "Cannot write the report", problem)
+        await show_error_dialog(app, f"Cannot write the {noun}", problem)
         return None
     return WriteOutcome(f"✓ Written: {path.absolute()}", (describe_copy(copy),) if copy else ())
 

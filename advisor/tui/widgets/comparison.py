@@ -69,9 +69,9 @@ class DifferenceTable(Detailed):
         self._shows_all = not self._shows_all
         self._fill()
 
-    def measure_height(self, width: int) -> int:
-        """Return the height at which a pane of this width shows every row."""
-        return self._lay_out(width - _FRAME_WIDTH).height + self._frame_height
+    def measure_min_height(self, width: int) -> int:
+        """Return the height at which a pane of this width shows the main rows of each section."""
+        return self._lay_out(width - _FRAME_WIDTH, max_rows=1).height + self._frame_height
 
     @property
     def _frame_height(self) -> int:

@@ -282,6 +282,7 @@ def test_requirements(changes, stated, expected, meets_goals):
 
 
 SAVES, SAME = "B would save $100/month.", "B would cost the same."
+SAME_AND = "B would cost the same, and"
 KEEPS_WORKING = "It keeps working when an AZ is down"
 NO_SPOT = {"goals.allow_spot": False}
 ACCESS = {"goals.needs_control_plane_access": True}
@@ -365,13 +366,13 @@ ACCESS = {"goals.needs_control_plane_access": True}
             {},
             {"fired": [ERROR]},
             {},
-            f'{SAME} That would raise the error "Title of NET-901".',
+            f'{SAME_AND} would raise the error "Title of NET-901".',
         ),
         "the warning that only the other has": (
             {"fired": [ERROR]},
             {"fired": [ERROR, WARNING]},
             {},
-            f'{SAME} That would raise the warning "Title of NET-903".',
+            f'{SAME_AND} would raise the warning "Title of NET-903".',
         ),
         "a goal says more than its error": (
             {},
@@ -382,13 +383,22 @@ ACCESS = {"goals.needs_control_plane_access": True}
                 f"{SAVES} That would leave workloads down in that failure."
             ),
         ),
+        "a loss does not follow from unpriced charges": (
+            {},
+            {"zone": "down"} | UNPRICED,
+            {},
+            (
+                f"{KEEPS_WORKING}, as you require. B would add unpriced charges, and would "
+                "leave workloads down in that failure."
+            ),
+        ),
         "the API": (
             {},
             {"zone": ("degraded", "down")},
             {},
             (
                 f"{KEEPS_WORKING}, as you require. "
-                f"{SAME} That would leave the API down in that failure."
+                f"{SAME_AND} would leave the API down in that failure."
             ),
         ),
         "both lose something": (
@@ -397,7 +407,7 @@ ACCESS = {"goals.needs_control_plane_access": True}
             {},
             (
                 "It loses the least when an AZ is down. "
-                f"{SAME} That would leave workloads down in that failure."
+                f"{SAME_AND} would leave workloads down in that failure."
             ),
         ),
         "the goal that only the other misses": (
@@ -406,7 +416,7 @@ ACCESS = {"goals.needs_control_plane_access": True}
             {"design": eks({"goals.required_scenarios": ["sts"]})},
             (
                 "It keeps working when STS is down, as you require. "
-                f"{SAME} That may not survive that failure."
+                f"{SAME_AND} may not survive that failure."
             ),
         ),
         "access to etcd": (
@@ -415,7 +425,7 @@ ACCESS = {"goals.needs_control_plane_access": True}
             {},
             (
                 "It gives you the API server flags and access to etcd that you need. "
-                f"{SAME} That would give you neither."
+                f"{SAME_AND} would give you neither."
             ),
         ),
         "a target": (
@@ -424,7 +434,7 @@ ACCESS = {"goals.needs_control_plane_access": True}
             {},
             (
                 'It meets your goal "Availability target". '
-                f"{SAME} That would miss that goal: title of GOAL-9."
+                f"{SAME_AND} would miss that goal: title of GOAL-9."
             ),
         ),
     },

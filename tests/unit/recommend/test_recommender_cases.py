@@ -441,8 +441,8 @@ FINAL, SOFT, RISK = Objection("Final."), Objection("Soft.", is_final=False), Obj
 @named_cases(
     "objection, risk, value, reason",
     {
-        "none": (None, None, True, "That would raise"),
-        "a warning outweighs a disruption": (SOFT, None, True, "That would raise"),
+        "none": (None, None, True, "would raise"),
+        "a warning outweighs a disruption": (SOFT, None, True, "would raise"),
         "an unknown risk": (None, RISK, None, None),
         "an unknown risk beside a disruption": (SOFT, RISK, None, None),
         "a final objection": (FINAL, None, None, None),

@@ -252,7 +252,8 @@ def _is_given(path: str, design: Design, given: frozenset[str]) -> bool:
 
 def split_compared_costs(evaluations: Sequence[Evaluation]) -> list[CostPart]:
     """Return the parts that add up to each total, the largest difference first."""
-    return split_costs([e.design for e in evaluations], [e.bill for e in evaluations])
+    designs, bills = [e.design for e in evaluations], [e.bill for e in evaluations]
+    return split_costs(designs, bills, separates_regions=True)
 
 
 def compute_known_differences(evaluations: Sequence[Evaluation]) -> list[Decimal | None]:

@@ -1,0 +1,82 @@
+"""Explains a comparison: why the costs differ, and what the cheaper design risks."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import Final, NamedTuple
+
+from advisor.compare import compute_known_differences, split_compared_costs
+from advisor.compare.causes import Cause
+from advisor.compare.part_causes import find_part_causes
+from advisor.compare.risks import Risks, find_risks
+from advisor.evaluate import Evaluation
+from advisor.model.siblings import are_siblings
+from advisor.recommend.cost_change import compute_cost_change
+
+_MAX_PARTS_OF_PAIR: Final = 3
+_MAX_PARTS_OF_SEVERAL: Final = 1
+_MIN_SHARE_OF_LARGEST: Final = Decimal("0.25")
+
+
+class ExplainedPart(NamedTuple):
+    """A part of the cost, its difference from the first design per month, and the causes."""
+
+    label: str
+    usd: Decimal
+    causes: tuple[Cause, ...]
+
+
+class Explanation(NamedTuple):
+    """How the design at ``position`` differs from the first."""
+
+    position: int
+    usd: Decimal | None
+    """The difference per month. None if charges without a price could make it untrue."""
+    parts: tuple[ExplainedPart, ...]
+    """The largest differences. There are none if the totals omit different items."""
+    cheaper: int | None
+    """The position of the design that is known to cost less."""
+    risks: dict[int, Risks]
+    """By position, the risks of the cheaper design, or else of both."""
+
+
+def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
+    """Explain each design against the first, unless they are environments of one system."""
+    if are_siblings([each.design for each in evaluations]):
+        return []
+    first, differences = evaluations[0], compute_known_differences(evaluations)
+    max_parts = _MAX_PARTS_OF_PAIR if len(evaluations) == 2 else _MAX_PARTS_OF_SEVERAL
+    explanations = []
+    for position, other in enumerate(evaluations[1:], start=1):
+        usd, rivals = differences[position], {position: (other, first), 0: (first, other)}
+        cheaper = next((at for at, pair in rivals.items() if usd and _is_cheaper(*pair)), None)
+        risks = {at: find_risks(*pair) for at, pair in rivals.items() if cheaper in (at, None)}
+        parts = _explain_parts(first, other, max_parts)
+        explanations.append(Explanation(position, usd, parts, cheaper, risks))
+    return explanations
+
+
+def _is_cheaper(design: Evaluation, rival: Evaluation) -> bool:
+    usd = compute_cost_change(rival, design).usd
+    return usd is not None and usd < 0
+
+
+def _explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[ExplainedPart, ...]:
+    if not first.bill.omits_same_items(other.bill):
+        return ()
+    parts = [part for part in split_compared_costs((first, other)) if part.spread]
+    large = [part for part in parts if part.spread >= _MIN_SHARE_OF_LARGEST * parts[0].spread]
+    # The largest part can go against the total, and alone would then explain the opposite.
+    is_costlier = other.bill.total > first.bill.total
+    parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
+    leading = parts_with_total[:1]
+    shown = [*leading, *(part for part in large if part not in leading)][:limit]
+    return tuple(
+        ExplainedPart(
+            part.label,
+            part.amounts[1] - part.amounts[0],
+            tuple(find_part_causes(part, first, other)),
+        )
+        for part in shown
+    )

@@ -1,0 +1,151 @@
+"""Finds why one part of the cost differs between two designs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from typing import Final, Literal
+
+from advisor.compare.causes import (
+    Cause,
+    Change,
+    ChargeAmount,
+    ChargeQuantity,
+    ControlPlaneType,
+    EtcdPlacement,
+    Instances,
+    OtherRegions,
+    RegionPrices,
+    SystemNodes,
+)
+from advisor.compare.instance_causes import PricedInstances, find_instance_causes
+from advisor.cost.charges import Category, Charge
+from advisor.cost.lines import Line
+from advisor.cost.parts import OTHER_REGIONS, SYSTEM_NODES, CostPart, sum_lines
+from advisor.evaluate import Evaluation
+from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler
+from advisor.plan.replication import backup_regions, list_additional_cluster_regions
+
+COUNTED_CHARGES: Final = frozenset(
+    {Charge.NAT_HOURS, Charge.BALANCER_HOURS, Charge.ENDPOINT_HOURS, Charge.PUBLIC_IPV4_HOURS}
+)
+"""Hourly charges whose quantity is given as a number of resources."""
+METERED_CHARGES: Final = frozenset(
+    {
+        Charge.RUNTIME_MONITORING,
+        Charge.NODE_FEE,
+        Charge.VOLUME_STORAGE,
+        Charge.SNAPSHOT_STORAGE,
+        Charge.FILE_STORAGE,
+        Charge.NAT_DATA,
+        Charge.ENDPOINT_DATA,
+        Charge.CROSS_ZONE_DATA,
+        Charge.INTERNET_DATA,
+        Charge.INTER_REGION_DATA,
+        Charge.LOG_INGESTION,
+        Charge.LOG_STORAGE,
+    }
+)
+"""Charges whose quantity is in a unit that a reader can picture, such as GB."""
+_MOST: Final = Decimal("0.75")
+"""If the largest charge accounts for less of a difference, the next one is named too."""
+
+
+def find_part_causes(part: CostPart, before: Evaluation, after: Evaluation) -> list[Cause]:
+    """Return why ``part``, which has the lines of these two designs, differs in cost."""
+    old, new = PricedInstances(before, part.lines[0]), PricedInstances(after, part.lines[1])
+    if cause := _find_architecture_cause(part, old, new):
+        return [cause]
+    causes: list[Cause] = []
+    for charge in _list_leading_charges(part):
+        found = []
+        if charge is Charge.INSTANCE_HOURS:
+            found = find_instance_causes(old, new, runs_workload=part.label == Category.NODES)
+        lines = Change(*(_select_lines(each, charge) for each in part.lines))
+        for each in found or [_find_charge_cause(charge, lines, before, after)]:
+            is_repeated = isinstance(each, RegionPrices) and RegionPrices in map(type, causes)
+            if not is_repeated:
+                causes.append(each)
+    return causes
+
+
+def _find_architecture_cause(
+    part: CostPart, old: PricedInstances, new: PricedInstances
+) -> Cause | None:
+    """Return the decision that replaces or adds the whole part, if there is one."""
+    before, after = old.evaluation.design, new.evaluation.design
+    is_costlier = part.amounts[1] > part.amounts[0]
+    owner = new if is_costlier else old
+    if part.label == OTHER_REGIONS:
+        clusters = Change(*(tuple(list_additional_cluster_regions(d)) for d in (before, after)))
+        backups = Change(tuple(backup_regions(before)), tuple(backup_regions(after)))
+        return OtherRegions(clusters, backups)
+    if part.label == SYSTEM_NODES and not all(part.lines) and owner.instances.counts:
+        scaling = owner.evaluation.design.autoscaling
+        hosts_karpenter = (
+            scaling.engine == NodeAutoscaler.KARPENTER
+            and scaling.karpenter.runs_on == KarpenterHost.NODE_GROUP
+        )
+        return SystemNodes(is_costlier, owner.instances, hosts_karpenter)
+    is_managed = after.control_plane.managed
+    if part.label == Category.CONTROL_PLANE and before.control_plane.managed != is_managed:
+        return ControlPlaneType(is_managed, (old if is_managed else new).instances)
+    if part.label == Category.ETCD:
+        place = Change(_locate_etcd(old), _locate_etcd(new))
+        is_external = Change(bool(old.instances.counts), bool(new.instances.counts))
+        if place.differs and not (is_external.before and is_external.after):
+            return EtcdPlacement(place)
+    return None
+
+
+def _locate_etcd(members: PricedInstances) -> Literal["eks", "stacked"] | Instances:
+    if members.evaluation.design.control_plane.managed:
+        return "eks"
+    return members.instances if members.instances.counts else "stacked"
+
+
+def _list_leading_charges(part: CostPart) -> list[Charge]:
+    """Return the one or two charges that move most in the direction of the whole part."""
+    old, new = part.lines
+    total = sum_lines(new) - sum_lines(old)
+    shares = {
+        charge: (sum_lines(_select_lines(new, charge)) - sum_lines(_select_lines(old, charge)))
+        / total
+        for charge in dict.fromkeys(line.charge for line in (*old, *new))
+    }
+    ranked = sorted(shares, key=lambda charge: -shares[charge])
+    return ranked[: 1 if shares[ranked[0]] >= _MOST else 2]
+
+
+def _select_lines(lines: Sequence[Line], charge: Charge) -> list[Line]:
+    return [line for line in lines if line.charge is charge]
+
+
+def _find_charge_cause(
+    charge: Charge, lines: Change[list[Line]], before: Evaluation, after: Evaluation
+) -> Cause:
+    usd = Change(sum_lines(lines.before), sum_lines(lines.after))
+    region = Change(before.bill.region, after.bill.region)
+    quantity = Change(_sum_quantity(lines.before, before), _sum_quantity(lines.after, after))
+    has_same_items = _list_items(lines.before) == _list_items(lines.after)
+    if region.differs and has_same_items and usd.before:
+        return RegionPrices(region, float(usd.after / usd.before))
+    if charge in COUNTED_CHARGES | METERED_CHARGES and _follows_quantity(usd, quantity):
+        return ChargeQuantity(charge, quantity)
+    return ChargeAmount(charge, usd)
+
+
+def _list_items(lines: Sequence[Line]) -> list[tuple[str, Decimal]]:
+    return sorted((line.description, line.quantity) for line in lines)
+
+
+def _sum_quantity(lines: Sequence[Line], evaluation: Evaluation) -> Decimal:
+    hours = evaluation.bill.hours_per_month
+    quantities = (x.quantity / hours if x.charge in COUNTED_CHARGES else x.quantity for x in lines)
+    return sum(quantities, Decimal(0))
+
+
+def _follows_quantity(usd: Change[Decimal], quantity: Change[Decimal]) -> bool:
+    """Return whether the quantity accounts for at least half of the difference in cost."""
+    rate = usd.before / quantity.before if usd.before else usd.after / quantity.after
+    return 2 * rate * (quantity.after - quantity.before) / (usd.after - usd.before) >= 1

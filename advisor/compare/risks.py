@@ -1,0 +1,100 @@
+"""Finds what one design risks that another does not."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from advisor.compare.causes import Change
+from advisor.compare.instance_causes import PricedInstances
+from advisor.cost.charges import Category
+from advisor.evaluate import Evaluation
+from advisor.model.vocabulary import ZoneLossCapacity
+from advisor.plan.required_sizes import must_survive_zone_outage
+from advisor.plan.zone_capacity import get_level_for_running_nodes
+from advisor.recommend.capabilities import list_removed_capabilities
+from advisor.rules import Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
+from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
+
+
+class Risks(NamedTuple):
+    """What a design accepts that its rival does not."""
+
+    worse: tuple[ScenarioResult, ...]
+    """Its results in the failure scenarios in which it does worse."""
+    undecided: tuple[ScenarioResult, ...]
+    """Its results in those in which it may, because the outcome of one design is unknown."""
+    unknown: tuple[ScenarioResult, ...]
+    """Its results in those whose outcome is unknown in both designs."""
+    capacity_level: ZoneLossCapacity | None
+    """Its capacity after an AZ outage, if that is lower. Each design's scenarios use its own."""
+    has_more_spot: bool
+    has_commitment: bool
+    """Whether only this design's total assumes a Savings Plan or Reserved Instances."""
+    lost_capabilities: tuple[str, ...]
+    problems: tuple[str, ...]
+    """The rules that report an error or a warning only for this design."""
+    more_components: int
+    """How many more self-managed components it has."""
+
+
+def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
+    """Return the risks of choosing ``design`` instead of ``rival``."""
+    changes = list(map(ScenarioChange, rival.scenarios, design.scenarios))
+    open_changes = [change for change in changes if _may_be_worse(change) and not _is_worse(change)]
+    return Risks(
+        worse=tuple(change.after for change in changes if _is_worse(change)),
+        undecided=tuple(change.after for change in open_changes if change.differs),
+        unknown=tuple(change.after for change in open_changes if not change.differs),
+        capacity_level=_find_lower_level(design, rival),
+        has_more_spot=_get_spot_percent(design) > _get_spot_percent(rival),
+        has_commitment=bool(design.bill.commitments) and not rival.bill.commitments,
+        lost_capabilities=tuple(list_removed_capabilities(rival.design, design.design)),
+        problems=tuple(sorted(_list_problems(design) - {f.rule for f in rival.findings.fired})),
+        more_components=max(0, len(design.own_work) - len(rival.own_work)),
+    )
+
+
+def _list_outcomes(change: ScenarioChange) -> list[Change[Outcome]]:
+    before, after = change.before, change.after
+    return [
+        Change(before.workloads.outcome, after.workloads.outcome),
+        Change(before.protectable.outcome, after.protectable.outcome),
+        Change(before.api.outcome, after.api.outcome),
+    ]
+
+
+def _is_worse(change: ScenarioChange) -> bool:
+    if not change.differs:
+        return change.worse  # it serves less of the load
+    return any(
+        each.after.rank > each.before.rank and Outcome.UNKNOWN not in (each.before, each.after)
+        for each in _list_outcomes(change)
+    )
+
+
+def _may_be_worse(change: ScenarioChange) -> bool:
+    return any(
+        Outcome.UNKNOWN in (each.before, each.after)
+        and each.before is not Outcome.DOWN
+        and each.after is not Outcome.UNAFFECTED
+        for each in _list_outcomes(change)
+    )
+
+
+def _find_lower_level(design: Evaluation, rival: Evaluation) -> ZoneLossCapacity | None:
+    if not all(must_survive_zone_outage(each.design) for each in (design, rival)):
+        return None
+    own, other = (get_level_for_running_nodes(each.design) for each in (design, rival))
+    levels = list(ZoneLossCapacity)
+    return own if levels.index(own) > levels.index(other) else None
+
+
+def _get_spot_percent(evaluation: Evaluation) -> int:
+    lines = [line for line in evaluation.bill.lines if line.category is Category.NODES]
+    return PricedInstances(evaluation, lines).purchase_mix.spot_percent
+
+
+def _list_problems(evaluation: Evaluation) -> set[str]:
+    fired = evaluation.findings.fired
+    return {f.rule for f in fired if f.severity is not Severity.ADVICE} - set(PLACEHOLDER_RULES)

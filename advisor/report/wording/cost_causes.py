@@ -1,0 +1,236 @@
+"""The sentences for the causes of a difference in cost. "It" is the design that is compared."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from typing import Final
+
+from advisor.compare import causes
+from advisor.compare.causes import Cause, Change, Instances, PurchaseMix, Reserve
+from advisor.cost.charges import Charge
+from advisor.cost.rates import PURCHASE_NAMES
+from advisor.report.layout.amounts import format_usd
+from advisor.report.layout.text import format_count, join_words
+
+_ZONE_WORDS: Final = {
+    2: ("two", "half"),
+    3: ("three", "a third"),
+    4: ("four", "a quarter"),
+    5: ("five", "a fifth"),
+    6: ("six", "a sixth"),
+}
+_FRACTION_TOLERANCE: Final = 0.1
+_WORKLOAD_SIZES: Final = {
+    "pods": "has {} pods",
+    "cpu": "requests {} vCPUs",
+    "memory": "requests {} GiB of memory",
+}
+_QUANTITIES: Final = {
+    Charge.NAT_HOURS: ("NAT gateway", "NAT gateways"),
+    Charge.BALANCER_HOURS: ("load balancer", "load balancers"),
+    Charge.ENDPOINT_HOURS: ("VPC endpoint interface", "VPC endpoint interfaces"),
+    Charge.PUBLIC_IPV4_HOURS: ("public IPv4 address", "public IPv4 addresses"),
+}
+_FEE_UNITS: Final = {Charge.RUNTIME_MONITORING: "vCPUs", Charge.NODE_FEE: "nodes"}
+_VOLUMES: Final = {
+    Charge.VOLUME_STORAGE: ("GiB", "EBS volumes"),
+    Charge.SNAPSHOT_STORAGE: ("GB", "EBS snapshots"),
+    Charge.FILE_STORAGE: ("GB", "EFS storage"),
+    Charge.NAT_DATA: ("GB", "traffic through NAT gateways"),
+    Charge.ENDPOINT_DATA: ("GB", "traffic through VPC endpoints"),
+    Charge.CROSS_ZONE_DATA: ("GB", "cross-AZ traffic"),
+    Charge.INTERNET_DATA: ("GB", "traffic to the internet"),
+    Charge.INTER_REGION_DATA: ("GB", "cross-Region traffic"),
+    Charge.LOG_INGESTION: ("GB", "log ingestion"),
+    Charge.LOG_STORAGE: ("GB", "stored logs"),
+}
+_CHARGE_NAMES: Final = {
+    Charge.INSTANCE_HOURS: "EC2 instances",
+    Charge.AUTO_MODE_HOURS: "EKS Auto Mode on each node",
+    Charge.WINDOWS_HOURS: "Windows licenses",
+    Charge.NODE_FEE: "licensed agents",
+    Charge.RUNTIME_MONITORING: "GuardDuty Runtime Monitoring",
+    Charge.EKS_HOURS: "the EKS control plane",
+    Charge.EKS_EXTENDED_HOURS: "extended support of its Kubernetes version",
+    Charge.EKS_TIER_HOURS: "a provisioned EKS control plane",
+    Charge.EKS_CAPABILITY_HOURS: "EKS Capabilities",
+    Charge.OBJECT_STORAGE: "S3 storage",
+    Charge.WRITE_REQUESTS: "S3 requests",
+    Charge.KMS_KEY: "KMS keys",
+    Charge.HOSTED_ZONE: "Route 53 hosted zones",
+    Charge.HEALTH_CHECK: "Route 53 health checks",
+    Charge.WEB_ACL: "AWS WAF",
+}
+
+
+def describe_cause(cause: Cause, baseline: str) -> str:
+    """Return one sentence about a design that is compared with the one named ``baseline``."""
+    if isinstance(cause, causes.CapacityCause):
+        return _describe_capacity(cause, baseline)
+    if isinstance(cause, causes.PriceCause):
+        return _describe_price(cause, baseline)
+    return _describe_architecture(cause, baseline)
+
+
+def _describe_capacity(cause: causes.CapacityCause, baseline: str) -> str:
+    match cause:
+        case causes.SpareNodes(reserve):
+            return _describe_spare_nodes(reserve, baseline)
+        case causes.PeakCapacity(holds_peak):
+            subject = "It" if holds_peak else f"Only {baseline}"
+            return f"{subject} always runs enough nodes for the peak load."
+        case causes.WorkloadSize(measure, size):
+            own = _WORKLOAD_SIZES[measure].format(_format_number(size.after))
+            return f"Its workload {own} instead of {_format_number(size.before)}."
+        case causes.AddonRequests(vcpus):
+            return f"Its add-ons request {vcpus.after:.1f} vCPUs instead of {vcpus.before:.1f}."
+        case causes.InstanceCount(instances):
+            return f"It runs {_compare_instances(instances)}."
+        case causes.RunningHours(hours):
+            return f"Its instances run {hours.after} hours a week instead of {hours.before}."
+
+
+def _describe_price(cause: causes.PriceCause, baseline: str) -> str:
+    match cause:
+        case causes.InstancePrice(types, ratio):
+            if len(types.before) == len(types.after) == 1:
+                change = f"{_format_ratio(ratio)} per vCPU than {types.before[0]}"
+                return f"Its {types.after[0]} instances cost {change}."
+            return f"Its instance types cost {_format_ratio(ratio)} per vCPU."
+        case causes.PurchaseOption(mix):
+            old, new = _describe_mix(mix.before), _describe_mix(mix.after)
+            return f"Its vCPUs run {new} instead of {old}."
+        case causes.RegionPrices(region, ratio):
+            return f"AWS charges {_format_ratio(ratio)} in {region.after} than in {region.before}."
+        case causes.ChargeQuantity(charge, quantity):
+            return _describe_quantity(charge, quantity, baseline)
+        case causes.ChargeAmount(charge, usd):
+            return _describe_amount(charge, usd, baseline)
+
+
+def _describe_architecture(cause: causes.ArchitectureCause, baseline: str) -> str:
+    match cause:
+        case causes.OtherRegions():
+            return _describe_other_regions(cause, baseline)
+        case causes.ControlPlaneType(is_managed, nodes):
+            if is_managed:
+                return f"It pays the EKS fee instead of running {_list_instances(nodes)}."
+            return f"It runs {_list_instances(nodes)} instead of paying the EKS fee."
+        case causes.EtcdPlacement(place):
+            return _describe_etcd(place.before, place.after, baseline)
+        case causes.SystemNodes(is_added, nodes, hosts_karpenter):
+            purpose = "Karpenter and other add-ons" if hosts_karpenter else "add-ons"
+            subject = "It" if is_added else f"Only {baseline}"
+            return f"{subject} reserves {_list_instances(nodes)} for {purpose}."
+
+
+def _describe_spare_nodes(reserve: Change[Reserve | None], baseline: str) -> str:
+    old, new = reserve.before, reserve.after
+    if old and new:
+        own, other = _name_fraction(new), _name_fraction(old) or f"{old.spare_nodes} of {old.nodes}"
+        share = f"{own} of the" if own else f"{new.spare_nodes} of {new.nodes}"
+        return (
+            f"To survive an AZ outage, {share} nodes are spare with {_name_zone_count(new)} AZs, "
+            f"and {other} with {_name_zone_count(old)}."
+        )
+    kept = new or old
+    assert kept is not None, "equal reserves are no cause"
+    subject = "It keeps" if new else f"Only {baseline} keeps"
+    share = _name_fraction(kept) or str(kept.spare_nodes)
+    return f"{subject} {share} of its nodes spare for an AZ outage."
+
+
+def _name_zone_count(reserve: Reserve) -> str:
+    return _ZONE_WORDS[reserve.zones][0] if reserve.zones in _ZONE_WORDS else str(reserve.zones)
+
+
+def _name_fraction(reserve: Reserve) -> str:
+    """Return "a third" for three AZs; empty if the nodes divide too unevenly for that."""
+    is_even = reserve.spare_nodes * reserve.zones <= reserve.nodes * (1 + _FRACTION_TOLERANCE)
+    return _ZONE_WORDS[reserve.zones][1] if is_even and reserve.zones in _ZONE_WORDS else ""
+
+
+def _list_instances(instances: Instances) -> str:
+    return join_words([f"{count} x {name}" for name, count in instances.counts.items()])
+
+
+def _compare_instances(instances: Change[Instances]) -> str:
+    old, new = instances.before, instances.after
+    old_count, new_count = sum(old.counts.values()), sum(new.counts.values())
+    if len({*old.counts, *new.counts}) == 1:
+        return f"{_list_instances(new)} instead of {old_count}"
+    nodes = format_count(new_count, "instance")
+    return f"{new.vcpus:,} vCPUs on {nodes} instead of {old.vcpus:,} on {old_count}"
+
+
+def _describe_mix(mix: PurchaseMix) -> str:
+    shares = [f"{mix.spot_percent}% on Spot"] if mix.spot_percent else []
+    shares += (f"{percent}% on {PURCHASE_NAMES[option]}s" for option, percent in mix.commitments)
+    return join_words(shares) if shares else "100% On-Demand"
+
+
+def _describe_other_regions(cause: causes.OtherRegions, baseline: str) -> str:
+    old = _describe_copies(cause.clusters.before, cause.backups.before)
+    new = _describe_copies(cause.clusters.after, cause.backups.after)
+    if not old:
+        return f"It also has {new}."
+    if not new:
+        return f"Only {baseline} has {old}."
+    return f"Both have {new}." if old == new else f"It has {new} instead of {old}."
+
+
+def _describe_copies(clusters: tuple[str, ...], backups: tuple[str, ...]) -> str:
+    if clusters:
+        return f"{'clusters' if clusters[1:] else 'a cluster'} in {join_words(clusters)}"
+    return f"backup copies in {join_words(backups)}" if backups else ""
+
+
+def _describe_etcd(old: str | Instances, new: str | Instances, baseline: str) -> str:
+    if isinstance(new, Instances):
+        return f"It runs etcd on dedicated instances ({_list_instances(new)})."
+    if isinstance(old, Instances):
+        return f"Only {baseline} runs etcd on dedicated instances ({_list_instances(old)})."
+    if new == "eks":
+        return "The EKS fee includes etcd and its storage."
+    return "It pays for the storage of etcd, which the EKS fee includes."
+
+
+def _describe_quantity(charge: Charge, quantity: Change[Decimal], baseline: str) -> str:
+    def describe(amount: Decimal) -> str:
+        number = _format_number(amount)
+        if charge in _VOLUMES:
+            unit, name = _VOLUMES[charge]
+            return f"{number} {unit} of {name}"
+        if charge in _FEE_UNITS:
+            return f"{_CHARGE_NAMES[charge]} on {number} {_FEE_UNITS[charge]}"
+        return f"{number} {_QUANTITIES[charge][number != '1']}"
+
+    if not quantity.after:
+        return f"Only {baseline} pays for {describe(quantity.before)}."
+    before = f" instead of {_format_number(quantity.before)}" if quantity.before else ""
+    return f"It pays for {describe(quantity.after)}{before}."
+
+
+def _describe_amount(charge: Charge, usd: Change[Decimal], baseline: str) -> str:
+    name = _name_charge(charge)
+    if not usd.before:
+        return f"It pays for {name}."
+    if not usd.after:
+        return f"Only {baseline} pays for {name}."
+    return f"It pays {format_usd(usd.after)} for {name} instead of {format_usd(usd.before)}."
+
+
+def _name_charge(charge: Charge) -> str:
+    if charge in _CHARGE_NAMES:
+        return _CHARGE_NAMES[charge]
+    names = _QUANTITIES.get(charge) or _VOLUMES.get(charge)
+    return names[1] if names else str(charge)
+
+
+def _format_ratio(ratio: float) -> str:
+    percent = abs(ratio - 1) * 100
+    return f"{percent:.{0 if percent >= 1 else 1}f}% {'more' if ratio > 1 else 'less'}"
+
+
+def _format_number(number: float | Decimal) -> str:
+    return f"{number:,.0f}" if number >= 10 else f"{number:.1f}".removesuffix(".0")

@@ -1,0 +1,75 @@
+"""From an open design to a page that explains two AZs against three."""
+
+from pathlib import Path
+
+import pytest
+
+from advisor import api
+from advisor.cli.report import render_record
+from advisor.inputs import InputOptions
+from advisor.model import paths
+from advisor.store.designs import DesignStore
+from advisor.tui.app import AdvisorApp
+from advisor.tui.startup import prepare_wizard
+from tests.tui import test_in_browser
+from tests.tui.test_new_design import User
+
+pytestmark = pytest.mark.slow
+
+delivered = test_in_browser.delivered
+SIZE = (120, 40)
+
+
+@pytest.fixture
+def context(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    return api.Context.create(at="2026-12-01", home=tmp_path / "home")
+
+
+def open_wizard(context, reference, **options):
+    return AdvisorApp(prepare_wizard(context, reference, InputOptions(), **options))
+
+
+async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
+    design = paths.replace(api.propose(context, pods=60).recommended, {"name": "shop"})
+    saved = DesignStore(context.home).save("shop", design)
+    page = Path("shop-vs-shop-with-2-azs.html")
+    page.write_text("mine")
+    async with open_wizard(context, "shop").run_test(size=SIZE) as pilot:
+        user = User(pilot)
+        assert "with 3 AZs" not in await user.press("c", then="shop with 2 AZs")
+        await user.press("enter", then="half of the nodes are spare with two AZs")
+        await user.wait_for("─ shop with 2 AZs ─")
+
+        await user.press("w", then="Write the comparison")
+        await user.type(str(saved.path))
+        await user.press("enter", then="Cannot write the comparison")
+        await user.press("escape", then="What differs", without="Cannot write")
+        await user.press("w", then="Write the comparison")
+        await user.press("enter", then="already exists")
+        assert page.read_text() == "mine"
+        await user.press("r", without="already exists")
+        assert any(str(page.absolute()) in note.message for note in user.app._notifications)
+
+        await pilot.resize_terminal(80, 24)
+        await user.wait_for("Why shop with 2 AZs costs more", without="$/month")
+        await user.press("m", then="Choose shop.", without="Why shop")
+        assert user.app.work.is_saved
+    assert "half of the nodes are spare with two AZs" in page.read_text()
+
+
+async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context, delivered):
+    first, _, other = names = ["eks-standard", "eks-auto", "dev"]
+    before = set(Path().rglob("*.html"))
+    async with open_wizard(context, first, read_only=True).run_test(size=SIZE) as pilot:
+        user = User(pilot)
+        await user.press("c", then="Compare eks-standard with")
+        for name in names[1:]:
+            await user.type(name)
+            await user.press("space ctrl+u")
+        await user.press("enter", then="3 designs")
+        await user.press("w", then="Write a page that compares")
+        await user.press("down enter", then="3 designs", without="Write a page")
+    expected = render_record("html", api.load(other, context), api.load(first, context))
+    assert delivered == {"eks-standard-vs-dev.html": expected.encode()}
+    assert set(Path().rglob("*.html")) == before

@@ -1,0 +1,369 @@
+"""A comparison names only causes that account for its difference, and the risks of saving."""
+
+from decimal import Decimal
+from functools import cache
+
+import pytest
+
+from advisor import api, presets
+from advisor.compare.causes import Change, ChargeAmount, ChargeQuantity, Reserve, SpareNodes
+from advisor.compare.explanation import explain_differences
+from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
+from advisor.cost.charges import Charge
+from advisor.model import paths
+from advisor.recommend import choose_design
+from advisor.report.summary.comparison_explanation import describe_explanations
+from advisor.report.wording.cost_causes import describe_cause
+from tests.support.tables import named_cases
+
+POOL = "nodes.pools[0]"
+TWO_AZS = {"placement.zones": ["eu-central-1a", "eu-central-1b"]}
+VIRGINIA = {
+    "placement.region": "us-east-1",
+    "placement.zones": ["us-east-1a", "us-east-1b", "us-east-1c"],
+    "regions.mode": "single",
+    "regions.backup_regions": [],
+}
+ONE_NAT = {"network.nat.mode": "single"}
+WAITS = {"goals.capacity_after_zone_loss": "wait"}
+NO_AZ_GOAL = {"goals.survive_zone_loss": False}
+SPOT = {f"{POOL}.spot_percent": 100, f"{POOL}.on_demand_base": 0}
+RESERVED = {f"{POOL}.purchase": "committed-3y"}
+UNPRICED = {f"{POOL}.instance_types": ["z9.large"]}
+EXTERNAL_ETCD = {"provisioner.tool": "kubeadm", "etcd.topology": "dedicated", "etcd.members": 3}
+WORKERS = "Worker nodes"
+
+
+def nodes(count, instance_type="m6i.2xlarge"):
+    sizes = {"min": count, "desired": count, "max": 60, "instance_types": [instance_type]}
+    return {f"{POOL}.{field}": value for field, value in sizes.items()}
+
+
+def workload(pods=100, cpu=16, memory=32):
+    sizes = {"pods": pods, "cpu_requests_vcpus": cpu, "memory_requests_gib": memory}
+    return {f"workload.{field}": value for field, value in sizes.items()}
+
+
+BASE = (
+    nodes(6)
+    | workload()
+    | {f"{POOL}.purchase": "on-demand", "goals.capacity_after_zone_loss": "normal"}
+)
+
+
+@cache
+def get_context():
+    return api.Context.create(at="2026-12-01")
+
+
+def build(changes):
+    """Return eks-standard with six On-Demand nodes, or the preset that ``changes`` names."""
+    changes = dict(changes)
+    preset = changes.pop("preset", None)
+    design = presets.load(preset or "eks-standard")
+    return get_context().evaluate(paths.replace(design, changes if preset else BASE | changes))
+
+
+def explain(*designs):
+    evaluations, names = list(map(build, designs)), "abc"[: len(designs)]
+    return describe_explanations(evaluations, names, choose_design(evaluations, names))
+
+
+def find_reason(before, after, part):
+    (text,) = explain(before, after)
+    labels = [each.label for each in text.explanation.parts]
+    return text.causes[labels.index(part)].reason
+
+
+SPARE = "To survive an AZ outage, half of the nodes are spare with two AZs, and a third with three."
+EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
+
+
+@named_cases(
+    "before, after, reason",
+    {
+        "two AZs": ({}, TWO_AZS | nodes(8), f"{SPARE} {EIGHT}"),
+        "far more nodes than two AZs need": (
+            {},
+            TWO_AZS | nodes(12),
+            "It runs 12 x m6i.2xlarge instead of 6.",
+        ),
+        "far fewer than that": (
+            nodes(15),
+            TWO_AZS | nodes(16),
+            "It runs 16 x m6i.2xlarge instead of 15.",
+        ),
+        "two AZs with fewer nodes": (
+            nodes(9),
+            TWO_AZS | nodes(8),
+            "It runs 8 x m6i.2xlarge instead of 9.",
+        ),
+        "two AZs without the goal": (NO_AZ_GOAL, NO_AZ_GOAL | TWO_AZS | nodes(8), EIGHT),
+        "nodes that are all needed are not spare": (
+            workload(cpu=40),
+            workload(cpu=40) | TWO_AZS | nodes(8),
+            EIGHT,
+        ),
+        "more nodes for no reason": ({}, nodes(8), EIGHT),
+        "no spare nodes": (
+            {},
+            WAITS | nodes(4),
+            (
+                "Only a keeps a third of its nodes spare for an AZ outage. "
+                "It runs 4 x m6i.2xlarge instead of 6."
+            ),
+        ),
+        "the peak": (
+            {"workload.peak_factor": 1.4},
+            {"workload.peak_factor": 1.4, "goals.capacity_after_zone_loss": "peak"} | nodes(8),
+            f"It always runs enough nodes for the peak load. {EIGHT}",
+        ),
+        "more pods": (
+            {},
+            workload(130, 21, 42) | nodes(8),
+            f"Its workload has 130 pods instead of 100. {EIGHT}",
+        ),
+        "larger pods": (
+            {},
+            workload(cpu=21) | nodes(8),
+            f"Its workload requests 21 vCPUs instead of 16. {EIGHT}",
+        ),
+        "more memory": (
+            workload(memory=80),
+            workload(memory=106) | nodes(8),
+            f"Its workload requests 106 GiB of memory instead of 80. {EIGHT}",
+        ),
+        "more pods that are not the limit": (
+            workload(50),
+            workload(66) | nodes(8),
+            EIGHT,
+        ),
+        "less CPU does not explain more nodes": ({}, workload(cpu=12) | nodes(8), EIGHT),
+        "larger nodes": (
+            {},
+            nodes(6, "m6i.4xlarge"),
+            "It runs 96 vCPUs on 6 instances instead of 48 on 6.",
+        ),
+        "Graviton": (
+            {},
+            nodes(6, "m6g.2xlarge") | {f"{POOL}.architecture": "arm64"},
+            "Its m6g.2xlarge instances cost 20% less per vCPU than m6i.2xlarge.",
+        ),
+        "a cheaper type does not explain a higher cost": (
+            {},
+            nodes(12, "m6a.2xlarge"),
+            "It runs 96 vCPUs on 12 instances instead of 48 on 6.",
+        ),
+        "Spot": ({}, SPOT, "Its vCPUs run 100% on Spot instead of 100% On-Demand."),
+        "a commitment": (
+            {},
+            RESERVED,
+            "Its vCPUs run 100% on 3-year Reserved Instances instead of 100% On-Demand.",
+        ),
+        "a Region": ({}, VIRGINIA, "AWS charges 17% less in us-east-1 than in eu-central-1."),
+        "a cheaper Region does not explain a higher cost": (
+            {},
+            VIRGINIA | nodes(12),
+            "It runs 12 x m6i.2xlarge instead of 6.",
+        ),
+        "a schedule": (
+            {},
+            {"workload.hours_per_week": 60},
+            "Its instances run 60 hours a week instead of 168.",
+        ),
+        "root volumes": (
+            {f"{POOL}.root.size_gib": 50},
+            {f"{POOL}.root.size_gib": 500},
+            "It pays for 3,000 GiB of EBS volumes instead of 300.",
+        ),
+    },
+)
+def test_the_cause_of_the_cost_of_nodes(before, after, reason):
+    assert find_reason(before, after, WORKERS) == reason
+
+
+def test_add_ons_explain_the_nodes_that_follow_their_requests():
+    mesh = {"mesh.kind": "istio"}
+    assert find_reason({}, mesh | nodes(7), WORKERS).startswith("Its add-ons request ")
+    assert find_reason({}, mesh | nodes(18), WORKERS) == "It runs 18 x m6i.2xlarge instead of 6."
+
+
+KOPS = {"preset": "ha-kops"}
+
+
+@named_cases(
+    "before, after, part, reason",
+    {
+        "one NAT gateway": (
+            {},
+            ONE_NAT,
+            "NAT and egress",
+            "It pays for 1 NAT gateway instead of 3.",
+        ),
+        "self-managed": (
+            {},
+            KOPS,
+            "Control plane",
+            "It runs 3 x m6i.large instead of paying the EKS fee.",
+        ),
+        "EKS": (
+            KOPS,
+            {},
+            "Control plane",
+            "It pays the EKS fee instead of running 3 x m6i.large.",
+        ),
+        "control plane nodes": (
+            KOPS,
+            KOPS | {"control_plane.count": 5},
+            "Control plane",
+            "It runs 5 x m6i.large instead of 3.",
+        ),
+        "external etcd": (
+            KOPS,
+            KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large"},
+            "etcd",
+            "It runs etcd on dedicated instances (3 x m6i.large).",
+        ),
+        "more etcd members": (
+            KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large"},
+            KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large", "etcd.members": 5},
+            "etcd",
+            "It runs 5 x m6i.large instead of 3.",
+        ),
+        "system nodes": (
+            {"preset": "spot-saver"},
+            nodes(2),
+            "System nodes",
+            "Only a reserves 3 x m6i.large for Karpenter and other add-ons.",
+        ),
+        "Auto Mode": (
+            nodes(3),
+            {"preset": "eks-auto"},
+            "EKS Auto Mode fee",
+            "It pays for EKS Auto Mode on each node.",
+        ),
+        "a standby": (
+            {"regions.mode": "single", "regions.backup_regions": []},
+            {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]},
+            "Other Regions",
+            "It also has a cluster in eu-west-1.",
+        ),
+        "cross-AZ traffic": (
+            {"workload.east_west_gb_month": 3000},
+            {"workload.east_west_gb_month": 30000},
+            "Traffic",
+            "It pays for 40,000 GB of cross-AZ traffic instead of 4,000.",
+        ),
+    },
+)
+def test_the_cause_of_another_part(before, after, part, reason):
+    assert find_reason(before, after, part) == reason
+
+
+@named_cases(
+    "before, after, sentence",
+    {
+        "uneven": (
+            Reserve(3, 2, 4),
+            Reserve(2, 2, 4),
+            (
+                "To survive an AZ outage, half of the nodes are spare with two AZs, and 2 of 4 "
+                "with three."
+            ),
+        ),
+        "nearly even": (Reserve(3, 6, 17), Reserve(2, 11, 22), SPARE),
+        "only the other": (
+            None,
+            Reserve(3, 2, 4),
+            "It keeps 2 of its nodes spare for an AZ outage.",
+        ),
+    },
+)
+def test_a_fraction_stands_only_for_nodes_that_divide_about_evenly(before, after, sentence):
+    assert describe_cause(SpareNodes(Change(before, after)), "a") == sentence
+
+
+def test_every_charge_can_be_named():
+    change = Change(Decimal(2), Decimal(3))
+    for charge in Charge:
+        assert describe_cause(ChargeAmount(charge, change), "a").endswith("instead of $2.00.")
+    for charge in COUNTED_CHARGES | METERED_CHARGES:
+        assert describe_cause(ChargeQuantity(charge, change), "a").endswith("instead of 2.")
+
+
+NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
+
+
+@named_cases(
+    "before, after, present, absent",
+    {
+        "three AZs": ({}, TWO_AZS | nodes(8), NO_RISK, "design, b"),
+        "one NAT gateway": ({}, ONE_NAT, "b, risks more. It does worse in 3 failure", "Spot"),
+        "its finding": (ONE_NAT, {}, "1 problem that b does not have", "design, b"),
+        "Spot": ({}, SPOT, "EC2 can reclaim its Spot nodes", "commitment"),
+        "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaim its"),
+        "a commitment": ({}, RESERVED, "Its commitment is charged", "Spot"),
+        "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
+        "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
+        "a higher capacity level": ({}, WAITS | nodes(9), NO_RISK, "AZ outage"),
+        "no ingress": ({}, {"load_balancing.kind": "none"}, "It gives up ingress.", "design, a"),
+        "a missing price": (ONE_NAT, UNPRICED, "Risks of a: It does worse", "cheaper"),
+        "a lower total with an unpriced charge": (
+            {},
+            ONE_NAT | {"observability.logging": "vendor"},
+            "Risks of b: It does worse",
+            "cheaper",
+        ),
+    },
+)
+def test_the_risks_of_the_cheaper_design(before, after, present, absent):
+    (text,) = explain(before, after)
+    assert present in text.risks
+    assert absent not in text.risks
+
+
+def test_an_unknown_outcome_is_neither_a_risk_nor_a_pass():
+    (one_sided,) = explain({}, UNPRICED)
+    assert "Risks of b: It may do worse in" in one_sided.risks
+    assert "It does worse" not in one_sided.risks
+    risks = explain_differences([build(UNPRICED)] * 2)[0].risks[0]
+    assert risks.unknown
+    assert not risks.worse + risks.undecided
+
+
+def test_totals_that_omit_different_items_get_no_amounts():
+    (text,) = explain({}, UNPRICED)
+    assert (text.explanation.usd, text.causes) == (None, ())
+    assert "unknown cost difference" in text.lead
+
+
+def test_the_lead_has_an_amount_unless_the_verdict_has():
+    assert explain({}, ONE_NAT)[0].lead == "Why b costs less than a:"
+    assert explain({}, {})[0].list_paragraphs() == ["Compared with a, b costs the same."]
+    assert explain({}, ONE_NAT, nodes(8))[1].lead.startswith("Compared with a, c costs $")
+
+
+@named_cases(
+    "designs, parts",
+    {
+        "minor parts are left to the table": (({}, nodes(12)), [WORKERS]),
+        "a part that goes against the total": (
+            (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge")),
+            [WORKERS, "NAT and egress"],
+        ),
+        "one part for each of several designs": (
+            (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge"), {}),
+            [WORKERS],
+        ),
+    },
+)
+def test_the_parts_that_are_explained(designs, parts):
+    assert [part.label for part in explain(*designs)[0].explanation.parts] == parts
+
+
+@pytest.mark.parametrize("others", [(), ({},)])
+def test_the_first_part_goes_the_way_of_the_total(others):
+    costlier = nodes(5) | {"workload.egress_gb_month": 2500, "workload.log_gb_month": 500}
+    explanation = explain({}, costlier, *others)[0].explanation
+    assert explanation.usd > 0
+    assert explanation.parts[0].usd > 0
