@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.cost.charges import Category, Charge
 from advisor.cost.lines import Line
+from advisor.plan.operations import CONTROL_PLANE_LOGS
 from advisor.plan.protections import LOG_KEY
 from advisor.plan.resources import ResourceRole
 
@@ -79,6 +80,15 @@ _BY_RESOURCE: Final[Mapping[tuple[ResourceRole, Charge], str]] = {
     (ResourceRole.SECURITY, Charge.OBJECT_STORAGE): "load_balancing.access_logs",
     (ResourceRole.SECURITY, Charge.WRITE_REQUESTS): "load_balancing.access_logs",
 }
+_BY_NAME: Final[Mapping[tuple[str, Charge], str]] = {
+    (CONTROL_PLANE_LOGS, Charge.LOG_INGESTION): "control_plane.logs",
+    ("cross-zone-api", Charge.CROSS_ZONE_DATA): "control_plane.count",
+    ("cross-zone-etcd", Charge.CROSS_ZONE_DATA): "control_plane.count",
+    ("cross-zone-load-balancer", Charge.CROSS_ZONE_DATA): "load_balancing.cross_zone",
+    ("cross-zone-nat", Charge.CROSS_ZONE_DATA): "network.nat.mode",
+    ("cross-zone-node-ports", Charge.CROSS_ZONE_DATA): "load_balancing.target_type",
+}
+"""The lines that share a charge with the workload, but do not come from it."""
 
 
 def find_cost_driver_field(line: Line) -> str:
@@ -89,7 +99,8 @@ def find_cost_driver_field(line: Line) -> str:
     if line.resource.startswith(LOG_KEY):
         return "observability.log_encryption"
     path = (
-        _BY_RESOURCE.get((line.role, line.charge))
+        _BY_NAME.get((line.resource.partition("/")[0], line.charge))
+        or _BY_RESOURCE.get((line.role, line.charge))
         or _BY_SECTION.get((line.category, line.charge))
         or _BY_CHARGE.get(line.charge, "")
     )

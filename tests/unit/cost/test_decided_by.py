@@ -33,6 +33,12 @@ def test_machines_lead_to_the_pool_they_are_of() -> None:
         ("zone-services", Charge.HOSTED_ZONE, "load_balancing.dns"),
         ("prometheus-volume", Charge.VOLUME_STORAGE, "observability.metrics"),
         ("api", Charge.PUBLIC_IPV4_HOURS, "control_plane.api_scheme"),
+        ("logs-control-plane", Charge.LOG_INGESTION, "control_plane.logs"),
+        ("logs-control-plane", Charge.LOG_STORAGE, "observability.log_retention_days"),
+        ("logs-workload", Charge.LOG_INGESTION, "workload.log_gb_month"),
+        ("cross-zone-east-west", Charge.CROSS_ZONE_DATA, "workload.east_west_gb_month"),
+        ("cross-zone-etcd", Charge.CROSS_ZONE_DATA, "control_plane.count"),
+        ("cross-zone-node-ports", Charge.CROSS_ZONE_DATA, "load_balancing.target_type"),
     ],
 )
 def test_a_line_leads_to_its_own_question(resource: str, charge: Charge, path: str) -> None:
