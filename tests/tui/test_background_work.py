@@ -148,16 +148,17 @@ async def test_export_shows_no_comparison_of_an_earlier_design(wizard, compariso
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        assert "→ Write" in await user.press("4", then="Checking…")
+        assert "→ Write" in await user.press("4", then="checking…")
         first = await wait_for_search(comparisons, 1)
         first.put(Comparisons(departures=[]))
         user.export._search.join()  # its result is queued, and the page has not seen it
         app.work.apply({"name": "renamed"}, "Name")
         user.export.show()
         second = await wait_for_search(comparisons, 2)
-        assert "Checking…" in await settled(pilot)
+        assert "checking…" in await settled(pilot)
         second.put(Comparisons(departures=[]))
-        assert "renamed.yaml" in await user.wait_for("All as recommended")
+        await user.wait_for("all as recommended")
+        await user.move_to("file:renamed.yaml")
 
 
 @pytest.mark.slow
@@ -165,11 +166,11 @@ async def test_export_compares_again_after_a_return_and_reports_a_failure(wizard
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        await user.press("4", then="Checking…")
+        await user.press("4", then="checking…")
         await wait_for_search(comparisons, 1)
-        await user.press("3", without="Checking…")
-        await user.press("4", then="Checking…")
+        await user.press("3", without="checking…")
+        await user.press("4", then="checking…")
         (await wait_for_search(comparisons, 2)).put(AdvisorError("No price."))
-        await user.wait_for("▲ Not checked")
+        await user.wait_for("▲ not checked")
         await user.move_to("departures")
         assert "No price." in screen_text(app)

@@ -131,7 +131,7 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 11"))
         await until(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
         assert app.screen.shown.design.nodes.pools[0].max == 11
-        assert "Copy the commands" in await until(pilot, lambda text: "Written:" not in text)
+        assert "1. Resize the node" in await until(pilot, lambda text: "Written:" not in text)
     assert "--nodes-max 9" in read_scripts(app.format_rollouts())
 
 

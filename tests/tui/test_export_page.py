@@ -55,6 +55,10 @@ async def open_export(pilot):
     return user
 
 
+def find_line(screen, text):
+    return next(at for at, line in enumerate(screen.splitlines()) if text in line)
+
+
 def load_named(preset, changes=None):
     design = paths.replace(presets.load(preset), {"name": "shop", **(changes or {})})
     return LoadedDesign(InputKind.PRESET, design, None)
@@ -65,10 +69,21 @@ async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
     async with app.run_test(size=(120, 50)) as pilot:
         user = await open_export(pilot)
         screen = await user.wait_for("Fill in 6 placeholders")
+        assert sum(bool(row.id) for row in user.export.rows) <= 12
+        assert re.search(r"\+ Answers +\d not as recommended", screen)
+        assert re.search(r"\+ \d+ irreversible answers", screen)
+        assert "Architecture" in screen
+        assert user.export._review.addon_effects is None, "a closed section is not priced"
+
+        await user.move_to("files")
+        await user.press("enter", then="README.md")
+        await user.press("enter up space", then="Fluent Bit", without="README.md")
+        await pilot.click(offset=(8, find_line(await user.wait_for_export(), "+ Answers")))
+        screen = await user.wait_for("≠")
         assert re.search(r"≠ Control plane node count +\$188 less", screen)
         assert re.search(r"\[x\] Fluent Bit +logs +\$\d+ ", screen)
         assert re.search(r"\[x\] Velero +backups +usage", screen)
-        for expected in ("Architecture", "missed", "Cilium", "README.md"):
+        for expected in ("missed", "Cilium"):
             assert expected in screen
 
         await user.move_to("addon-service-dns")
@@ -121,12 +136,26 @@ async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
         await user.press("w", then="Name the cluster")
         await user.type("shop")
         await user.press("enter", then="shop-cloudformation")
-        await user.press("enter", then="Written")
-        await user.press("down enter")
+        screen = await user.press("enter", then="⏎ Fill in")
+        assert screen.index("Files written") < screen.index("Step 1") < screen.index("Before you")
+        await user.press("down enter", then="⏎ Copy the commands")
         await user.press("w", then="Export for", without="Name the cluster")
     assert (tmp_path / "shop-cloudformation/README.md").is_file()
     copied = app.clipboard.splitlines()
     assert copied == ["cd shop-cloudformation &&", "./preflight.sh &&", "./prepare.sh"]
+
+
+async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
+    async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("escape slash", then="Find")
+        await user.type("Preview the exported files")
+        await user.press("enter", then="README.md")
+        assert user.export.current_row.id == "files"
+        labels = [row.label.plain.split()[0] for row in user.export.rows if row.id]
+        text = await user.press("question_mark", then="It deploys")
+        for symbol in (label for label in labels if len(label) == 1 and not label.isalnum()):
+            assert f" {symbol} " in text
 
 
 async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):

@@ -40,7 +40,7 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         assert DESIGN.read_text() == before
         await user.press("w", then="Export for terraform")
         await user.press("enter", then="Write this change to infra?")
-        await user.press("enter", then="Write again")
+        await user.press("enter", then="Files written")
         assert app.work.is_saved
         app.work.apply({"title": "Shop"}, "Title")
         app.work.save(app.work.origin)  # the export's write of the file is no conflict

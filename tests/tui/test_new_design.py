@@ -64,10 +64,15 @@ class User:
         pytest.fail(f"The comparisons did not finish:\n{screen_text(self.app)}")
 
     async def move_to(self, row_id):
-        """Move to a row of the Export page, and count the arrow keys that this takes."""
-        ids = [row.id for row in self.export.rows if row.id]
-        self.keys += abs(ids.index(row_id) - ids.index(self.export.current_row.id))
+        """Move to a row of the Export page, and count the keys, with one to open its section."""
+        start, was_listed = (
+            self.export.current_row.id,
+            any(r.id == row_id for r in self.export.rows),
+        )
         self.export.select(row_id)
+        assert self.export.current_row.id == row_id
+        ids = [row.id for row in self.export.rows if row.id]
+        self.keys += abs(ids.index(row_id) - ids.index(start)) + (not was_listed)
         await self.pilot.pause()
 
     async def choose_row(self, row):

@@ -575,11 +575,17 @@ class DesignScreen(WizardScreen[None]):
 
     def action_explain(self) -> None:
         """Show help for the active question or problem, and the keys."""
-        from advisor.tui.screens.help import build_help_dialog, render_question_help
+        from advisor.tui.screens.help import (
+            build_help_dialog,
+            render_export_help,
+            render_question_help,
+        )
 
         topic = None
         if self._problems:
             topic = self._problems.describe_current()
+        elif self.look.view == _EXPORT:
+            topic = "Export", render_export_help()
         elif self.look.view == DECIDE and (question := self._pane.current):
             text = render_question_help(question, self._pane.state.previews)
             if effects := self._pane.effect_phrases:

@@ -1,9 +1,8 @@
-"""The Export page: the finished design, its tool, what is left to settle, and its files."""
+"""The Export page: what to do next with the design, and the rest in folded sections."""
 
 from __future__ import annotations
 
-import textwrap
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, Final
@@ -20,7 +19,8 @@ from advisor.actions.export.addon_checklist import (
 from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
-from advisor.formats.exporting.command_blocks import format_steps
+from advisor.formats.coverage import State
+from advisor.formats.exporting.folder import README
 from advisor.formats.writing import targets
 from advisor.recommend.answers import get_question
 from advisor.recommend.given import cluster_exists
@@ -28,19 +28,22 @@ from advisor.report.layout.text import format_count
 from advisor.report.wording.departures import describe_departure_cost, title_departure
 from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result
-from advisor.tui.command_steps import copy_block, list_block_titles, name_block, split_blocks
+from advisor.tui.command_steps import copy_block
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
 from advisor.tui.placeholders import Placeholder, has_default_name, list_placeholders
 from advisor.tui.questions import build_question
 from advisor.tui.screens import export_rows as rows
+from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens import export_writing
 from advisor.tui.screens.dialogs import confirm
-from advisor.tui.screens.export_comparisons import Comparisons, DesignComparer
+from advisor.tui.screens.export_comparisons import AddonEffects, Comparisons, DesignComparer
 from advisor.tui.screens.export_preview import ExportPreview, build_export_preview
-from advisor.tui.screens.irreversible_rows import IRREVERSIBLE, iter_irreversible_rows
+from advisor.tui.screens.export_sections import Section
+from advisor.tui.screens.export_steps import iter_step_rows, preview_steps
+from advisor.tui.screens.irreversible_rows import build_irreversible_section
 from advisor.tui.screens.placeholder_form import fill_placeholders
 from advisor.tui.screens.prompts import prompt_for_answer
-from advisor.tui.theme import DONE, ERROR, FAINT, MUTED, SUCCESS, WARNING
+from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.row_page import PageRow, RowPage, Source, build_heading
 
@@ -55,7 +58,7 @@ _WRITE: Final = "write"
 _FINISH: Final = "finish"
 _GO_TO_QUESTION: Final = "go to the question"
 _REPORTS: Final = {"html": "HTML", "markdown": "Markdown"}
-_COMMENT_WIDTH: Final = 64
+_GAP: Final = PageRow("", Content())
 _MAX_LISTED_CHANGES: Final = 8
 
 
@@ -69,6 +72,8 @@ class _Review:
     placeholders: list[Placeholder]
     addons: AddonChecklist
     comparisons: Comparisons = field(default_factory=Comparisons)
+    addon_effects: AddonEffects | None = None
+    """None until the add-ons are shown."""
     failure: str = ""
     """Why the comparisons could not be completed."""
     record: DecisionRecord | None = None
@@ -77,7 +82,7 @@ class _Review:
 
 
 class ExportView(RowPage):
-    """Enter on the first row writes the files. The other rows change or preview them."""
+    """The first row writes the files. After that, the steps that deploy them follow it."""
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("w", "write", "Write", id="export.write"),
@@ -86,19 +91,40 @@ class ExportView(RowPage):
         declare_action("fill", "Fill in the placeholders", "export.fill"),
         declare_action("copy", "Copy the preview", "export.copy"),
         declare_action("accept_all", "Accept all recommendations", "export.accept_all"),
+        declare_action("reveal('tool')", "Choose the export tool", "export.tool"),
+        declare_action(
+            "reveal('irreversible')", "List irreversible answers", "export.irreversible"
+        ),
+        declare_action(
+            "reveal('departures')", "List answers that are not as recommended", "export.answers"
+        ),
+        declare_action("reveal('addons')", "Choose add-ons", "export.addons"),
+        declare_action("reveal('files')", "Preview the exported files", "export.files"),
+        declare_action("reveal('reports')", "Write a report in HTML or Markdown", "export.report"),
     ]
 
     def __init__(self, work: OpenDesign, opening: WizardContext) -> None:
         super().__init__("export", work.evaluation)
         self._work, self._opening = work, opening
-        self._open_folders: set[str] = set()
+        self._open_folds: set[str] = set()
+        """The IDs of the open sections and folders."""
+        self._sections: list[Section] = []
         self._review = self._build_review()
         self._search: BackgroundSearch | None = None
 
     @property
     def is_complete(self) -> bool:
-        """Whether all comparisons have arrived."""
-        return self._review.comparisons.departures is not None
+        """Whether all comparisons for the rows on the page have arrived."""
+        return self._review.comparisons.departures is not None and not self._lacks_addon_effects
+
+    @property
+    def _lacks_addon_effects(self) -> bool:
+        return sections.ADDONS in self._open_folds and self._review.addon_effects is None
+
+    @property
+    def action_labels(self) -> dict[str, str]:
+        """The footer's words for the actions whose description no longer fits."""
+        return {"write": "Write again"} if self._review.outcome else {}
 
     def show(self, evaluation: Evaluation | None = None) -> None:
         """Draw the open design at once, and the comparisons as they arrive."""
@@ -126,6 +152,8 @@ class ExportView(RowPage):
         placeholders = (
             [] if export.is_edit else list_placeholders(work.session.evaluation, files, catalog)
         )
+        if not export.can_write:  # another tool is the way on
+            self._open_folds.add(sections.TOOL)
         addons = build_addon_checklist(work.design, catalog)
         return _Review(work.evaluation, work.export_target, export, placeholders, addons)
 
@@ -152,10 +180,14 @@ class ExportView(RowPage):
             return
         session = self._work.session.copy()
         comparer = DesignComparer(session, BackgroundSearch.stop_if_cancelled)
+        lacks_addon_effects = self._lacks_addon_effects
 
-        def compare() -> Iterator[tuple[_Review, Comparisons]]:
-            for found in comparer.iter_comparisons(review.evaluation, review.addons, offer):
-                yield review, found
+        def compare() -> Iterator[tuple[_Review, Comparisons | AddonEffects]]:
+            if review.comparisons.departures is None:
+                for found in comparer.iter_comparisons(review.evaluation, offer):
+                    yield review, found
+            if lacks_addon_effects:
+                yield review, comparer.preview_addons(review.addons)
 
         self._search = BackgroundSearch(self.post_message, compare)
 
@@ -170,10 +202,13 @@ class ExportView(RowPage):
         review, found = event.value
         if review is not self._review:
             return
-        if not isinstance(found, Comparisons):
+        if isinstance(found, AddonEffects):
+            review.addon_effects = found
+            self._draw()
+        elif not isinstance(found, Comparisons):
             review.record = found
             self.draw_panes()
-        elif not self.is_complete:  # a search that was stopped late can still have completed them
+        elif review.comparisons.departures is None:  # a stopped search can have completed them
             review.comparisons = found
             self.post_message(ProblemsCounted(review.evaluation, found.problems))
             self._draw()
@@ -188,82 +223,113 @@ class ExportView(RowPage):
     # --- rows ------------------------------------------------------------------------------------
 
     def _draw(self) -> None:
-        review = self._review
-        sections = (
-            ("Tool", self._iter_tool_rows()),
-            ("Before you deploy", self._iter_open_rows()),
-            (
-                "Chosen over the recommendation" if review.comparisons.departures else "Answers",
-                self._iter_departure_rows(),
-            ),
-            ("Add-ons", () if review.export.is_edit else self._iter_addon_rows()),
-            ("Files", self._iter_file_rows()),
+        review, self._sections = self._review, []
+        steps = self._list_step_rows()
+        first = (
+            self._build_outcome_row(review.outcome, steps)
+            if review.outcome
+            else self._build_write_row()
         )
-        listed = [*self._iter_write_rows()]
-        if finish := self._build_finish_row(listed[0]):
-            listed.insert(0 if self._opening.export_output else 1, finish)
-        for title, section in sections:
-            listed += _add_heading(title, section)
+        lead = [first]
+        if finish := self._build_finish_row(first):
+            lead.insert(0 if self._opening.export_output else 1, finish)
+        summary = sections.summarize_tool(review.target, review.comparisons)
+        tool = self._fold(Section(summary, self._iter_tool_rows))
+        details = [row for section in self._iter_detail_sections() for row in self._fold(section)]
+        # The tool is the last decision before a write, and a detail after it.
+        lead, details = (lead, tool + details) if review.outcome else (lead + tool, details)
+        listed = [
+            *lead,
+            *steps,
+            *_add_heading("Before you deploy", self._iter_open_rows()),
+            *_add_heading("Details", details),
+        ]
         self.default_source = review.export.main
         self.show_rows(Content("Export"), listed, review.evaluation)
 
-    def _iter_write_rows(self) -> Iterator[PageRow]:
-        review = self._review
-        export, outcome, advice = review.export, review.outcome, review.comparisons.advice
+    def _fold(self, section: Section) -> list[PageRow]:
+        """Return the visible rows of a section, and remember it for ``select``."""
+        self._sections.append(section)
+        name = section.summary.id
+        toggle = partial(self._toggle_fold, name)
+        return [*sections.iter_section_rows(section, toggle, is_open=name in self._open_folds)]
+
+    def _iter_detail_sections(self) -> Iterator[Section]:
+        review, export = self._review, self._review.export
+        yield Section(
+            sections.summarize_answers(review.comparisons, review.failure),
+            self._iter_departure_rows if review.comparisons.departures else None,
+        )
+        if not export.is_edit:
+            yield Section(sections.summarize_addons(review.addons), self._iter_addon_rows)
+        if export.files:
+            yield Section(sections.summarize_files(export.files), self._iter_file_rows)
+        if self._opening.rules is not None:
+            yield Section(sections.summarize_reports(_REPORTS.values()), self._iter_report_rows)
+
+    def _render_reminder(self) -> Content:
         left = len(self._placeholder_paths)
-        reminder = f"✎ The files have {format_count(left, 'placeholder')} to fill in first."
-        lines: list[Content | str] = [export.about]
+        text = f"✎ The files have {format_count(left, 'placeholder')} to fill in first."
+        return Content.styled(text if left else "", WARNING)
+
+    def _build_write_row(self) -> PageRow:
+        review = self._review
+        export, advice = review.export, review.comparisons.advice
+        lines: list[Content | str] = [export.about, self._render_reminder()]
         if advice is not None and advice.target == review.target and not export.is_edit:
             lines.append(rows.render_star(advice.reason))
-        source = export.main if export.is_edit else None
-        if outcome is not None:
-            lines = [Content.styled(outcome.status, SUCCESS), *outcome.notes]
-            steps = outcome.steps
-            title = "Next commands" + f", explained in {outcome.guide}" * bool(outcome.guide)
-            text = "\n".join(format_steps(steps, _wrap_as_comment, indent=""))
-            source = Source(title, text, "shell") if steps else None
-        can_write = export.is_edit or export.ready is not None
         action: tuple[str, Callable[[], object]] | None
-        action = ("write", self.action_write) if can_write else None
+        action = ("write", self.action_write) if export.can_write else None
         tool = review.comparisons.tools.get(review.target)
-        if not can_write and tool is not None and tool.row is not None:
+        if not export.can_write and tool is not None and tool.row is not None:
             action = ("change the design for it", partial(self._choose_target, review.target))
-        label = (
-            export.title if export.is_edit or not can_write else export.title.partition(" for ")[0]
-        )
-        button = Content.styled(f"→ {label}", "bold" if can_write else f"bold {ERROR}")
-        yield PageRow(
+        label = f"Write {format_count(len(export.files), 'file')}" if export.files else export.title
+        diff = export.main if export.is_edit else None
+        return PageRow(
             _WRITE,
-            Content("  Write again") if outcome and not export.is_edit else button,
-            Content.styled(f"{DONE} written" if outcome else "", SUCCESS),
+            Content.styled(f"→ {label}", "bold" if export.can_write else f"bold {ERROR}"),
             title=export.title,
-            about=rows.join_lines(*lines, Content.styled(reminder if left else "", WARNING)),
+            about=rows.join_lines(*lines),
             action=action,
-            source=(lambda: source) if source else None,
+            source=(lambda: diff) if diff else None,
         )
-        rollouts = self._work.rollouts
-        for number, steps in enumerate(rollouts, 1):
-            yield from self._iter_command_rows(steps, f" of write {number}" * bool(rollouts[1:]))
-        if outcome is not None and outcome.steps not in rollouts:
-            yield from self._iter_command_rows(outcome.steps, " of the export" * bool(rollouts))
 
-    def _iter_command_rows(self, steps: Sequence[str], suffix: str) -> Iterator[PageRow]:
-        blocks = [block for block in split_blocks(steps) if block.text]
-        titles = list_block_titles(blocks)
-        if any(titles):
-            yield build_heading(f"Copy the commands{suffix}")
-        for position, block in enumerate(blocks):
-            name = name_block(position, len(blocks)) + suffix
-            yield PageRow(
-                f"copy {name}",
-                Content(titles[position] or f"  Copy {name}"),
-                title=titles[position] or "Next commands",
-                about=rows.join_lines(
-                    *block.prose, "k8s-advisor deploys nothing. Run these commands yourself."
-                ),
-                action=("copy", partial(copy_block, self.app, block.text, name)),
-                source=partial(Source, "Commands", block.text, "shell"),
-            )
+    def _build_outcome_row(
+        self, outcome: export_writing.WriteOutcome, steps: list[PageRow]
+    ) -> PageRow:
+        """Build the row that says what was written, and leads to whatever comes next."""
+        action: tuple[str, Callable[[], object]]
+        if self._placeholder_paths:
+            action = ("fill in", self.action_fill)
+        elif first := next((row.id for row in steps if row.id), ""):
+            action = ("next step", partial(self.select, first))
+        elif self._review.export.files:
+            action = ("read the README", partial(self.select, f"file:{README}"))
+        else:
+            action = ("go to Problems", partial(self.post_message, ViewChosen("problems")))
+        status = Content.styled(outcome.status, SUCCESS)
+        return PageRow(
+            _WRITE,
+            Content.styled(f"{DONE} {outcome.headline}", f"bold {SUCCESS}"),
+            title=outcome.headline,
+            about=rows.join_lines(status, self._render_reminder(), *outcome.notes),
+            action=action,
+            source=partial(preview_steps, outcome.steps, outcome.guide) if outcome.steps else None,
+        )
+
+    def _list_step_rows(self) -> list[PageRow]:
+        """The steps of an edit stay, because those of the next edit start from their result."""
+        outcome, rollouts = self._review.outcome, self._work.rollouts
+        writes = {
+            f" of write {number}" * bool(rollouts[1:]): steps
+            for number, steps in enumerate(rollouts, 1)
+        }
+        if outcome is not None and outcome.steps not in rollouts:
+            writes[" of the export" * bool(rollouts)] = outcome.steps
+        listed, copy = [], partial(copy_block, self.app)
+        for suffix, steps in writes.items():
+            listed += _add_heading(f"Next steps{suffix}", iter_step_rows(steps, suffix, copy))
+        return listed
 
     def _build_finish_row(self, write_row: PageRow) -> PageRow | None:
         """Build the row that ends ``--export``, if the design can be exported."""
@@ -293,7 +359,7 @@ class ExportView(RowPage):
                 tool, review.comparisons.advice, chosen=target == review.target
             )
             if target == review.target and not (tool.obstacle and tool.row):
-                yield row._replace(action=("write", self.action_write))
+                yield row._replace(action=("keep it", self._keep_tool))
             elif tool.obstacle and not tool.result:
                 yield row
             else:
@@ -327,31 +393,23 @@ class ExportView(RowPage):
             show = partial(self.post_message, ViewChosen("problems"))
             yield problems._replace(action=("go to Problems", show))
         if not review.export.is_edit:
-            yield from rows.iter_note_rows(ready)
-            yield from iter_irreversible_rows(
-                review.evaluation.design,
-                partial(self._toggle_folder, IRREVERSIBLE),
-                lambda path: self.post_message(JumpWanted(path)),
-                is_open=IRREVERSIBLE in self._open_folders,
-            )
+            yield from rows.iter_note_rows(ready, State.NOT_EXPRESSIBLE)
+            yield from rows.iter_note_rows(ready, State.APPROXIMATED)
+            design = review.evaluation.design
+            if section := build_irreversible_section(
+                design, lambda path: self.post_message(JumpWanted(path))
+            ):
+                yield from self._fold(section)
 
     def _iter_departure_rows(self) -> Iterator[PageRow]:
-        departures = self._review.comparisons.departures
-        if failure := self._review.failure:
-            label = Content.assemble(("▲ ", WARNING), "Not checked")
-            yield PageRow("departures", label, title="Recommendations", about=Content(failure))
-        elif not departures:
-            done = Content.assemble((f"{DONE} ", SUCCESS), "All as recommended")
-            label = Content.styled("Checking…", FAINT) if departures is None else done
-            about = Content("Each architecture answer is compared with the recommended one.")
-            yield PageRow("departures", label, title="Recommendations", about=about)
-        for departure, effect in departures or ():
+        departures = self._review.comparisons.departures or ()
+        for departure, effect in departures:
             decision, pool, _, advice, _ = departure
             answer = partial(self._answer, decision, advice.value, pool)
             yield rows.build_departure_row(departure, effect)._replace(
                 action=(f"take {advice.label}", answer)
             )
-        if departures and departures[1:]:
+        if departures[1:]:
             yield PageRow(
                 "accept-all",
                 Content("  Accept all recommendations"),
@@ -369,9 +427,8 @@ class ExportView(RowPage):
                 yield rows.build_blocked_addon_row(addon)._replace(action=(_GO_TO_QUESTION, ask))
                 continue
             toggle = partial(self._answer, addon.decision, addon.toggled_answer)
-            row = rows.build_addon_row(
-                addon, *review.comparisons.addon_effects.get(addon.title, ())
-            )
+            effects = review.addon_effects.by_title if review.addon_effects else {}
+            row = rows.build_addon_row(addon, *effects.get(addon.title, ()))
             yield row._replace(
                 action=("leave it out" if addon.is_installed else "install it", toggle)
             )
@@ -381,22 +438,55 @@ class ExportView(RowPage):
             yield PageRow("implied-addons", label, title="Other add-ons", about=about)
 
     def _iter_file_rows(self) -> Iterator[PageRow]:
-        export = self._review.export
-        if export.ready is not None and not export.is_edit:
-            for row in rows.iter_file_rows(export.files, self._open_folders):
-                fold = ("open or close", partial(self._toggle_folder, row.id))
-                yield row._replace(action=fold if row.id[-1] == "/" else ("copy", self.action_copy))
-        for page, name in _REPORTS.items() if self._opening.rules is not None else ():
+        for row in rows.iter_file_rows(self._review.export.files, self._open_folds):
+            fold = (
+                "hide" if row.id in self._open_folds else "show",
+                partial(self._toggle_fold, row.id),
+            )
+            yield row._replace(action=fold if row.is_fold else ("copy", self.action_copy))
+
+    def _iter_report_rows(self) -> Iterator[PageRow]:
+        for page, name in _REPORTS.items():
             yield PageRow(
                 f"report-{page}",
-                Content(f"→ Write the report as {name}"),
+                Content(f"→ Write it as {name}"),
                 title=f"Report in {name}",
-                about=Content(
-                    "The decisions with their reasons, the cost and the failure scenarios."
-                ),
-                action=("write", partial(self._write_report, page)),
+                about=Content(sections.ABOUT_REPORT),
+                action=("write the report", partial(self._write_report, page)),
                 source=self._preview_report,
             )
+
+    # --- folding ---------------------------------------------------------------------------------
+
+    def select(self, row_id: str) -> None:
+        """Move the cursor to ``row_id``, and open the section that has it."""
+        if all(row.id != row_id for row in self.rows):
+            for summary, list_rows in self._sections:
+                if list_rows is not None and any(row.id == row_id for row in list_rows()):
+                    self._toggle_fold(summary.id)
+                    break
+        super().select(row_id)
+
+    def action_reveal(self, section: str) -> None:
+        """Open a section, and move the cursor to it."""
+        if all(row.id != section for row in self.rows):
+            self.notify("The Export tab has no such section for this design.")
+            return
+        self.select(section)
+        if section not in self._open_folds:
+            self._toggle_fold(section)
+
+    def _toggle_fold(self, row_id: str) -> None:
+        self._open_folds ^= {row_id}
+        if row_id == sections.ADDONS:  # a running search does not know that they are wanted
+            self._stop_comparisons()
+        count = len(self.rows)
+        self.show()
+        self.call_after_refresh(self.scroll_to_rows_below, len(self.rows) - count)
+
+    def _keep_tool(self) -> None:
+        self.select(sections.TOOL)
+        self._toggle_fold(sections.TOOL)
 
     # --- changing the design ---------------------------------------------------------------------
 
@@ -417,20 +507,12 @@ class ExportView(RowPage):
             self._answer(TOOL_QUESTION, target)
         self.show()
 
-    def _toggle_folder(self, row_id: str) -> None:
-        self._open_folders ^= {row_id}
-        self._draw()
-
     def action_switch(self) -> None:
-        """Tick an add-on, choose a tool or open a folder."""
+        """Tick an add-on, choose a tool, or open or close a section or a folder."""
         row = self.current_row
-        is_switch = row is not None and row.id.startswith(("addon-", "tool-", "file:"))
-        if (
-            row
-            and row.action
-            and is_switch
-            and row.action[0] not in (_WRITE, "copy", _GO_TO_QUESTION)
-        ):
+        if row is None or row.action is None or row.action[0] == _GO_TO_QUESTION:
+            return
+        if row.is_fold or row.id.startswith(("addon-", "tool-")):
             row.action[1]()
 
     @property
@@ -545,8 +627,4 @@ class ExportView(RowPage):
 
 def _add_heading(title: str, section: Iterable[PageRow]) -> list[PageRow]:
     listed = list(section)
-    return [build_heading(title), *listed] if listed else []
-
-
-def _wrap_as_comment(prose: str) -> list[str]:
-    return textwrap.wrap(prose, _COMMENT_WIDTH, initial_indent="# ", subsequent_indent="# ")
+    return [_GAP, build_heading(title), *listed] if listed else []

@@ -26,9 +26,14 @@ class Comparisons(NamedTuple):
     tools: Mapping[str, ToolOption] = {}
     advice: ToolRecommendation | None = None
     problems: Sequence[Problem] = ()
-    addon_effects: Mapping[str, tuple[OptionRow, AddonPrice]] = {}
     departures: Sequence[tuple[Departure, OptionRow]] | None = None
     """None until all comparisons are complete."""
+
+
+class AddonEffects(NamedTuple):
+    """What ticking each optional add-on does, and its price."""
+
+    by_title: Mapping[str, tuple[OptionRow, AddonPrice]]
 
 
 class DesignComparer:
@@ -39,15 +44,14 @@ class DesignComparer:
         self._stop_if_cancelled = stop_if_cancelled
 
     def iter_comparisons(
-        self, evaluation: Evaluation, addons: AddonChecklist, offer: FixProposer | None
+        self, evaluation: Evaluation, offer: FixProposer | None
     ) -> Iterator[Comparisons]:
         """Yield the tools and problems, and then all. ``evaluation`` has the files' findings."""
         tools = self._assess_tools()
         advice = tool_choice.recommend_tool([*tools.values()], self._session.evaluation)
         found = Comparisons(tools, advice, self._list_problems(evaluation, offer))
         yield found
-        effects = self._preview_addons(addons)
-        yield found._replace(addon_effects=effects, departures=self._list_departures())
+        yield found._replace(departures=self._list_departures())
 
     def _assess_tools(self) -> dict[str, ToolOption]:
         tools = {}
@@ -67,7 +71,8 @@ class DesignComparer:
             latest = problems
         return latest
 
-    def _preview_addons(self, addons: AddonChecklist) -> dict[str, tuple[OptionRow, AddonPrice]]:
+    def preview_addons(self, addons: AddonChecklist) -> AddonEffects:
+        """Evaluate the design with each optional add-on toggled."""
         session, effects = self._session, {}
         for addon in addons.optional:
             self._stop_if_cancelled()
@@ -75,7 +80,7 @@ class DesignComparer:
             if effect.design is not None:
                 price = price_addon(addon, session.evaluation, session.evaluate)
                 effects[addon.title] = effect, price
-        return effects
+        return AddonEffects(effects)
 
     def _list_departures(self) -> list[tuple[Departure, OptionRow]]:
         session, departures = self._session, []

@@ -39,6 +39,11 @@ class ExportPreview(NamedTuple):
     files: Sequence[ExportFile] = ()
     """All files of a new export. The README, which is last, is slow to render."""
 
+    @property
+    def can_write(self) -> bool:
+        """Whether the target can express the design, or takes it as an edit."""
+        return self.is_edit or self.ready is not None
+
 
 def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     """Export the design for ``target``, as an edit if it was imported from that format."""

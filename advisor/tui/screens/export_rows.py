@@ -50,6 +50,18 @@ _LANGUAGES: Final = {
     ".json": "json", ".md": "markdown", ".sh": "bash", ".tf": "terraform", ".tfvars": "terraform",
     ".yaml": "yaml", ".yml": "yaml",
 }  # fmt: skip
+_NOTE_KINDS: Final = {
+    State.NOT_EXPRESSIBLE: (
+        "☐ ",
+        "manual step",
+        "The files cannot do these. The README lists them.",
+    ),
+    State.APPROXIMATED: (
+        "≈ ",
+        "approximated setting",
+        "The files come as close as the tool allows.",
+    ),
+}
 
 
 def join_lines(*lines: Content | str) -> Content:
@@ -60,6 +72,11 @@ def join_lines(*lines: Content | str) -> Content:
 def render_star(reason: str) -> Content:
     """Render the reason for a recommendation."""
     return Content.assemble((f"{RECOMMENDED} ", f"bold {SUCCESS}"), reason)
+
+
+def render_fold_mark(*, is_open: bool) -> Content:
+    """Render the mark before a section or a folder."""
+    return Content.styled("- " if is_open else "+ ", MUTED)
 
 
 def _render_effect(row: OptionRow, *, lead: str = "") -> Content:
@@ -205,31 +222,13 @@ def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]
     return PageRow(row_id, label, title=label.plain[2:], about=Content(about), source=source)
 
 
-def iter_note_rows(ready: ExportResult | None) -> Iterator[PageRow]:
-    """Yield what the files leave to the user."""
-    for state, symbol, noun, about in (
-        (
-            State.NOT_EXPRESSIBLE,
-            "☐ ",
-            "manual step",
-            "The files cannot do these. The README lists them.",
-        ),
-        (
-            State.APPROXIMATED,
-            "≈ ",
-            "approximated setting",
-            "The files come as close as the tool allows.",
-        ),
-    ):
-        coverage = ready.export.coverage if ready else ()
-        notes = _list_notes([entry for entry in coverage if entry.state is state])
-        if notes:
-            yield build_text_row(
-                noun,
-                Content.assemble((symbol, MUTED), format_count(len(notes), noun)),
-                about,
-                notes,
-            )
+def iter_note_rows(ready: ExportResult | None, state: State) -> Iterator[PageRow]:
+    """Yield the row of the settings that the files leave to the user, or only approximate."""
+    symbol, noun, about = _NOTE_KINDS[state]
+    coverage = ready.export.coverage if ready else ()
+    if notes := _list_notes([entry for entry in coverage if entry.state is state]):
+        label = Content.assemble((symbol, MUTED), format_count(len(notes), noun))
+        yield build_text_row(noun, label, about, notes)
 
 
 def _list_notes(entries: Sequence[Coverage]) -> list[str]:
@@ -249,7 +248,7 @@ def preview_file(file: ExportFile) -> Source:
 
 
 def iter_file_rows(files: Sequence[ExportFile], open_folders: Collection[str]) -> Iterator[PageRow]:
-    """Yield the tree of the exported files. The ID of a folder's row ends in a slash."""
+    """Yield the tree of the exported files."""
     *others, readme = files
     return _iter_folder_rows([readme, *others], "", open_folders)
 
@@ -277,10 +276,11 @@ def _iter_folder_rows(
         listing = "\n".join(file.name.removeprefix(prefix + name) for file in contents)
         yield PageRow(
             row_id,
-            Content.assemble((f"{indent}{'-' if is_open else '+'} ", MUTED), (name, "bold")),
+            Content.assemble(indent, render_fold_mark(is_open=is_open), (name, "bold")),
             note=format_count(len(contents), "file"),
             about=Content(f"This folder has {format_count(len(contents), 'file')}."),
             source=partial(Source, prefix + name, listing),
+            is_fold=True,
         )
         if is_open:
             yield from _iter_folder_rows(contents, prefix + name, open_folders)

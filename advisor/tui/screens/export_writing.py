@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 from shlex import quote
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.actions.export.design import (
     ExportResult,
@@ -51,6 +51,9 @@ if TYPE_CHECKING:
     from advisor.store.designs import DesignStore, SavedDesignFile
     from advisor.tui.open_design import OpenDesign
 
+DOWNLOADED: Final = "Files downloaded"
+UNCHANGED: Final = "Nothing to write"
+
 
 class WriteOutcome(NamedTuple):
     """What was written, and the commands that deploy it."""
@@ -61,6 +64,7 @@ class WriteOutcome(NamedTuple):
     """Prose and ``Command`` lines."""
     guide: str = ""
     """The file that explains the commands."""
+    headline: str = "Files written"
 
 
 async def write_export(
@@ -81,7 +85,7 @@ async def write_export(
             name = f"{suggested}{ending}"
             data = rename_main_file_in_commands(export, name).text.encode()
         send_to_browser(app, name, data)
-        return WriteOutcome(f"Sent to your browser: {name}")
+        return WriteOutcome(f"Sent to your browser: {name}", headline=DOWNLOADED)
     path = await _prompt_for_output_path(
         app,
         f"Export for {export.target}",
@@ -156,9 +160,9 @@ async def _edit_same_cluster(
         notes += describe_design_update(write_back, SavedWriteBack(saved))
     names = ", ".join(str(file.path.absolute()) for file in saved)
     steps = list_steps_with_notes(write_back.effects, store)
-    return WriteOutcome(
-        f"✓ Written: {names}" if saved else describe_no_edits(write_back), tuple(notes), steps
-    )
+    if not saved:
+        return WriteOutcome(describe_no_edits(write_back), tuple(notes), steps, headline=UNCHANGED)
+    return WriteOutcome(f"✓ Written: {names}", tuple(notes), steps)
 
 
 async def _accepts_destination(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, Final
 
 from textual.app import App, SystemCommand
 from textual.binding import Binding
@@ -16,8 +16,25 @@ from advisor.tui.decision.consequences import list_consequences
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.screens.dialogs import Reading
-from advisor.tui.theme import MUTED, RECOMMENDED, SUCCESS
+from advisor.tui.theme import CHOSEN, MUTED, ONE_WAY, OPEN, RECOMMENDED, SUCCESS, TICKED, UNTICKED
 from advisor.tui.unbound import has_key
+
+_EXPORT_SYMBOLS: Final = {
+    "→": "An action, which Enter runs",
+    "+ -": "A closed or open section. Use Enter, Space or a click.",
+    "✖": "An error, or what the tool or AWS would reject",
+    "!": "A requirement that the design misses",
+    "▲": "A warning",
+    "✎": "An example value to replace",
+    "☐": "A step that the files leave to you",
+    "≈": "A setting that the tool can only approximate",
+    ONE_WAY: "An answer that a running cluster cannot change",
+    "≠": "An answer that is not the recommended one",
+    RECOMMENDED: "The recommendation",
+    f"{CHOSEN} {OPEN}": "The chosen tool, and the others",
+    f"{TICKED} {UNTICKED}": "An add-on that is installed, or left out",
+    "$5+, usage": "Dollars per month, with charges that have no price",
+}
 
 
 def render_key_list(screen: Screen[Any]) -> Content:
@@ -83,6 +100,16 @@ def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Conten
             for change in row.dependent_changes
         )
     return Content("\n").join(line for line in lines if line)
+
+
+def render_export_help() -> Content:
+    """Render what the Export tab does, and what its symbols mean."""
+    lines = (
+        Content.assemble((f"{symbol:<18}", "bold"), text)
+        for symbol, text in _EXPORT_SYMBOLS.items()
+    )
+    lead = "Export writes the files and lists the steps that deploy them. It deploys nothing."
+    return Content("\n").join((Content(lead), Content(), *lines))
 
 
 def build_help_dialog(screen: Screen[Any], topic: tuple[str, Content] | None) -> Reading:

@@ -2,49 +2,49 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
-from typing import Final
 
 from textual.content import Content
 
 from advisor.compare import format_decision_value
-from advisor.decisions import get_answer, list_applicable_decisions
+from advisor.decisions import Decision, get_answer, list_applicable_decisions
 from advisor.model.design import Design
 from advisor.report.layout.text import format_count
 from advisor.tui.screens.export_rows import build_text_row
+from advisor.tui.screens.export_sections import IRREVERSIBLE, Section
 from advisor.tui.theme import MUTED, ONE_WAY
 from advisor.tui.widgets.row_page import PageRow
 from advisor.update_behavior import is_irreversible
 
-IRREVERSIBLE: Final = "irreversible"
 
-
-def iter_irreversible_rows(
-    design: Design, toggle: Callable[[], object], ask: Callable[[str], object], *, is_open: bool
-) -> Iterator[PageRow]:
-    """Yield the summary and, if it is open, each answer. ``ask`` opens the question for a field."""
+def build_irreversible_section(design: Design, ask: Callable[[str], object]) -> Section | None:
+    """Build the section, if there is such an answer. ``ask`` opens the question for a field."""
     answers = {
         decision: format_decision_value(decision, design)
         for decision in list_applicable_decisions(design)
         if is_irreversible(design, decision.path) and get_answer(decision, design) is not None
     }
     if not answers:
-        return
+        return None
     count = format_count(len(answers), "irreversible answer")
     summary = build_text_row(
         IRREVERSIBLE,
-        Content.assemble((f"{ONE_WAY} ", MUTED), count),
+        Content(count),
         "A running cluster cannot change these, so check them before you deploy.",
         [f"{each.title}: {answer}. {each.one_way}" for each, answer in answers.items()],
     )
-    yield summary._replace(action=("close the list" if is_open else "edit them", toggle))
-    if not is_open:
-        return
+    summary = summary._replace(title=count, value=Content.styled(ONE_WAY, MUTED))
+    return Section(summary, partial(_iter_answer_rows, answers, ask))
+
+
+def _iter_answer_rows(
+    answers: Mapping[Decision, str], ask: Callable[[str], object]
+) -> Iterator[PageRow]:
     for decision, answer in answers.items():
         yield PageRow(
             f"{IRREVERSIBLE}-{decision.id}",
-            Content(f"    {decision.title}"),
+            Content(decision.title),
             note=answer,
             title=decision.title,
             about=Content(f"{answer}. {decision.one_way}"),

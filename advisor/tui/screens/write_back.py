@@ -21,6 +21,8 @@ from advisor.tui.diffs import name_input
 from advisor.tui.screens.dialogs import CANCEL, Ask, AskLine, DialogChoice, show_error_dialog
 from advisor.tui.screens.export_preview import build_export_preview
 from advisor.tui.screens.export_writing import (
+    DOWNLOADED,
+    UNCHANGED,
     WriteOutcome,
     accepts_errors,
     check_output_path,
@@ -67,7 +69,7 @@ async def write_to_source(
 def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
     write_back = work.preview_write_back(work.design)
     if write_back is None or not write_back.edits:
-        return WriteOutcome("There are no changes to write.")
+        return WriteOutcome("There are no changes to write.", headline=UNCHANGED)
     name = f"{work.design.name}.patch"
     send_to_browser(app, name, write_back.diff.encode("utf-8", errors="surrogateescape"))
     rollout = write_back.effects.rollout
@@ -78,7 +80,11 @@ def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
         send_to_browser(app, script, text.encode("utf-8", errors="surrogateescape"))
         name, steps = f"{name}, {script}", summarize_steps(steps, f"bash {quote(script)}")
     first = ("Apply the patch, and continue in the same folder.", *rollout.notes)
-    return WriteOutcome(f"Sent to your browser: {name}", steps=(*first, *steps) if steps else ())
+    return WriteOutcome(
+        f"Sent to your browser: {name}",
+        steps=(*first, *steps) if steps else (),
+        headline=DOWNLOADED,
+    )
 
 
 async def _ask_for_source(app: App[Any], work: OpenDesign, *, may_be_new: bool) -> Path | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import ClassVar, Final, NamedTuple
 
 from textual import events
@@ -22,10 +22,13 @@ class ReadingList(OptionList):
     This lets mouse users read a row's details before navigating away.
     """
 
+    folds: Collection[int] = ()
+    """The positions of the rows that lead nowhere else, which the first click selects."""
+
     def on_click(self, event: events.Click) -> None:
         """Highlight the clicked row instead of selecting it, unless it is already highlighted."""
         line = event.style.meta.get("option")
-        if line is None or line == self.highlighted:
+        if line is None or line == self.highlighted or line in self.folds:
             return
         event.prevent_default()
         if not self.get_option_at_index(line).disabled:

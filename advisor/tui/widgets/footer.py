@@ -81,7 +81,8 @@ class Footer(Widget):
     def _draw(self) -> None:
         if not self.is_attached:  # the screen was closed in the meantime
             return
-        active = [each for each in self.screen.active_bindings.values() if has_key(each.binding)]
+        bindings = self.screen.active_bindings.values()
+        active = [_apply_own_label(each) for each in bindings if has_key(each.binding)]
         main = self._find_main_action(active)
         button_width = self._draw_button(main)
         by_action: dict[str, _Hint] = {}
@@ -126,8 +127,9 @@ class Footer(Widget):
         style = "$footer-foreground" if active.enabled else "$foreground-disabled"
         key_style = "bold $footer-key-foreground" if active.enabled else style
         key = self.app.get_key_display(binding)
-        label = getattr(active.node, "action_labels", {}).get(binding.action, binding.description)
-        return _Hint(binding, Content.assemble((key, key_style), (f" {label}", style)))
+        return _Hint(
+            binding, Content.assemble((key, key_style), (f" {binding.description}", style))
+        )
 
     def _select_hints(self, hints: list[_Hint], width: int) -> list[_Hint]:
         """Leave out the minor keys, and then the last ones except help, until the rest fit."""
@@ -157,6 +159,11 @@ class Footer(Widget):
                 self.app.simulate_key(binding.key)
                 return
             column -= text.cell_length + len(_GAP)
+
+
+def _apply_own_label(active: ActiveBinding) -> ActiveBinding:
+    label = getattr(active.node, "action_labels", {}).get(active.binding.action)
+    return active._replace(binding=replace(active.binding, description=label)) if label else active
 
 
 def _find_binding(bindings: Sequence[Binding], ids: Sequence[str]) -> Binding | None:

@@ -9,6 +9,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Horizontal, Vertical, VerticalScroll
 from textual.content import Content
+from textual.geometry import Region
 from textual.widgets import OptionList, Static
 
 from advisor.tui.summary import align_right
@@ -17,6 +18,7 @@ from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_p
 from advisor.tui.widgets.detail_list import ReadingList
 from advisor.tui.widgets.source_view import SourceView
 from advisor.tui.widgets.summary import SummaryPane
+from advisor.tui.wrapping import cut_text
 
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation
@@ -48,6 +50,8 @@ class PageRow(NamedTuple):
     preview: Evaluation | None = None
     """The design that the action leads to."""
     source: Callable[[], Source] | None = None
+    is_fold: bool = False
+    """Whether the action only shows or hides other rows, so that the first click runs it."""
 
 
 def build_heading(title: str, value: Content = _NOTHING) -> PageRow:
@@ -150,6 +154,12 @@ class RowPage(Horizontal):
         self._draw_list()
         self.draw_panes()
 
+    def scroll_to_rows_below(self, count: int) -> None:
+        """Bring up to ``count`` rows below the cursor into view, and keep the cursor in view."""
+        if count > 0:
+            rows = Region(0, self._cursor, 1, min(count + 1, self._list.size.height))
+            self._list.scroll_to_region(rows, animate=False)
+
     def on_resize(self) -> None:
         """Fit the rows to the new width."""
         self.call_after_refresh(self._draw_list)
@@ -163,6 +173,7 @@ class RowPage(Horizontal):
         if not self._is_list_current:
             return
         offset = self._list.scroll_y
+        self._list.folds = {at for at, row in enumerate(self.rows) if row.is_fold}
         with self.prevent(OptionList.OptionHighlighted):
             self._list.set_options(map(self._render_row, range(len(self.rows))))
             for position in (at for at, row in enumerate(self.rows) if not row.id):
@@ -177,7 +188,9 @@ class RowPage(Horizontal):
         label, value = Content.assemble((marker, "bold $text-primary"), row.label), row.value
         if row.note and label.cell_length + len(row.note) + value.cell_length + 3 <= width:
             value = Content.assemble((f"{row.note} ", MUTED), value)
-        return align_right(label, value, width) if value else label.truncate(width, ellipsis=True)
+        if not value:
+            return cut_text(label, width)
+        return align_right(cut_text(label, width - value.cell_length - 1), value, width)
 
     def draw_panes(self) -> None:
         """Explain and preview the current row."""

@@ -1,0 +1,66 @@
+"""The rows of the Export page that follow a write: the numbered steps and their commands."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from typing import Final
+
+from textual.content import Content
+
+from advisor.formats.exporting.command_blocks import format_steps
+from advisor.formats.exporting.steps import ListedStep
+from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
+from advisor.tui.screens.export_rows import join_lines
+from advisor.tui.theme import MUTED
+from advisor.tui.widgets.row_page import PageRow, Source
+
+_COMMENT_WIDTH: Final = 64
+_NOT_DEPLOYED: Final = "k8s-advisor deploys nothing. Run these commands yourself."
+
+
+def preview_steps(steps: Sequence[str], guide: str) -> Source:
+    """Return all steps as one text. ``guide`` is the file that explains them."""
+    title = f"Next commands, explained in {guide}" if guide else "Next commands"
+    return Source(title, "\n".join(format_steps(steps, _wrap_as_comment, indent="")), "shell")
+
+
+def _wrap_as_comment(prose: str) -> list[str]:
+    return textwrap.wrap(prose, _COMMENT_WIDTH, initial_indent="# ", subsequent_indent="# ")
+
+
+def iter_step_rows(
+    steps: Sequence[str], suffix: str, copy: Callable[[str, str], object]
+) -> Iterator[PageRow]:
+    """Yield a row for each step. ``suffix`` names the write, and ``copy`` takes text and name."""
+    blocks = [block for block in split_blocks(steps) if block.text]
+    for position, (block, title) in enumerate(zip(blocks, list_block_titles(blocks), strict=True)):
+        name = name_block(position, len(blocks)) + suffix
+        command = block.text.partition("\n")[0].removesuffix(" &&")
+        row = PageRow(
+            f"copy {name}",
+            Content(title or f"{position + 1}. {command}"),
+            title=title.strip() or f"Step {position + 1}",
+            about=join_lines(*block.prose, _NOT_DEPLOYED),
+            action=("copy the commands", partial(copy, block.text, name)),
+            source=partial(Source, "Commands", block.text, "shell"),
+        )
+        if any(isinstance(line, ListedStep) for line in block.prose):
+            yield from _iter_script_rows(block, row)
+        else:
+            yield row
+
+
+def _iter_script_rows(block: CommandBlock, row: PageRow) -> Iterator[PageRow]:
+    """One command runs all of these steps, so each of their rows copies it."""
+    assert row.action is not None
+    row = row._replace(action=("copy the command", row.action[1]))
+    yield row._replace(label=Content("→ Run the script for these steps"), title="Run the script")
+    for step in (line for line in block.prose if isinstance(line, ListedStep)):
+        yield row._replace(
+            id=f"{row.id}: {step}",
+            label=Content(f"  {step}"),
+            title="A step of the script",
+            about=join_lines(step, Content.styled(step.command, MUTED)),
+        )
