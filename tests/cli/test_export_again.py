@@ -61,6 +61,20 @@ def test_changed_node_group_is_replaced_also_after_a_skipped_export(tmp_path):
         subprocess.run(["bash", "-n"], input=block.partition("```")[0], text=True, check=True)
 
 
+@pytest.mark.slow
+def test_each_region_whose_files_change_gets_its_steps(tmp_path):
+    standby = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
+    export_to(tmp_path, "terraform")
+    added = export_to(tmp_path, "terraform", standby)
+    assert "To create the cluster in eu-west-1, follow regions/eu-west-1/README.md." in added
+    assert "regions/eu-west-1/change.sh" not in added
+    changed = export_to(tmp_path, "terraform", standby | NEW_TYPE)
+    assert re.search(
+        r" \./change.sh .* in eu-west-1 too .* 1\. .*regions/eu-west-1/change.sh$", changed
+    )
+    assert "To create" not in changed
+
+
 def test_unchanged_design_changes_no_file(tmp_path):
     export_to(tmp_path, "eksctl")
     before = read_readme(tmp_path), (tmp_path / RECORD).read_text()

@@ -105,6 +105,13 @@ SCRIPT = summarize_steps(
             ),
             id="a script",
         ),
+        pytest.param(
+            [Heading("Apply it in eu-west-1 too"), *SCRIPT],
+            dict.fromkeys(
+                ("→ Apply it in eu-west-1 too", "  1. Create it", "  2. Drain it"), "./change.sh"
+            ),
+            id="a script with a title",
+        ),
     ],
 )
 def test_each_step_has_a_row_that_copies_its_commands(steps, expected):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import starmap
 from typing import Any, Final, NamedTuple
@@ -48,11 +48,12 @@ class FieldChange(NamedTuple):
     instruction: str = ""
     """Why the change needs a new cluster, and how to do without one."""
 
-    def describe(self) -> str:
+    def describe(self, name_field: Callable[[str], str] = str) -> str:
         """Return one line with the field, both values and any instruction."""
         values = f"{_format_value(self.old)} -> {_format_value(self.new)}"
         values = describe_changed_entries(self.path, self.old, self.new) or values
-        return ". ".join(filter(None, (f"{printable(self.path, 200)}: {values}", self.instruction)))
+        name = printable(name_field(self.path), 200)
+        return ". ".join(filter(None, (f"{name}: {values}", self.instruction)))
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from advisor.actions.export.file_effects import FileEffects, describe_file_effects
 from advisor.actions.export_history.changes import ExportChanges, describe_new_cluster
 from advisor.formats.exporting.command_blocks import format_steps
-from advisor.formats.exporting.folder import CHANGE_SCRIPT, README
-from advisor.formats.exporting.result import Detail
+from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
+from advisor.formats.exporting.result import Detail, Heading
 from advisor.formats.exporting.step_script import quote_script_path
 from advisor.formats.exporting.steps import summarize_steps
+from advisor.plan.replication import list_additional_cluster_regions
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER
@@ -24,8 +25,11 @@ if TYPE_CHECKING:
 _MAX_FIELDS: Final = 30
 
 
-def describe_changes(update: FolderUpdate) -> Iterator[str]:
-    """Yield the warning, the changed fields and their effects, as prose and ``Detail``."""
+def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = str) -> Iterator[str]:
+    """Yield the warning, the changed fields and their effects, as prose and ``Detail``.
+
+    Without ``name_field``, a field is named by its path in the design file.
+    """
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
     changes = update.changes
@@ -41,7 +45,7 @@ def describe_changes(update: FolderUpdate) -> Iterator[str]:
     fixed = {change.path for change in changes.fixed_fields}
     if fields := [change for change in changes.fields if change.path not in fixed]:
         yield "Changed since the last export:"
-        yield from (Detail(change.describe()) for change in fields[:_MAX_FIELDS])
+        yield from (Detail(change.describe(name_field)) for change in fields[:_MAX_FIELDS])
         if len(fields) > _MAX_FIELDS:
             yield Detail(f"and {format_count(len(fields) - _MAX_FIELDS, 'more field')}")
     if not changes.fixed_fields and (effects := list(_describe_effects(changes, update.effects))):
@@ -66,7 +70,27 @@ def list_apply_steps(update: FolderUpdate, folder: Path = Path()) -> tuple[str, 
     if not (update.changes_cluster and update.export.change_steps):
         return ()
     script = quote_script_path(folder / CHANGE_SCRIPT)
-    return tuple(summarize_steps(update.export.change_steps, script))
+    return (
+        *summarize_steps(update.export.change_steps, script),
+        *_iter_region_steps(update, folder),
+    )
+
+
+def _iter_region_steps(update: FolderUpdate, folder: Path) -> Iterator[str]:
+    """Each additional Region has a cluster, which the primary's script does not change."""
+    existing = (
+        list_additional_cluster_regions(update.earlier_design) if update.earlier_design else ()
+    )
+    for name, region in update.export.regions.items():
+        prefix = f"{REGIONS_FOLDER}{name}/"
+        is_changed = any(file.startswith(prefix) for file in update.regenerated)
+        if name not in existing:
+            yield f"To create the cluster in {name}, follow {folder / prefix / README}."
+        elif is_changed and region.change_steps:
+            yield Heading(f"Apply it in {name} too")
+            yield "Switch to the kubectl context of that cluster first."
+            script = quote_script_path(folder / prefix / CHANGE_SCRIPT)
+            yield from summarize_steps(region.change_steps, script)
 
 
 def format_changes(update: FolderUpdate, screen: Screen) -> Iterator[str]:

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 _MAX_SETTINGS: Final = 3
 _MAX_EFFECTS: Final = 3
 _OUTAGES: Final = (LossKind.DELETED_FIRST, LossKind.ACCESS, LossKind.API_DOWNTIME)
+_DESCRIPTION: Final = ("title", "story", "sources")
 _NEW_CLUSTER: Final = "this needs a new cluster"
 
 
@@ -70,6 +71,8 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
         return Notice(f"{files}; which settings is {unknown}", _join_effects(effects), cost, True)
     paths = [change.path for change in (*changes.fixed_fields, *changes.fields)]
     paths += (p for p in list_different_fields(before, after) if p.startswith(NOT_DEPLOYED))
+    # The first edit of a preset also drops its description.
+    paths = [path for path in paths if not path.startswith(_DESCRIPTION)] or paths
     paths.sort(key=lambda path: path not in after.origin.given)  # the rest follows from those
     own_change = f"no setting, but this version of k8s-advisor writes {files} differently"
     if not names:

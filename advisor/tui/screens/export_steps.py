@@ -17,6 +17,7 @@ from advisor.tui.theme import MUTED
 from advisor.tui.widgets.row_page import PageRow, Source
 
 _COMMENT_WIDTH: Final = 64
+_RUN_SCRIPT: Final = "Run the script for these steps"
 _NOT_DEPLOYED: Final = "k8s-advisor deploys nothing. Run these commands yourself."
 
 
@@ -47,16 +48,16 @@ def iter_step_rows(
             source=partial(Source, "Commands", block.text, "shell"),
         )
         if any(isinstance(line, ListedStep) for line in block.prose):
-            yield from _iter_script_rows(block, row)
+            yield from _iter_script_rows(block, row, title.strip() or _RUN_SCRIPT)
         else:
             yield row
 
 
-def _iter_script_rows(block: CommandBlock, row: PageRow) -> Iterator[PageRow]:
+def _iter_script_rows(block: CommandBlock, row: PageRow, title: str) -> Iterator[PageRow]:
     """One command runs all of these steps, so each of their rows copies it."""
     assert row.action is not None
     row = row._replace(action=("copy the command", row.action[1]))
-    yield row._replace(label=Content("→ Run the script for these steps"), title="Run the script")
+    yield row._replace(label=Content(f"→ {title}"), title=title)
     for step in (line for line in block.prose if isinstance(line, ListedStep)):
         yield row._replace(
             id=f"{row.id}: {step}",

@@ -28,6 +28,7 @@ from advisor.inputs.overlap import list_input_files
 from advisor.report.changes.export_changes import describe_changes, list_apply_steps
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
+from advisor.report.wording.fields import name_setting
 from advisor.store.files import format_path
 from advisor.store.user_files import describe_copy, reject_input, replace_file
 from advisor.tui.screens.dialogs import (
@@ -116,7 +117,8 @@ async def write_export_to(
             if (update := await write_folder(app, export, path, work)) is None:
                 return None
             export, steps = update.export, list_apply_steps(update, path)
-            notes += (*describe_changes(update), *describe_existing_files(path, update.written))
+            notes += describe_changes(update, name_setting)
+            notes += describe_existing_files(path, update.written)
         else:
             notes += write_export_file(request, export, path)
     except AdvisorError as problem:

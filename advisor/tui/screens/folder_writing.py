@@ -20,6 +20,7 @@ from advisor.report.changes.export_changes import describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.text import format_count
+from advisor.report.wording.fields import name_setting
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
 from advisor.tui.notice import render_notice
 from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
@@ -81,7 +82,7 @@ async def _accepts_changes(
     if notice is None:
         return True
     kept = offer_keeping_nodes(preview, work.session.start_variant)
-    details = list(describe_changes(preview))
+    details = list(describe_changes(preview, name_setting))
     if preview.written.copied:
         details.append(
             f"Replaced, with a copy: {printable(', '.join(preview.written.copied), 400)}"

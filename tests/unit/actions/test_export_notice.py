@@ -14,13 +14,14 @@ from advisor.actions.export_history.changes import ExportChanges, FieldChange
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.changes import Loss, LossKind
 from advisor.errors import AdvisorError
-from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.result import Command, Export
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
 from advisor.model.derived_fields import update_origin
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import convert_to_folder_design, list_different_fields
 from advisor.recommend.answers import get_question
+from advisor.report.changes.export_changes import list_apply_steps
 from advisor.report.changes.node_offers import format_derivation
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.screen import Screen
@@ -265,3 +266,36 @@ def test_an_earlier_record_has_a_design_unless_it_was_imported(tmp_path):
 def test_an_edit_in_the_wizard_counts_as_an_edit_of_the_folder(tmp_path):
     place = DesignPlace(known=write(tmp_path, {}))
     assert plan(tmp_path, paths.replace(BASE, {MAX: 20}), place=place).edited_fields == (MAX,)
+
+
+@pytest.mark.parametrize(("fields", "changes"), [((NAT,), "NAT"), ((), "Design title")])
+def test_a_new_title_is_named_only_if_nothing_else_changes(fields, changes):
+    after = BASE.model_copy(update={"title": "Shop"})
+    found = notice(after=after, changes=ExportChanges(fields), regenerated=("a",)).changes
+    assert changes in found
+    assert ("Design title" in found) == (not fields)
+
+
+STANDBY = paths.replace(BASE, {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]})
+CREATE = "To create the cluster in eu-west-1, follow regions/eu-west-1/README.md."
+APPLY = (Command("apply"),)
+
+
+@pytest.mark.parametrize(
+    ("before", "file", "steps", "last"),
+    [
+        pytest.param(BASE, "regions/eu-west-1/a", APPLY, CREATE, id="a new Region"),
+        pytest.param(
+            STANDBY, "regions/eu-west-1/a", APPLY, "./regions/eu-west-1/change.sh", id="changed"
+        ),
+        pytest.param(STANDBY, "a", APPLY, "./change.sh", id="only the primary changed"),
+        pytest.param(STANDBY, "regions/eu-west-1/a", (), "./change.sh", id="no steps"),
+    ],
+)
+def test_the_steps_of_another_region_follow_those_of_the_primary(before, file, steps, last):
+    region = Export("eksctl", "", (), change_steps=steps)
+    export = Export("eksctl", "", (), change_steps=APPLY, regions={"eu-west-1": region})
+    update = build_update(
+        before=before, export=export, changes=ExportChanges((NAT,)), regenerated=(file,)
+    )
+    assert list_apply_steps(update)[-1] == last
