@@ -75,7 +75,7 @@ class WorkloadSize:
 
 @dataclass(frozen=True, slots=True)
 class AddonRequests:
-    """The add-ons request different numbers of vCPUs."""
+    """The add-ons, apart from DaemonSets, request different numbers of vCPUs."""
 
     kind: ClassVar = "add-ons"
     vcpus: Change[float]

@@ -83,7 +83,8 @@ def _describe_capacity(cause: causes.CapacityCause, baseline: str) -> str:
             own = _WORKLOAD_SIZES[measure].format(_format_number(size.after))
             return f"Its workload {own} instead of {_format_number(size.before)}."
         case causes.AddonRequests(vcpus):
-            return f"Its add-ons request {vcpus.after:.1f} vCPUs instead of {vcpus.before:.1f}."
+            change = f"{vcpus.after:.1f} vCPUs instead of {vcpus.before:.1f}"
+            return f"Its add-ons request {change}, not counting DaemonSets."
         case causes.InstanceCount(instances):
             return f"It runs {_compare_instances(instances)}."
         case causes.RunningHours(hours):

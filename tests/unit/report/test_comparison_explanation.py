@@ -183,9 +183,10 @@ def test_the_cause_of_the_cost_of_nodes(before, after, reason):
 
 
 def test_add_ons_explain_the_nodes_that_follow_their_requests():
-    mesh = {"mesh.kind": "istio"}
-    assert find_reason({}, mesh | nodes(7), WORKERS).startswith("Its add-ons request ")
-    assert find_reason({}, mesh | nodes(18), WORKERS) == "It runs 18 x m6i.2xlarge instead of 6."
+    mesh = {"mesh.kind": "istio", "mesh.mode": "ambient", "mesh.install": True}
+    small = workload(cpu=4)
+    assert find_reason(small, small | mesh | nodes(7), WORKERS).startswith("Its add-ons request ")
+    assert find_reason({}, mesh | nodes(7), WORKERS) == "It runs 7 x m6i.2xlarge instead of 6."
 
 
 KOPS = {"preset": "ha-kops"}
