@@ -122,7 +122,7 @@ docs: $(VENV)/.installed
 site: $(VENV)/.installed-dev
 	$(BIN)/mkdocs build
 
-pictures: $(VENV)/.installed
+pictures: $(VENV)/.installed-dev
 	$(BIN)/python -m tools.screenshot
 
 bench: $(VENV)/.installed-dev

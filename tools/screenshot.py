@@ -1,4 +1,4 @@
-"""Regenerate the pictures in docs/: the wizard, the architecture diagram and the report.
+"""Regenerate the pictures in docs/: the wizard, its animation, the diagram and the report.
 
     python -m tools.screenshot [NAME...]
 
@@ -12,12 +12,13 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
+import io
 import os
 import re
 import shutil
 import subprocess
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -123,6 +124,20 @@ SCREENSHOTS = {
     "new-design": ScreenshotSpec(None, keys=("enter", *"60", "enter", *"1500"), size=(120, 40)),
 }
 
+_ANIMATION_START = ScreenshotSpec(None, size=(120, 38))
+_ANIMATION_PIXELS_PER_COLUMN = 10
+ANIMATION: tuple[tuple[tuple[str, ...], float], ...] = (
+    ((), 2.5),
+    (("enter", *"150"), 3),
+    (("enter",) * 5, 3.5),
+    (("up",), 3),
+    (("down", "z"), 3),
+    (("escape", "enter"), 3),
+    (("down",), 3),
+    (("4",), 4),
+)
+"""The keys that lead to each frame, and the seconds for which it is shown."""
+
 _TEXT = re.compile(r'x="([\d.]+)"( y="[\d.]+") textLength="([\d.]+)"([^>]*>)((?:&#160;)+)([^<]*)')
 
 
@@ -157,23 +172,33 @@ def _is_computing(app: AdvisorApp) -> bool:
 
 async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
     """Run the wizard and return its screen as SVG."""
+    (svg,) = await capture_frames(picture, folder, [picture.keys])
+    return svg
+
+
+async def capture_frames(
+    picture: ScreenshotSpec, folder: Path, steps: Iterable[Sequence[str]]
+) -> list[str]:
+    """Run the wizard, and return its screen as SVG after the keys of each step."""
     if picture.design and picture.text:
         (folder / picture.design).write_text(picture.text, encoding="utf-8")
     app = AdvisorApp(replace(build_wizard_options(folder, picture.design), theme=picture.theme))
+    frames = []
     async with app.run_test(size=picture.size) as pilot:
         await pilot.pause()
         if picture.question:
             assert isinstance(app.screen, DesignScreen)
             app.screen.open_question(picture.question)
-        for key in ("", *picture.keys):
-            await (pilot.press(key) if key else pilot.pause())
-            async with asyncio.timeout(_TIMEOUT_SECONDS):
-                while app.crash is None and _is_computing(app):
-                    await pilot.pause(0.1)
-        await pilot.pause(0.5)
-        svg = app.export_screenshot(title="k8s-advisor")
+        for keys in steps:
+            for key in ("", *keys):
+                await (pilot.press(key) if key else pilot.pause())
+                async with asyncio.timeout(_TIMEOUT_SECONDS):
+                    while app.crash is None and _is_computing(app):
+                        await pilot.pause(0.1)
+            await pilot.pause(0.5)
+            frames.append(adapt_svg(app.export_screenshot(title="k8s-advisor")))
         app.exit()
-    return adapt_svg(svg)
+    return frames
 
 
 def adapt_svg(svg: str) -> str:
@@ -188,11 +213,30 @@ def adapt_svg(svg: str) -> str:
 def capture_screenshot(picture: ScreenshotSpec, target: Path) -> None:
     """Capture a screenshot and write it to ``target`` as PNG."""
     with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
-        svg = Path(folder) / "screen.svg"
-        svg.write_text(asyncio.run(capture_svg(picture, Path(folder))), encoding="utf-8")
-        width = str(picture.size[0] * PIXELS_PER_COLUMN)
-        subprocess.run(["rsvg-convert", "-w", width, "-o", str(target), str(svg)], check=True)
+        svg = asyncio.run(capture_svg(picture, Path(folder)))
+    target.write_bytes(_render_png(svg, picture.size[0] * PIXELS_PER_COLUMN))
     _reduce_png(target)
+
+
+def capture_animation(target: Path) -> None:
+    """Capture a short walk through the wizard and write it to ``target`` as GIF."""
+    from PIL import Image  # a development dependency, which the other pictures do without
+
+    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+        steps = [keys for keys, _ in ANIMATION]
+        svgs = asyncio.run(capture_frames(_ANIMATION_START, Path(folder), steps))
+    width = _ANIMATION_START.size[0] * _ANIMATION_PIXELS_PER_COLUMN
+    frames = []
+    for svg in svgs:
+        window = Image.open(io.BytesIO(_render_png(svg, width))).convert("RGB")
+        frames.append(window.quantize(128, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE))
+    milliseconds = [round(seconds * 1000) for _, seconds in ANIMATION]
+    frames[0].save(target, save_all=True, append_images=frames[1:], duration=milliseconds, loop=0)
+
+
+def _render_png(svg: str, width: int) -> bytes:
+    command = ["rsvg-convert", "--width", str(width)]
+    return subprocess.run(command, input=svg.encode(), stdout=subprocess.PIPE, check=True).stdout
 
 
 def write_diagram(target: Path) -> None:
@@ -233,6 +277,7 @@ def main() -> None:
     """Regenerate the named pictures, or all of them."""
     pictures: dict[str, tuple[str, Callable[[Path], None]]] = {
         **{name: ("png", partial(capture_screenshot, spec)) for name, spec in SCREENSHOTS.items()},
+        "animation": ("gif", capture_animation),
         "diagram": ("svg", write_diagram),
         "report": ("png", capture_report),
     }
