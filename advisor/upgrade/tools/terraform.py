@@ -15,7 +15,7 @@ from typing import Final
 
 from advisor.changes import EditFacts, Loss, LossKind, Timeout, list_losses
 from advisor.formats.exporting.steps import as_setup
-from advisor.formats.terraform.editing.hcl_edits import NotEditableError
+from advisor.formats.terraform.editing.hcl_edits import NotEditableError, TextEdit
 from advisor.formats.terraform.editing.node_group_updates import (
     DEFAULT_TIMEOUT_MINUTES,
     place_update_timeout,
@@ -29,7 +29,7 @@ from advisor.formats.terraform.editing.version_inventory import (
     VersionInventory,
     list_versions,
 )
-from advisor.formats.terraform.editing.version_pins import Configuration, Pin, TextEdit
+from advisor.formats.terraform.editing.version_pins import Configuration, Pin
 from advisor.formats.terraform.reading.documents import parse_terraform_files
 from advisor.formats.terraform.references import strip_instance_key
 from advisor.formats.terraform.root_commands import TerraformRoot
@@ -274,7 +274,7 @@ class TerraformUpgrade(ToolUpgrade):
             ):
                 raise NotMergedError(
                     f"Cannot edit the version of {self._address}: it is not a literal value, "
-                    "or changes to it are ignored."
+                    "a condition chooses it, or changes to it are ignored."
                 )
             self._states[step.rung] = self._list_versions(before), versions
             yield {name: file.text for name, file in config.files.items() if file.editable}

@@ -10,8 +10,9 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
+from advisor.formats.terraform.editing.hcl_edits import TextEdit
 from advisor.formats.terraform.editing.version_inventory import NodeGroup
-from advisor.formats.terraform.editing.version_pins import Configuration, TextEdit
+from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.formats.terraform.references import strip_instance_key
 from advisor.model.text import printable
 from advisor.upgrade.tools.base import AL2023_AMI_TYPES

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from advisor.formats.terraform.editing.hcl_edits import TextEdit
 from advisor.formats.terraform.editing.version_inventory import Chart
-from advisor.formats.terraform.editing.version_pins import Configuration, TextEdit
+from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.upgrade.charts import (
     choose_autoscaler_tag,
     choose_karpenter_version,

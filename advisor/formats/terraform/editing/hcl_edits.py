@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.formats.terraform.editing.hcl_lists import rewrite_list
-from advisor.formats.terraform.editing.version_pins import TextEdit
 from advisor.formats.terraform.hcl.parser import (
     get_source_range,
     get_source_text,
@@ -33,6 +33,14 @@ _REST_OF_LINE: Final = re.compile(rb"[ \t]*,?[ \t]*(?P<end>(?:(?:#|//)[^\n]*)?\r
 
 class NotEditableError(Exception):
     """A change must be made manually. The message says why, as a lowercase clause."""
+
+
+@dataclass(frozen=True, slots=True)
+class TextEdit:
+    """A replacement for a byte range of a file."""
+
+    spot: SourceRange
+    text: str
 
 
 class Conditional(NamedTuple):

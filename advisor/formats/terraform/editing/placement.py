@@ -12,6 +12,7 @@ from advisor.formats.terraform.editing.hcl_edits import (
     Conditional,
     HclSource,
     NotEditableError,
+    TextEdit,
     append_variable,
 )
 from advisor.formats.terraform.editing.variables import (
@@ -21,7 +22,7 @@ from advisor.formats.terraform.editing.variables import (
     VariableLiteral,
     locate_variable,
 )
-from advisor.formats.terraform.editing.version_pins import Configuration, TextEdit
+from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.formats.terraform.hcl.values import SourceRange
 from advisor.formats.terraform.hcl.writer import HclExpression
 

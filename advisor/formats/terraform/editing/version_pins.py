@@ -11,6 +11,7 @@ from typing import Any, Final
 from advisor.formats.import_result import Place
 from advisor.formats.importing.terraform_detection import is_downloaded_file
 from advisor.formats.input_files import InputFile, Role
+from advisor.formats.terraform.editing.hcl_edits import HclSource, NotEditableError, TextEdit
 from advisor.formats.terraform.hcl.values import SourceRange
 from advisor.formats.terraform.reading.plan_json import list_instances
 from advisor.formats.terraform.reading.static_plan import build_static_plan
@@ -33,14 +34,6 @@ class Pin:
     place: Place
     text: str | None
     depends_on: tuple[str, ...] = ()
-
-
-@dataclass(frozen=True, slots=True)
-class TextEdit:
-    """A replacement for a byte range of a file."""
-
-    spot: SourceRange
-    text: str
 
 
 class Configuration:
@@ -116,7 +109,19 @@ class Configuration:
             spot = SourceRange(spot.file, 1, 1, data.index(old), data.index(old) + len(old))
         source = self.read(spot)
         is_literal = _LITERAL.fullmatch(source) and source.strip('"') == pin.text
-        return TextEdit(spot, json.dumps(text)) if is_literal else None
+        if not is_literal or self._is_in_conditional(spot):
+            return None
+        return TextEdit(spot, json.dumps(text))
+
+    def _is_in_conditional(self, spot: SourceRange) -> bool:
+        """Other environments take the other branch, and other arguments can follow the choice."""
+        data = self.files[spot.file].data
+        if spot.file.endswith(".json") or b"?" not in data:
+            return False
+        try:
+            return HclSource.at(spot, data).find_conditional() is not None
+        except NotEditableError:
+            return True
 
     def find_argument_line(
         self, address: str, name: str
