@@ -63,6 +63,9 @@ def test_a_fix_that_adds_a_warning_needs_its_rule(run):
     instance_types = ["m6i.4xlarge"], min_size = 3, max_size = 3, desired_size = 3
   } }"""
     write({"main.tf": EKS.replace("create             = var.on", settings)})
+    checked = read_output(run("check", "."))
+    assert "OBS-001" in checked
+    assert "OBS-001 [*]" not in checked
     output = read_output(run("fix", "."))
     assert "the fix adds the warning OBS-005" in output
     assert "apply it with --rule OBS-001" in output

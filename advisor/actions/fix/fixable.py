@@ -31,8 +31,8 @@ from advisor.scenarios import list_regressions
 def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
     """Return the findings for which ``fix`` or ``advise`` can make the change itself.
 
-    A fix that loses data or worsens a scenario is not among them, if it is made only when its rule
-    is named. Neither is one that never reaches the running cluster.
+    A fix that loses data, worsens a scenario or adds a warning is not among them, if it is made
+    only when its rule is named. Neither is one that never reaches the running cluster.
     These commands can still decline a fix, for example one that would cause another error.
     """
     cluster = result.cluster
@@ -52,14 +52,18 @@ def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
     # A finding about the file stands in for those of the rules that report the same fault.
     stands_for = {check.finding.rule: check.rules for check in checks}
     inspect = open_cluster_facts(cluster)
+    rules_of = {f.rule: (f.rule, *stands_for.get(f.rule, ())) for f in result.findings}
+    severities = {rule: f.severity for f in result.findings for rule in rules_of[f.rule]}
+    fixes = {
+        rule: values
+        for rule, severity in severities.items()
+        if rule in with_fix and (values := _find_unasked_fix(cluster, rule, severity, inspect))
+    }
+    made = fixes.keys() - _list_fixes_that_add_warnings(cluster, fixes)
     return tuple(
         finding
         for finding in result.findings
-        if finding in misspelled
-        or any(
-            rule in with_fix and _is_fixed_unasked(cluster, rule, finding.severity, inspect)
-            for rule in (finding.rule, *stands_for.get(finding.rule, ()))
-        )
+        if finding in misspelled or made.intersection(rules_of[finding.rule])
     )
 
 
@@ -89,41 +93,81 @@ def _is_editable(cluster: Cluster) -> bool:
     return any(file.editable for file in cluster.input.files)
 
 
-def _is_fixed_unasked(
+def _find_unasked_fix(
     cluster: Cluster, rule_id: str, severity: Severity, inspect: InspectEdit
-) -> bool:
+) -> dict[str, Any]:
+    """Return the values that a command writes without being given the rule; empty if none."""
     context, design = cluster.context, cluster.design
     running = cluster.imported is not None or is_imported(design)
     fix = find_fix(cluster.design_evaluation, context.rules, rule_id, running=running)
     if not (fix.values and running):
-        return bool(fix.values)
+        return fix.values
     try:
         values = {p: new for p, new in fix.values.items() if paths.get_plain(design, p) != new}
         writable = _select_writable_values(cluster, values)
         if not writable:
-            return False
+            return {}
         after = apply_changes(design, writable)
     except AdvisorError:  # a custom rule's fix can be invalid
-        return False
+        return {}
     facts = merge_edit_facts((_read_edit_facts(cluster, writable), inspect(writable)))
     blocked = _find_blocked_groups(
         build_transition(design, after, context.catalog, facts, running=True)
     )
     skipped = fix.skipped_groups | blocked
+    applied = writable
     if blocked:
         others = [] if "" in blocked else select_other_groups(writable, blocked)
         if not others:
-            return False
-        after = apply_changes(design, {path: writable[path] for path in others})
+            return {}
+        applied = {path: writable[path] for path in others}
+        after = apply_changes(design, applied)
     if severity is Severity.WARNING and _worsens_scenario(cluster, after):
-        return False
+        return {}
     if not blocked and writable == values and (fix.is_first_step or not fix.reason):
-        return True
+        return applied
     # Only an evaluation shows whether a part of the fix is enough.
     skipped |= set(map(get_node_group, values)) - set(map(get_node_group, writable)) - {""}
     if skipped and resolves_other_groups(rule_id, (design, after), skipped, context.evaluate):
-        return True
-    return all(finding.rule != rule_id for finding in context.evaluate(after).findings.fired)
+        return applied
+    remaining = {finding.rule for finding in context.evaluate(after).findings.fired}
+    return {} if rule_id in remaining else applied
+
+
+def _list_fixes_that_add_warnings(
+    cluster: Cluster, fixes: Mapping[str, Mapping[str, Any]]
+) -> set[str]:
+    """Edit the files only if the design suggests a warning, because reading them again is slow."""
+    if cluster.imported is None or not fixes:
+        return set()
+    together = {path: new for values in fixes.values() for path, new in values.items()}
+    if not _may_add_warning(cluster, together):
+        return set()
+    from advisor.actions.editing.cluster_files import ClusterFiles  # loads the exporters
+    from advisor.actions.fix.verified_fixes import write_minimal_fixes
+
+    files = ClusterFiles.from_cluster(cluster)
+    written = write_minimal_fixes(files, cluster.context.rules, fixes.keys(), named=False)
+    return {each.fix.finding.rule for each in written.withdrawn}
+
+
+def _may_add_warning(cluster: Cluster, values: Mapping[str, Any]) -> bool:
+    """Return whether ``values`` can cause a warning that no further fix resolves."""
+    rules = cluster.context.rules
+    try:
+        after = cluster.context.evaluate(apply_changes(cluster.design, values))
+    except AdvisorError:  # the fixes of two rules can exclude each other
+        return False
+    changed = {f"design.{path}" for path in values}
+    # A setting that the files leave out can be unknown until the edit makes it matter.
+    undecided = (f for f in after.findings.not_evaluated if changed & set(rules.reads(f.rule)))
+    known = {finding.rule for finding in cluster.design_evaluation.findings.fired}
+    for finding in (*after.findings.fired, *undecided):
+        if finding.severity is Severity.WARNING and finding.rule not in known:
+            further = find_fix(after, rules, finding.rule, running=True).values
+            if further.keys().isdisjoint(_select_writable_values(cluster, {**values, **further})):
+                return True
+    return False
 
 
 def _find_blocked_groups(transition: Transition) -> set[str]:

@@ -79,7 +79,13 @@ def can_patch_files(
 ) -> bool:
     """Return whether every change has a place in the files. The edits are not verified."""
     planner = ChangePlanner(Configuration(files), imported, changes)
-    return all(planner.plan(path).placement for path in changes)
+    placed: set[str] = set()
+    for path in changes:
+        if (change := planner.plan(path)).placement:
+            placed.update((path, *change.also_sets))
+        elif path not in placed:
+            return False
+    return True
 
 
 def open_patch_inspector(

@@ -60,6 +60,7 @@ _AL2023_PROVIDER: Final = "5.40"
 """Earlier AWS providers reject these AMI types (terraform-aws-modules/eks 20.5.3, CHANGELOG.md)."""
 _AMI_FIELDS: Final = ("architecture", "image_family")
 _DESIRED_SIZES: Final = ("desired_size", "desired_capacity")
+_LOG_RETENTION: Final = "observability.log_retention_days"
 _LOG_RETENTION_DAYS: Final = 30
 """As in the fix of OBS-005."""
 _NEW_LOG_GROUP: Final = "If logging was enabled before, import the existing log group first"
@@ -84,6 +85,8 @@ class PlannedChange:
     facts: EditFacts = field(default_factory=EditFacts)
     unaided: tuple[str, EditFacts] | None = None
     """The note and facts without the edits that avoid a harm, if ``placement`` has such edits."""
+    also_sets: tuple[str, ...] = ()
+    """The other design fields that ``placement`` writes."""
 
     def drop_edit(self, obstacle: str) -> None:
         """Leave the change to the user, who then also has to avoid its harm."""
@@ -160,12 +163,13 @@ class ChangePlanner:
 
     def _add_log_group(self, cluster: str, placement: Placement, planned: PlannedChange) -> None:
         """Create the log group before EKS does, which would keep the first logs forever."""
-        days = self._changes.get("observability.log_retention_days", _LOG_RETENTION_DAYS)
+        days = self._changes.get(_LOG_RETENTION, _LOG_RETENTION_DAYS)
         if days is None or self._design.control_plane.logs or self._has_log_retention():
             return
         with suppress(NotEditableError):
             placement.extend(place_log_group(self._configuration, cluster, days))
             planned.unaided, planned.note = (planned.note, planned.facts), _NEW_LOG_GROUP
+            planned.also_sets = (_LOG_RETENTION,)
 
     def _place_exclusively(self, setting: Setting) -> Placement:
         """Place a setting, unless its literal also sets a field that is not meant to change."""
@@ -252,7 +256,7 @@ class ChangePlanner:
         return ""
 
     def _has_log_retention(self) -> bool:
-        group = self.finder.find_resource("observability.log_retention_days")
+        group = self.finder.find_resource(_LOG_RETENTION)
         return group is not None and group.kind == "aws_cloudwatch_log_group"
 
     def _nodes_follow_version(self, setting: Setting, call: KnownCall | None) -> bool:

@@ -7,7 +7,9 @@ import pytest
 from advisor.catalog import bundled
 from advisor.formats.input_files import InputFile, Role
 from advisor.formats.terraform.editing.hcl_edits import HclSource, NotEditableError, append_variable
-from advisor.formats.terraform.editing.patch import patch_files
+from advisor.formats.terraform.editing.patch import can_patch_files, patch_files
+from advisor.formats.terraform.editing.version_pins import Configuration
+from tests.support.terraform_roots import import_root
 
 FALLBACK = "var.logs == null ? [] : var.logs"
 VARIABLE = 'variable "logs" { default = null }\n'
@@ -58,6 +60,18 @@ def edit(files: dict[str, str], logs=("api",)) -> tuple[dict[str, str], str]:
             {"main.tf": VARIABLE + call("logs = var.logs\n"), "m/main.tf": cluster("var.logs")},
             "main.tf", "null", '["api"]',
         ),
+        (
+            {"main.tf": call("logs = local.a\n") + "locals { a = null }", "m/main.tf": cluster()},
+            "main.tf", "null", '["api"]',
+        ),
+        (
+            {
+                "main.tf": call("types = null\n"),
+                "m/main.tf": 'variable "types" {}\n' + call("logs = var.types\n"),
+                "m/m/main.tf": cluster(),
+            },
+            "main.tf", "null", '["api"]',
+        ),
     ],
 )  # fmt: skip
 def test_the_variable_is_set_where_it_gets_its_value(files, name, old, new):
@@ -92,6 +106,43 @@ def test_an_object_that_is_only_optional_is_edited(logs):
     assert edit({"main.tf": cluster(logs)})[0] == {
         "main.tf": cluster(logs.replace("[]", '["api"]', 1))
     }
+
+
+@pytest.mark.parametrize(
+    ("version", "is_editable"),
+    [
+        ('"1.34" # why?', True),
+        ('var.logs == null ? "1.34" : "1.33"', False),
+        ('var.logs != null ? var.logs : "1.34"', False),
+        ("true ? local.version : null", True),
+    ],
+)
+def test_an_upgrade_edits_no_branch(version, is_editable):
+    text = cluster("[]").replace('name = "shop"', f"version = {version}")
+    text += 'locals { version = "1.34" }\n'
+    configuration = Configuration([InputFile("main.tf", text.encode())])
+    pin = configuration.find_pin("aws_eks_cluster.this", "version")
+    assert pin.text == "1.34"
+    assert configuration.is_editable(pin) is is_editable
+
+
+def test_the_variable_is_set_in_the_call_that_creates_the_cluster():
+    other = call("on = 0\n").replace('"c"', '"b"')
+    module = 'variable "on" { default = 1 }\n' + cluster().replace(
+        "name =", "count = var.on\nname =", 1
+    )
+    changed, _ = edit({"main.tf": other + call(), "m/main.tf": module})
+    assert changed == {"main.tf": other + call('\n  logs = ["api"]\n')}
+
+
+@pytest.mark.parametrize(
+    ("logs", "has_place"), [({"control_plane.logs": ["api"]}, True), ({}, False)]
+)
+def test_retention_has_a_place_in_the_log_group_that_new_logs_get(logs, has_place):
+    text = 'resource "aws_eks_cluster" "this" {\n  name = "shop"\n}\n'
+    changes = logs | {"observability.log_retention_days": 7}
+    files, imported = [InputFile("main.tf", text.encode())], import_root({"main.tf": text})
+    assert can_patch_files(files, changes, imported) is has_place
 
 
 def test_a_variables_file_that_cannot_be_edited_is_passed_over():
