@@ -56,11 +56,17 @@ def render_record(
 ) -> str:
     """Return the decision record of ``cluster`` as HTML or Markdown."""
     from advisor.report.record import RecordContext, build_decision_record, html, markdown
+    from advisor.report.summary.cluster_heading import summarize_scheduling
 
     context = cluster.context
     warnings = (*cluster.warnings, *(against.warnings if against else ()))
     bench = RecordContext(
-        context.catalog, context.parameters, context.rules, context.evaluate, warnings
+        context.catalog,
+        context.parameters,
+        context.rules,
+        context.evaluate,
+        warnings,
+        summarize_scheduling(cluster),
     )
     record = build_decision_record(
         cluster.evaluation, bench, against.evaluation if against else None

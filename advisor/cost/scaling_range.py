@@ -16,6 +16,7 @@ from advisor.cost.unknown_costs import qualify_costs
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
+from advisor.plan.group_scaling import describe_obstacle, list_unscaled_groups
 from advisor.plan.node_facts import lacks_karpenter_node_pools
 from advisor.plan.node_groups import follows_pods, uses_node_pools
 from advisor.plan.node_pool_limits import FALLBACK_TYPE, count_fallback_vcpus, list_node_pool_limits
@@ -38,6 +39,8 @@ class ScalingCostRange(NamedTuple):
     """False if the input gives a node group no limit. ``at_maximum`` then has its current size."""
     has_node_pools: bool = False
     """Whether ``at_maximum`` includes the nodes of NodePools."""
+    obstacle: str = ""
+    """Why a node group of an import may never reach its maximum, as a clause."""
 
 
 def estimate_scaling_cost_range(
@@ -60,7 +63,13 @@ def estimate_scaling_cost_range(
         total(scale_to_maximum(design, catalog)),
         all(_has_limit(pool, design) for pool in design.nodes.pools),
         any(pool.kind in _NODE_POOL_KINDS for pool in design.nodes.pools),
+        _describe_first_obstacle(design),
     )
+
+
+def _describe_first_obstacle(design: Design) -> str:
+    unscaled = list_unscaled_groups(design) if is_imported(design) else {}
+    return next((describe_obstacle(name, scaling) for name, scaling in unscaled.items()), "")
 
 
 def estimate_cost_at_peak(

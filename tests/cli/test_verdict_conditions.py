@@ -39,10 +39,19 @@ def read_scenario(run, cluster, pods, scenario):
 
 @pytest.mark.slow
 def test_report_and_mcp_name_the_assumption(run, tmp_path):
-    assert NO_AUTOSCALER in run("report", PREPARED, describe_pods(6)).partition("assume")[2]
+    report, check = (run(command, PREPARED, describe_pods(6)) for command in ("report", "check"))
+    assert NO_AUTOSCALER in report.partition("assume")[2]
+    assert re.search(r"Scheduling.*?\.(?= )", check)[0] in report.replace("\\", "")
     tools = AdvisorTools(tmp_path, api.Context.create(), "2026-12-25")
     result = tools.check("cluster.yaml", manifests=["app.yaml"])
     assert NO_AUTOSCALER in result.scheduling["assumptions"][0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("cluster", "ending"), [("", f", but {NO_AUTOSCALER}."), (SCALER, ".")])
+def test_price_at_maximum_size_names_a_missing_autoscaler(run, cluster, ending):
+    output = run("cost", kops(cluster), describe_pods(2))
+    assert re.search(rf"At maximum node count: [^/]+/month{re.escape(ending)}", output)
 
 
 @pytest.mark.slow

@@ -147,7 +147,11 @@ def describe_maximum(bill: Bill, outlook: CostOutlook, usd: FormatUsd = format_u
             return ""
         label = "At the NodePool limits and maximum node count"
     bound = "at least " if set(omitted) - {GapKind.NODES} else ""
-    return f"{label}: {bound}{usd(scaling.at_maximum)}/month."
+    return f"{label}: {bound}{usd(scaling.at_maximum)}/month{_qualify_maximum(outlook)}."
+
+
+def _qualify_maximum(outlook: CostOutlook) -> str:
+    return f", but {outlook.fleet.obstacle}" if outlook.fleet.obstacle else ""
 
 
 def _describe_scaling_range(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
@@ -163,7 +167,7 @@ def _describe_scaling_range(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
     )
     yield (
         f"Scaling range: {format_usd(least)}/month with all node groups at minimum size{desired}, "
-        f"{format_usd(most)} at maximum size{unpriced}."
+        f"{format_usd(most)} at maximum size{unpriced}{_qualify_maximum(outlook)}."
     )
 
 
@@ -323,6 +327,7 @@ def outlook_data(outlook: CostOutlook) -> dict[str, Any]:
         "fleet": {
             "at_minimum": str(outlook.fleet.at_minimum),
             "at_maximum": str(outlook.fleet.at_maximum),
+            "obstacle_to_maximum": outlook.fleet.obstacle or None,
             "at_peak": None if outlook.at_peak is None else str(outlook.at_peak),
         },
         "capacity_after_zone_loss": outlook.capacity_level and outlook.capacity_level.value,

@@ -92,7 +92,8 @@ def _iter_main_sections(
     architecture = build_architecture(evaluation, max_node_groups=_MAX_NODE_GROUPS)
     problems = [p for p in rank_problems(evaluation, evaluation.findings) if p.is_open]
     warnings = (Paragraph(f"Warning: {text}") for text in context.input_warnings)
-    summary = build_summary(evaluation, problems, architecture, session.list_departures())
+    departures = session.list_departures()
+    summary = build_summary(evaluation, problems, architecture, departures, context.scheduling)
     yield "Summary", (*warnings, *summary), 40
     yield "Architecture", [DiagramBlock(architecture)], 0
     yield "Findings", build_findings(evaluation, problems, session, context.rules), 50

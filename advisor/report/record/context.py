@@ -22,3 +22,5 @@ class RecordContext:
     judge: Callable[[Design], Evaluation]  # stable value
     input_warnings: tuple[str, ...] = ()
     """What a reader must know about the input, such as files that differ from their design."""
+    scheduling: str = ""
+    """The verdict of ``check`` on whether the pods run; empty if they were not simulated."""

@@ -51,6 +51,7 @@ def build_summary(
     problems: Sequence[RankedProblem],
     architecture: Architecture,
     departures: Sequence[Departure],
+    scheduling: str,
 ) -> Iterator[Block]:
     """Yield a description of the cluster, its worst problems and its key figures."""
     design, bill = evaluation.design, evaluation.bill
@@ -70,6 +71,7 @@ def build_summary(
     )
     points = (
         f"Findings: {summarize_finding_counts(evaluation.findings)}.",
+        scheduling,
         f"Failure scenarios. {summarize_scenarios(evaluation.scenarios)}",
         describe_required_capacity(evaluation.design),
         describe_unprotected(evaluation.scenarios),

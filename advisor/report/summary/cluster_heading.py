@@ -40,5 +40,17 @@ def format_scheduling(cluster: Cluster, screen: Screen) -> list[str]:
         return []
     from advisor.report.wording.scheduling import format_verdict  # loads the simulation
 
-    is_partial = bool(cluster.manifests and cluster.manifests.workload.partial)
-    return format_verdict(verdict, screen, partial=is_partial)
+    return format_verdict(verdict, screen, partial=_has_partial_workload(cluster))
+
+
+def summarize_scheduling(cluster: Cluster) -> str:
+    """Return the scheduling verdict without its details; empty if the design has no pod shapes."""
+    if (verdict := cluster.scheduling) is None:
+        return ""
+    from advisor.report.wording.scheduling import describe_verdict  # loads the simulation
+
+    return describe_verdict(verdict, partial=_has_partial_workload(cluster))
+
+
+def _has_partial_workload(cluster: Cluster) -> bool:
+    return bool(cluster.manifests and cluster.manifests.workload.partial)

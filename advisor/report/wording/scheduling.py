@@ -51,10 +51,10 @@ def loaded_workload_data(load: WorkloadTotals) -> dict[str, Any]:
     }
 
 
-def format_verdict(verdict: Verdict, screen: Screen, *, partial: bool = False) -> list[str]:
-    """Render the simulation of a healthy cluster as a paragraph."""
+def describe_verdict(verdict: Verdict, *, partial: bool = False) -> str:
+    """Say whether the pods of a healthy cluster run, and on which conditions."""
     if verdict.method == Method.NOT_EVALUATED:
-        return screen.wrap(f"Scheduling was not evaluated, because {verdict.unmodeled[0]}.")
+        return f"Scheduling was not evaluated, because {verdict.unmodeled[0]}."
     pending = sum(each.pending for each in verdict.pending)
     outcome = f"{format_count(pending, 'pod stays', 'pods stay')} Pending." if pending else ""
     if verdict.avoidable:
@@ -69,11 +69,16 @@ def format_verdict(verdict: Verdict, screen: Screen, *, partial: bool = False) -
     first, *others = filter(
         None, (outcome, *_describe_conditions(conditions, is_alone=not outcome))
     )
-    is_at_risk = pending or conditions.assumptions or conditions.pending_at_peak
-    lines = screen.wrap(
-        " ".join([f"Scheduling{size} ({basis}): {first}", *map(capitalize_first, others)]),
-        Style.WARNING if is_at_risk else Style.PLAIN,
-    )
+    return " ".join([f"Scheduling{size} ({basis}): {first}", *map(capitalize_first, others)])
+
+
+def format_verdict(verdict: Verdict, screen: Screen, *, partial: bool = False) -> list[str]:
+    """Render the verdict as a paragraph, with the Pending pods and what was not modeled."""
+    text, conditions = describe_verdict(verdict, partial=partial), verdict.conditions
+    if verdict.method == Method.NOT_EVALUATED:
+        return screen.wrap(text)
+    is_at_risk = verdict.pending or conditions.assumptions or conditions.pending_at_peak
+    lines = screen.wrap(text, Style.WARNING if is_at_risk else Style.PLAIN)
     for each in verdict.pending[:_MAX_PENDING]:
         lines += screen.wrap(describe_pending(each, verdict.templates), indent="  ", hanging="  ")
     if (hidden := len(verdict.pending) - _MAX_PENDING) > 0:
