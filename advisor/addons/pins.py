@@ -49,7 +49,7 @@ def list_pinned_versions(design: Design) -> dict[str, str]:
         return {}
     target = infer_target(design)
     entries, variables = load_entries(), build_variables(design, target)
-    stated = {"istio": design.mesh.version, "karpenter": design.autoscaling.karpenter.version}
+    stated = {"karpenter": design.autoscaling.karpenter.version}  # no export reads mesh.version
     found = {}
     for component, addon in ADDONS_BY_COMPONENT.items():
         if target.distribution == Distribution.KOPS and component in _BUNDLED_WITH_KOPS:

@@ -6,10 +6,13 @@ applies_to: [any]
 since: 0.1.0
 when: >-
   design.mesh.kind == "istio"
-  && [has(plan.pinned_istio_version) ? plan.pinned_istio_version : design.mesh.version]
-  .exists(v, older_than_known("istio", v) || days_between(today, istio_eol(v)) < 60)
+  && (has(plan.pinned_istio_version) && days_between(today, istio_eol(plan.pinned_istio_version)) < 60
+  || (has(design.mesh.version) || !has(plan.pinned_istio_version))
+  && (older_than_known("istio", design.mesh.version)
+  || days_between(today, istio_eol(design.mesh.version)) < 60))
 message: >-
-  Istio {has(plan.pinned_istio_version) ? plan.pinned_istio_version + ", which the export installs,"
+  Istio {has(plan.pinned_istio_version) && days_between(today, istio_eol(plan.pinned_istio_version))
+  < 60 ? plan.pinned_istio_version + ", which the export installs,"
   + (istio_eol(plan.pinned_istio_version) < today ? " reached" : " reaches") + " end of life on " +
   istio_eol(plan.pinned_istio_version) : design.mesh.version +
   (older_than_known("istio", design.mesh.version) ? " reached end of life " +
