@@ -23,7 +23,8 @@ from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.frameworks import FRAMEWORKS_FIELD
-from advisor.model.vocabulary import Environment, Framework, NodeAutoscaler
+from advisor.model.node_platforms import uses_karpenter
+from advisor.model.vocabulary import Environment, Framework
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.rules.packs import find_installed_packs, find_packs_under
 from advisor.store.designs import DesignStore
@@ -199,7 +200,7 @@ class Context:
 
         design = evaluation.design
         # Karpenter packs the pods itself, in whatever order they arrive.
-        simulate = design.autoscaling.engine != NodeAutoscaler.KARPENTER
+        simulate = not uses_karpenter(design)
         grown = add_missing_nodes(design, self.catalog, simulate=simulate)
         if grown is design:
             return None

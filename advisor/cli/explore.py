@@ -28,7 +28,6 @@ from advisor.cli.output import (
 from advisor.cli.scheduling import describe_scheduling, has_pending_pods, scheduling_data
 from advisor.errors import ExitCode, NotFoundError
 from advisor.model.text import printable
-from advisor.model.vocabulary import NodeAutoscaler
 from advisor.report.layout.details import append_details
 
 if TYPE_CHECKING:
@@ -181,12 +180,13 @@ def _save_design(
 
 def _describe_shortfall(cluster: api.Cluster) -> str:
     """Say if the design that the alternatives are compared with is too small for the pods."""
+    from advisor.model.node_platforms import uses_karpenter
     from advisor.plan.simulation import simulate_design
     from advisor.report.layout.text import format_count
 
     if has_pending_pods(cluster):
         return describe_scheduling(cluster)
-    if cluster.design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+    if uses_karpenter(cluster.design):
         return ""
     verdict = simulate_design(cluster.design, cluster.context.catalog, peak=False)
     if not (pending := sum(each.pending for each in verdict.pending)):

@@ -21,6 +21,7 @@ from advisor.decisions.placeholders import is_example_bucket
 from advisor.decisions.region_changes import find_unused_zone
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     ApiDns,
     Cni,
@@ -67,7 +68,7 @@ def build_switch_to_eks_patch(design: Design) -> Patch:
         patch["identity.authentication"] = "iam"
     if design.autoscaling.engine == NodeAutoscaler.CLUSTER_AUTOSCALER:
         patch |= _build_node_lifecycle_patch(design, tool)
-    if design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+    if uses_karpenter(design):
         patch["autoscaling.karpenter.runs_on"] = "node-group"
     if len(set(design.placement.zones)) == 1:
         patch["placement.zones"] = [*design.placement.zones, find_unused_zone(design)]
@@ -75,7 +76,7 @@ def build_switch_to_eks_patch(design: Design) -> Patch:
     patch |= patch_all_node_groups(
         design, lambda pool: _adapt_node_group_to_eks(pool, tool, design.autoscaling.engine)
     )
-    if design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+    if uses_karpenter(design):
         patch = add_karpenter_system_node_group(
             design, patch, kind=get_default_node_group_kind(tool, True)
         )
@@ -194,7 +195,7 @@ def make_tool_switch_patcher(tool: Tool) -> Callable[[Design], Patch]:
         runs_kubeadm = tool in (Tool.KUBEADM, Tool.CLOUDFORMATION) and not managed
         if runs_kubeadm and is_example_bucket(design.provisioner.state_store):
             patch["provisioner.state_store"] = None
-        if tool == Tool.EKSCTL and design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+        if tool == Tool.EKSCTL and uses_karpenter(design):
             patch["identity.irsa"] = True
         if tool == Tool.CAPA and not managed:
             patch |= patch_all_node_groups(design, lambda _: {"group_per_zone": True})

@@ -12,13 +12,13 @@ from advisor.decisions.conditions import has_private_nodes, has_vpc_pod_ips, is_
 from advisor.decisions.dependent_changes import Patch, merge_unique, patch_all_node_groups
 from advisor.decisions.regulated_settings import build_audit_log_patch
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.node_zones import count_zones
 from advisor.model.vocabulary import (
     Environment,
     LoadBalancerController,
     LoadBalancerKind,
     NatMode,
-    NodeAutoscaler,
     OperatingSystem,
     PoolKind,
     TargetType,
@@ -101,7 +101,7 @@ def _build_node_settings(design: Design, patch: Patch) -> Patch:
         ),
     )
     shifts = patch.get("control_plane.zonal_shift", design.control_plane.zonal_shift)
-    if shifts and design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+    if shifts and uses_karpenter(design):
         settings["autoscaling.karpenter.zonal_shift"] = True
     return settings
 

@@ -12,6 +12,7 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.needs import list_internet_exposures, list_needs
 from advisor.recommend.answers import AnswerContext, get_question
@@ -92,7 +93,7 @@ def _convert_to_platform(design: Design, platform: str) -> Design:
         design = apply_decision(design, "control-plane", managed)
     if platform == AUTO_MODE:
         return apply_decision(design, "autoscaler", NodeAutoscaler.AUTO_MODE.value)
-    if design.autoscaling.engine == NodeAutoscaler.AUTO_MODE:
+    if uses_auto_mode(design):
         return apply_decision(design, "autoscaler", NodeAutoscaler.CLUSTER_AUTOSCALER.value)
     return design
 

@@ -11,6 +11,7 @@ from advisor.catalog.limits import InstanceType
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import ImageFamily, KarpenterHost, NodeAutoscaler, PoolKind
 from advisor.plan.layout import has_external_etcd, pool_zones
 from advisor.plan.pod_sets import compute_peak_requests
@@ -68,7 +69,7 @@ def runs_workload_on_fargate(design: Design) -> bool:
     fargate = [pool.name for pool in design.nodes.pools if pool.kind == PoolKind.FARGATE]
     scaling = design.autoscaling
     for_karpenter = (
-        scaling.engine == NodeAutoscaler.KARPENTER
+        uses_karpenter(design)
         and scaling.karpenter.runs_on == KarpenterHost.FARGATE
         and len(fargate) == 1 < len(design.nodes.pools)
     )
@@ -80,7 +81,7 @@ def lacks_karpenter_node_pools(design: Design) -> bool:
     """Return whether an import found Karpenter but none of its NodePools."""
     return (
         bool(design.origin.assumed)
-        and design.autoscaling.engine == NodeAutoscaler.KARPENTER
+        and design.autoscaling.engine == NodeAutoscaler.KARPENTER  # also beside Auto Mode
         and not any(pool.kind == PoolKind.KARPENTER for pool in design.nodes.pools)
     )
 

@@ -13,6 +13,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.existing_egress import resolve_nat_mode
 from advisor.model.infrastructure import WITHOUT_NAT, Etcd, EtcdCluster, NodePool
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     ApiDns,
     ApiLoadBalancer,
@@ -124,7 +125,7 @@ def get_bastion_kind(design: Design) -> BastionKind | None:
 def uses_interruption_queue(design: Design) -> bool:
     """Return whether interruption notices arrive through an SQS queue instead of IMDS."""
     tool, managed = design.provisioner.tool, design.control_plane.managed
-    with_karpenter = design.autoscaling.engine == NodeAutoscaler.KARPENTER
+    with_karpenter = uses_karpenter(design)
     if with_karpenter and is_kops_cluster(design):
         # From 1.37, kops creates the queue whenever Karpenter is enabled.
         return parse_version(design.provisioner.version or "") >= (1, 37)
@@ -134,8 +135,7 @@ def uses_interruption_queue(design: Design) -> bool:
         case Interruption.NODE_TERMINATION_HANDLER:
             return tool == Tool.TERRAFORM or (managed and tool == Tool.CLOUDFORMATION)
         case Interruption.KARPENTER:
-            auto = any(pool.kind == PoolKind.AUTO_MODE for pool in design.nodes.pools)
-            return with_karpenter and not auto and (managed or tool == Tool.TERRAFORM)
+            return with_karpenter and (managed or tool == Tool.TERRAFORM)
         case _:
             return False
 

@@ -16,6 +16,7 @@ from typing import Final, Literal, NamedTuple
 from advisor.catalog import Catalog
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.open_needs import OpenNeed, OpenNeedKind
 from advisor.model.vocabulary import NodeAutoscaler, ZoneLossCapacity
 from advisor.plan.addon_pods import is_karpenter_controller
@@ -183,8 +184,7 @@ def build_scheduling_model(
         unmodeled += [f"{each.shape.name}: {what}" for what in _iter_unmodeled(each, templates)]
         too_large = not any(count_pods_per_node(each, template) for template in templates)
         if too_large and fits_larger_instance(each, templates, design, catalog):
-            is_auto = design.autoscaling.engine == NodeAutoscaler.AUTO_MODE
-            launcher = "Auto Mode" if is_auto else "Karpenter"
+            launcher = "Auto Mode" if uses_auto_mode(design) else "Karpenter"
             unmodeled.append(f"{each.shape.name}: the larger instance that {launcher} launches")
         else:
             workloads.append(each)

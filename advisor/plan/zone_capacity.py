@@ -11,6 +11,7 @@ from typing import Final
 from advisor.addons.capacity import list_static_pools
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     KarpenterHost,
@@ -79,11 +80,10 @@ def loses_autoscaler(design: Design, lost_zones: Collection[str]) -> bool:
 
     AWS runs the controllers of Auto Mode, and kops puts them on the control plane nodes.
     """
-    engine = design.autoscaling.engine
-    if engine == NodeAutoscaler.KARPENTER:
+    if uses_karpenter(design):
         on_workers = design.autoscaling.karpenter.runs_on == KarpenterHost.NODE_GROUP
     else:
-        on_workers = engine == NodeAutoscaler.CLUSTER_AUTOSCALER
+        on_workers = design.autoscaling.engine == NodeAutoscaler.CLUSTER_AUTOSCALER
     if not on_workers or design.provisioner.tool == Tool.KOPS:
         return False
     hosts = list_static_pools(design)

@@ -6,7 +6,7 @@ import math
 from decimal import Decimal
 
 from advisor.evaluate import Evaluation
-from advisor.model.vocabulary import NodeAutoscaler
+from advisor.model.node_platforms import uses_karpenter
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.resources import ResourceRole
 from advisor.recommend.demand import Demand, classify_demand
@@ -19,8 +19,7 @@ from advisor.sizing.group_layout import SYSTEM_GROUP_FROM_VCPUS
 def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
     """Add to the choice of Karpenter the figure that only the sized nodes can give."""
     design = evaluation.design
-    is_karpenter = design.autoscaling.engine is NodeAutoscaler.KARPENTER
-    if not is_karpenter or choice.criterion is not Criterion.PREFERENCE:
+    if not uses_karpenter(design) or choice.criterion is not Criterion.PREFERENCE:
         return choice
     demand = classify_demand(design, get_threshold("karpenter_from_vcpus"))
     percent = compute_break_even_percent(evaluation)

@@ -30,6 +30,7 @@ from advisor.model.derived_fields import (
     record_given_fields,
 )
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler, Tool
 from advisor.recommend.answers import Answer, AnswerContext
@@ -115,9 +116,7 @@ def replace_unusable_karpenter(before: Design, after: Design, catalog: Catalog) 
 
 
 def _lacks_node_pools(design: Design) -> bool:
-    return design.autoscaling.engine is NodeAutoscaler.KARPENTER and not can_export_karpenter(
-        design
-    )
+    return uses_karpenter(design) and not can_export_karpenter(design)
 
 
 def _narrow_derived_types(

@@ -10,7 +10,8 @@ from advisor.catalog import Catalog, bundled
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.labels import SYSTEM_LABEL, SYSTEM_TAINT
-from advisor.model.vocabulary import Architecture, NodeAutoscaler, OperatingSystem, PoolKind
+from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.vocabulary import Architecture, OperatingSystem, PoolKind
 from advisor.plan.node_claims import list_priced_types
 from advisor.plan.node_groups import place_desired_nodes
 
@@ -22,7 +23,7 @@ _GENERAL_TYPE: Final = re.compile(r"[cmrt]\d+[aig]?(-flex)?\..+")
 
 def has_fixed_nodes(design: Design) -> bool:
     """Return whether the design's node groups have the instance types that it states."""
-    return design.autoscaling.engine not in (NodeAutoscaler.KARPENTER, NodeAutoscaler.AUTO_MODE)
+    return not (uses_karpenter(design) or uses_auto_mode(design))
 
 
 def has_plain_node_groups(design: Design) -> bool:

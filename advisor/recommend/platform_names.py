@@ -6,6 +6,7 @@ from typing import Final
 
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import NodeAutoscaler
 
 EKS: Final = "EKS"
@@ -17,13 +18,13 @@ def get_platform_name(design: Design) -> str:
     """Return "EKS", "EKS Auto Mode", or the tool name for a self-managed control plane."""
     if not design.control_plane.managed:
         return design.provisioner.tool.value
-    return AUTO_MODE if design.autoscaling.engine == NodeAutoscaler.AUTO_MODE else EKS
+    return AUTO_MODE if uses_auto_mode(design) else EKS
 
 
 def name_proposal_platform(design: Design) -> str:
     """Return the platform of a design, with Karpenter as a separate platform."""
     platform = get_platform_name(design)
-    has_karpenter = design.autoscaling.engine == NodeAutoscaler.KARPENTER
+    has_karpenter = uses_karpenter(design)
     return f"{platform} with Karpenter" if has_karpenter else platform
 
 

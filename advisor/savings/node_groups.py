@@ -16,6 +16,7 @@ from advisor.catalog.instance_types import (
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import list_purchase_shares
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,
@@ -206,4 +207,4 @@ def _is_imported_node_pool(design: Design, group: GroupUsage) -> bool:
 def _runs_karpenter(design: Design, group: GroupUsage) -> bool:
     """Whether the group may host the controller that would replace its own interrupted nodes."""
     is_node_group = group.pool.kind not in NODE_POOL_KINDS and not group.pool.taints
-    return is_node_group and design.autoscaling.engine == NodeAutoscaler.KARPENTER
+    return is_node_group and uses_karpenter(design)

@@ -11,6 +11,7 @@ from advisor.availability.scenario import Scenario as Timings
 from advisor.catalog import Catalog
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.quorum import quorum
 from advisor.model.vocabulary import LoadBalancerKind, NodeAutoscaler, ZoneLossCapacity
 from advisor.plan.applications import ApplicationModel, list_applications
@@ -182,7 +183,7 @@ class RunningCluster:
         """Return why no node can launch and join without ``lost`` and ``lost_zones``, or ""."""
         design = self.design
         if lost_zones and not self.workers.unknown_nodes and loses_autoscaler(design, lost_zones):
-            is_karpenter = design.autoscaling.engine == NodeAutoscaler.KARPENTER
+            is_karpenter = uses_karpenter(design)
             return f"{'Karpenter' if is_karpenter else 'Cluster Autoscaler'} has no node left"
         cut_off = self.list_cut_off_zones(lost, lost_zones)
         if (

@@ -8,8 +8,8 @@ from typing import Any, Final
 from advisor import presets
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
-from advisor.model.vocabulary import NodeAutoscaler
 
 _SECTIONS: Final = (
     "regions", "storage", "identity", "security", "observability", "addons", "upgrades", "mesh",
@@ -31,7 +31,7 @@ _FIELDS: Final = {
 
 def apply_standard_addons(design: Design) -> Design:
     """Return ``design`` with the standard add-ons of its platform. It is only for counting."""
-    is_auto_mode = design.autoscaling.engine is NodeAutoscaler.AUTO_MODE
+    is_auto_mode = uses_auto_mode(design)
     standard = _load_standard(managed=design.control_plane.managed, is_auto_mode=is_auto_mode)
     sections = {name: getattr(standard, name) for name in _SECTIONS}
     for name, fields in _FIELDS.items():

@@ -273,7 +273,7 @@ def _list_manual_failover_steps(design: Design, standby: str) -> Iterator[str]:
     copied = standby in backup_regions(design)
     yield "Stop all writes in the primary cluster, if you can still reach it."
     yield f"Run {REGIONS_FOLDER}{standby}/smoke.sh with the standby's kubectl context."
-    if copied and design.storage.snapshots:
+    if copies_snapshots(design, standby):
         yield (
             f"Restore the EBS volumes from the AWS Backup vault in {standby}, and create a "
             f"PersistentVolume for each."

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.model.design import Design
-from advisor.model.vocabulary import NodeAutoscaler, Tool
+from advisor.model.node_platforms import uses_karpenter
+from advisor.model.vocabulary import Tool
 from advisor.versions import minor_version, parse_major_minor
 
 
@@ -39,8 +40,7 @@ def check_versions_are_known(design: Design, catalog: Catalog) -> None:
         map(parse_major_minor, catalog.limits.by_version("karpenter.minimum"))
     ):
         return
-    scaling = design.autoscaling
-    if scaling.engine == NodeAutoscaler.KARPENTER and scaling.karpenter.version is None:
+    if uses_karpenter(design) and design.autoscaling.karpenter.version is None:
         raise ExportError(
             f"Cannot export Kubernetes {version}: no compatible Karpenter version is known.",
             hint="Set autoscaling.karpenter.version, or update k8s-advisor.",

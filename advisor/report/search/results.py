@@ -18,8 +18,8 @@ from advisor.explore import (
 )
 from advisor.model.derived_fields import remove_record
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.paths import list_changed_fields
-from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.required_sizes import is_workload_assumed
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list
@@ -146,7 +146,7 @@ def list_settings_not_varied(design: Design, fronts: Sequence[PlatformFront]) ->
             "Not varied: the node count, and smaller instance types were not tried, because the "
             "workload size is not set. Add --load MANIFESTS to find more alternatives."
         )
-    if design.autoscaling.engine == NodeAutoscaler.KARPENTER:
+    if uses_karpenter(design):
         yield "Not varied: node provisioning with Karpenter. Other autoscalers were not tried."
     else:
         yield (

@@ -44,10 +44,10 @@ from advisor.formats.aws.writing.vpc import (
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.design import Design
 from advisor.model.infrastructure import PodSubnet
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     IpFamily,
     NatMode,
-    NodeAutoscaler,
     NodeSubnets,
     SubnetRole,
     Tool,
@@ -294,7 +294,7 @@ class VpcBuilder:
             found["kubernetes.io/role/elb"] = "1"
         elif place.role == SubnetRole.PRIVATE:
             found["kubernetes.io/role/internal-elb"] = "1"
-        with_karpenter = self.design.autoscaling.engine == NodeAutoscaler.KARPENTER
+        with_karpenter = uses_karpenter(self.design)
         has_node_class = uses_pod_node_class(self.design) or has_auto_mode_tags(self.design)
         if (with_karpenter or has_node_class) and self._holds_nodes(place):
             found[DISCOVERY_TAG] = self.design.name

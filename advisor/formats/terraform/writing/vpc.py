@@ -38,7 +38,8 @@ from advisor.formats.terraform.hcl.writer import (
 )
 from advisor.formats.terraform.writing.pod_subnets import build_pod_subnet_blocks
 from advisor.model.design import Design
-from advisor.model.vocabulary import NatMode, NodeAutoscaler, SubnetRole
+from advisor.model.node_platforms import uses_karpenter
+from advisor.model.vocabulary import NatMode, SubnetRole
 from advisor.plan.eks_subnets import list_node_only_zones, rank_added_zone
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
 from advisor.plan.network import GATEWAY_ENDPOINTS
@@ -348,7 +349,7 @@ def _build_subnet_tags(found: TerraformNetwork, role: SubnetRole) -> dict[str, A
         why = "For internal load balancers."
         tags["kubernetes.io/role/internal-elb"] = noted("1", "", why)
     nodes = PRIVATE_SUBNET_ROLES[:2] if has_private_nodes(design) else (SubnetRole.PUBLIC,)
-    with_karpenter = design.autoscaling.engine == NodeAutoscaler.KARPENTER
+    with_karpenter = uses_karpenter(design)
     has_node_class = uses_pod_node_class(design) or has_auto_mode_tags(design)
     if (with_karpenter or has_node_class) and role in nodes:
         tags[DISCOVERY_TAG] = noted(design.name, "", "Karpenter launches nodes in these subnets.")
