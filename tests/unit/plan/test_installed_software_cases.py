@@ -131,6 +131,12 @@ SCALING = {
     "kops add-on": (kops(SCALER), "", INSTALLED, None),
     "kops manifest": (kops(), AUTOSCALER_IMAGE, INSTALLED, None),
     "kops opt-out": (kops(SCALER, "autoscale: false"), "", MISSING, NOT_DISCOVERED),
+    "kops opt-out without the add-on": (
+        kops("clusterAutoscaler: {enabled: false}", "autoscale: false"),
+        AUTOSCALER_IMAGE,
+        INSTALLED,
+        None,
+    ),
     "kops opt-in": (kops(SCALER, "autoscale: true"), "", INSTALLED, None),
     "kops own channel": (kops("addons: [{manifest: s3://a/b.yaml}]"), "", UNKNOWN, NO_AUTOSCALER),
     "eksctl permissions": (eksctl(GRANT), "", MISSING, NO_AUTOSCALER),
@@ -210,6 +216,8 @@ PLUGINS = {
     "eksctl Neuron": (eksctl("instanceType: inf2.xlarge"), "", NEURON, INSTALLED),
     "eksctl EFA": (eksctl("instanceType: c5n.18xlarge, efaEnabled: true"), "", EFA, INSTALLED),
     "kops without": (kops("", KOPS_GPU), "", NVIDIA, MISSING),
+    "kops disabled": (kops(NVIDIA_RUNTIME.replace("true", "false"), KOPS_GPU), "", NVIDIA, MISSING),
+    "kops own channel": (kops("addons: [{manifest: s3://a/b}]", KOPS_GPU), "", NVIDIA, UNKNOWN),
     "kops cluster": (kops(NVIDIA_RUNTIME, KOPS_GPU), "", NVIDIA, INSTALLED),
     "kops group": (kops("", f"{KOPS_GPU}, {NVIDIA_RUNTIME}"), "", NVIDIA, INSTALLED),
 }
@@ -238,6 +246,18 @@ def test_plugin_of_a_node_group(tmp_path, file, image, plugin, presence):
 )
 def test_chart_is_a_plugin(name, plugins):
     assert identify_plugins([name]) == plugins
+
+
+@named_cases(
+    "file, software",
+    {
+        "no device": (eksctl("instanceType: m6i.large"), None),
+        "eksctl installs the plugin": (eksctl("instanceType: g5.xlarge"), (NVIDIA,)),
+        "Terraform installs none": (managed(GPU % "AL2023"), ()),
+    },
+)
+def test_software_is_declared_only_for_nodes_with_a_device(tmp_path, file, software):
+    assert load(tmp_path, file).design.origin.declared.software == software
 
 
 def test_import_of_an_earlier_release_does_not_show_its_plugins(tmp_path):

@@ -205,6 +205,46 @@ IN_TFVARS = "in terraform.tfvars or a --var-file"
             "set create = true in module.c",
         ),
         (variable("false") + call(COUNT), call(source=EKS), "var.on", "set on = true in"),
+        (
+            variable("false") + call(VALID, "for_each = var.on ? { a = 1 } : {}"),
+            MODULE,
+            "var.on",
+            "set on = true in",
+        ),
+        (
+            variable('"dev"') + call(VALID, 'count = var.on == "dev" ? 0 : 1'),
+            MODULE,
+            "var.on",
+            "set on in",
+        ),
+        (
+            variable("2") + call(VALID, 'count = var.on == "5" ? 1 : 0'),
+            MODULE,
+            "var.on",
+            "set on in",
+        ),
+        (
+            variable("false")
+            + "locals {\na = local.b\nb = var.on\n}\n"
+            + call(VALID, "count = local.a && local.b ? 1 : 0"),
+            MODULE,
+            "var.on",
+            "set on = true in",
+        ),
+        (
+            variable("true", "b") + "locals { on = 1 }\n" + variable("false") + call(VALID, COUNT),
+            MODULE,
+            "var.on turns",
+            "set on = true in",
+        ),
+        (
+            "".join(variable("false", name) for name in "abcd")
+            + call(VALID, "count = var.a && var.b && var.c && var.d ? 1 : 0"),
+            MODULE,
+            "its count",
+            "change its count",
+        ),
+        (call(VALID, "on = false"), OPTIONAL, "the input on", "set on = true in module.c"),
     ],
 )
 def test_a_cluster_that_is_off_names_what_turns_it_on(main, module, cause, step):
@@ -226,6 +266,9 @@ def test_a_cluster_that_is_off_names_what_turns_it_on(main, module, cause, step)
             call("count = 0", source="terraform-aws-modules/vpc/aws"), "", id="VPC module"
         ),
         pytest.param(call(source=EKS), "", id="eks module that is on"),
+        pytest.param(
+            'variable "on" {}\n' + call("create = var.on", source=EKS), "", id="unknown input"
+        ),
         pytest.param(call("count = 0"), call(source="./"), id="cycle"),
     ],
 )
