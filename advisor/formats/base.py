@@ -167,6 +167,10 @@ class Format:
         """Return the tool release to assume when the user names none."""
         return ""
 
+    def assumes_release(self, parsed: ParsedDocuments) -> bool:
+        """Return whether ``detect_release`` is a guess that findings depend on."""
+        return False
+
     def read(self, parsed: ParsedDocuments, catalog: Catalog, release: str) -> ReadResult:
         """Convert the documents to a design. Invalid values are left out for ``validate``.
 

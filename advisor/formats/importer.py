@@ -47,6 +47,7 @@ from advisor.formats.importing.user_access import remove_stand_ins
 from advisor.formats.input_files import InputFile
 from advisor.formats.yaml.documents import ParsedDocuments, Tree
 from advisor.model.assumed_fields import ANY_LIST_ITEM, Certainty, knowledge
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Inference
 from advisor.model.design_gaps import add_gaps
 from advisor.model.gaps import Gap
@@ -94,6 +95,7 @@ def import_files(
     if isinstance(origin, ManifestFormat):
         foreign = origin.fill_placeholders(foreign)
     _reject_intrinsic_functions(foreign, origin)
+    is_release_assumed = not release and origin.assumes_release(foreign)
     release = release or origin.detect_release(foreign, catalog)
     if isinstance(origin, ManifestFormat):
         quoted = {variable for text in foreign.texts for variable in text.quoted_variables}
@@ -111,6 +113,9 @@ def import_files(
         design, readings = reader.mark_unknown_fields(design, readings, found)
         misfits = [each for each in misfits if not _is_assumed_at(each.place, found, design)]
     design = declare_software(design, origin.name, declarations, catalog)
+    if is_release_assumed:
+        declared = design.origin.declared.model_copy(update={"tool_release_assumed": True})
+        design = update_origin(design, declared=declared)
     diagnostics = reader.validate(design, readings, misfits)
     findings = tuple(_to_file_findings(diagnostics, foreign, origin))
     describe_place = partial(origin.describe_place, foreign.documents)

@@ -28,6 +28,7 @@ from advisor.in_cluster.problems import Problem
 from advisor.model.position import Position
 from advisor.model.text import printable
 from advisor.rules import FILE, Finding, RuleBook, Severity, State
+from advisor.rules.executable import UNREAD_VALUES
 from advisor.rules.order import sort_findings
 from advisor.rules.profiles import OFF
 from advisor.rules.rule import Source, apply_waivers
@@ -90,7 +91,8 @@ def add_object_findings(
         and problem.check not in findings.left_out
         and problem.covered_by not in reported
     ]
-    own = [_build_finding(each, rules, findings.overrides) for each in _limit_repeats(wanted)]
+    faults = [problem for problem in wanted if problem.is_evaluated]
+    own = [_build_finding(each, rules, findings.overrides) for each in _limit_repeats(faults)]
     waivers = [waiver.model_dump() for waiver in design.waivers]
     fired, waived = [], []
     for finding in own:  # one waiver covers every object
@@ -98,6 +100,8 @@ def add_object_findings(
         fired += active
         waived += accepted
     replaced = {finding.rule for finding in own}
+    unread = {problem.check: problem for problem in reversed(wanted) if not problem.is_evaluated}
+    left_open = [*findings.not_evaluated, *(_leave_open(each, rules) for each in unread.values())]
 
     def keep(listed: Iterable[Finding]) -> list[Finding]:
         return [
@@ -108,7 +112,7 @@ def add_object_findings(
         findings,
         fired=sort_findings((*keep(findings.fired), *fired)),
         waived=(*keep(findings.waived), *waived),
-        not_evaluated=tuple(each for each in findings.not_evaluated if each.rule not in replaced),
+        not_evaluated=tuple(each for each in left_open if each.rule not in replaced),
         passed=tuple(rule for rule in findings.passed if rule not in replaced),
         idle_waivers=tuple(rule for rule in findings.idle_waivers if rule not in replaced),
     )
@@ -159,6 +163,12 @@ def _build_finding(problem: Problem, rules: RuleBook, overrides: Mapping[str, st
         position=problem.position,
         aliases=definition.get("aliases", ()),
     )
+
+
+def _leave_open(problem: Problem, rules: RuleBook) -> Finding:
+    finding = _build_finding(problem, rules, {})
+    message = f"Not evaluated: {finding.message}"
+    return replace(finding, message=message, state=State.NOT_EVALUATED, missing=UNREAD_VALUES)
 
 
 def _locate(finding: Finding, field_positions: Mapping[str, Position], rules: RuleBook) -> Finding:

@@ -23,6 +23,8 @@ class Problem(NamedTuple):
     """False if something outside the input can make it harmless. It is then not an error."""
     covered_by: str = ""
     """A design rule that reports the same fault if the design has taken in the object."""
+    is_evaluated: bool = True
+    """False if the check lacks a value. ``message`` then names that value instead of a fault."""
 
 
 def report(

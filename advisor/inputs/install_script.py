@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -20,6 +20,8 @@ _INSTALL_COMMAND: Final = LazyPattern(
 )
 _DEPLOY_COMMAND: Final = LazyPattern(r"^ +deploy_stack \S+ +(aws/addons\.yaml)", re.MULTILINE)
 _WITHOUT_VALUES: Final = LazyPattern(r"^WITHOUT_VALUES=(.*)", re.MULTILINE)
+_AUTOSCALER: Final = "cluster-autoscaler"
+_SCALES_CLUSTER_API: Final = LazyPattern(r"^cloudProvider: clusterapi\b", re.MULTILINE)
 
 
 class ScriptChart(NamedTuple):
@@ -60,9 +62,23 @@ def read_install_script(folder: Path, access: DiskAccess) -> InstallScript | Non
         paths = _iter_values_files(folder, release, release not in without_values, access)
         values = tuple(_read_if_possible(path, access) for path in paths)
         charts.append(ScriptChart(release, namespace, chart, tuple(options.split()), values))
+    charts += _list_management_cluster_charts(folder, charts, access)
     deployed = _DEPLOY_COMMAND.search(text)
     stack = _read_if_possible(folder / deployed[1], access) if deployed else None
     return InstallScript(script.name, tuple(charts), stack) if charts else None
+
+
+def _list_management_cluster_charts(
+    folder: Path, installed: Sequence[ScriptChart], access: DiskAccess
+) -> list[ScriptChart]:
+    """An export for Cluster API installs its autoscaler with a command in the README."""
+    if any(chart.release == _AUTOSCALER for chart in installed):
+        return []
+    paths = _iter_values_files(folder, _AUTOSCALER, True, access)
+    values = tuple(_read_if_possible(path, access) for path in paths)
+    if values[0] is None or not _SCALES_CLUSTER_API.search(values[0].text):
+        return []
+    return [ScriptChart(_AUTOSCALER, "default", _AUTOSCALER, (), values)]
 
 
 def _iter_values_files(

@@ -318,6 +318,15 @@ class DeclaredSubnet(Section):
     """Availability Zone of that NAT gateway."""
 
 
+class EndpointSharing(StrEnum):
+    """How much of a connection to the endpoints of a hub VPC the files show."""
+
+    ROUTE = "route"
+    """The nodes have a route to another network, whose owner can share its DNS with this VPC."""
+    DNS = "dns"
+    """A private hosted zone or a Resolver rule can also lead the service names there."""
+
+
 class EndpointState(StrEnum):
     """Whether a VPC endpoint serves the nodes, or why not."""
 
@@ -384,6 +393,8 @@ class Declarations(Section):
     """VPC endpoints that exist, but do not serve all nodes."""
     unverified_endpoints: tuple[str, ...] = ()
     """Services whose VPC endpoint has route tables, DNS or security groups that were not read."""
+    endpoint_sharing: EndpointSharing | None = None
+    """The sign that the nodes may use the interface endpoints of another VPC."""
     detached_internet_gateways: tuple[str, ...] | None = ()
     """Internet gateways that a route leads to, but that are attached to no VPC."""
     unrouted_nat_gateways: tuple[str, ...] | None = ()
@@ -433,6 +444,8 @@ class Declarations(Section):
     software: tuple[str, ...] | None = None
     """Device plugins that the provisioning tool or Kubernetes objects install. Not set if no node
     has a device."""
+    tool_release_assumed: bool = False
+    """Whether the files were checked against a default release of kops, which they do not name."""
     groups_without_autoscaling: tuple[str, ...] = ()
     """Node groups that opt out of the Cluster Autoscaler that kops installs."""
     node_groups: tuple[DeclaredNodeGroup, ...] = ()
@@ -441,6 +454,8 @@ class Declarations(Section):
     """IAM roles of the cluster, its nodes and its pods."""
     key_uses: tuple[DeclaredKeyUse, ...] = ()
     """Resources that a customer managed KMS key encrypts."""
+    lists_all_pod_identities: bool = True
+    """Not read if a Pod Identity association has an unknown service account, or may not exist."""
     access_entries: tuple[DeclaredAccessEntry, ...] = ()
     """EKS access entries."""
     pod_identities: tuple[DeclaredPodIdentity, ...] = ()

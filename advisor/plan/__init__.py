@@ -22,6 +22,7 @@ from advisor.plan.protections import build_protection_facts
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources
 from advisor.plan.shape_facts import build_manifest_facts, build_placement_facts
 from advisor.plan.storage_needs import build_local_volume_facts
+from advisor.plan.unread_facts import build_evidence_facts
 from advisor.plan.vcpu_facts import build_vcpu_facts
 from advisor.plan.worker_subnets import build_egress_path_facts, build_load_balancer_subnet_facts
 
@@ -100,6 +101,7 @@ FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     *FACT_BUILDERS,
     capacity_facts,
     build_group_scaling_facts,
+    build_evidence_facts,
     build_vcpu_facts,
     build_need_facts,
     build_protection_facts,

@@ -13,6 +13,7 @@ from advisor.addons.footprint import list_addon_endpoints
 from advisor.addons.target import infer_target
 from advisor.model import paths
 from advisor.model.assumed_fields import is_path_prefix, split_field_path
+from advisor.model.declarations import EndpointSharing
 from advisor.model.design import Design
 from advisor.model.unknown_inputs import list_unknown_fields
 from advisor.plan.provisioning import (
@@ -65,11 +66,13 @@ def endpoint_facts(design: Design) -> dict[str, Any]:
     if no_way_out and not _is_field_known(design, "network.endpoints"):
         return {}
     called = list_required_endpoints(design) if no_way_out else ()
+    missing = [each for each in called if each not in network.endpoints]
+    may_be_shared = missing and design.origin.declared.endpoint_sharing is EndpointSharing.DNS
     return {
         "no_way_out": no_way_out,
         "isolated_vpc": is_isolated_vpc(design),
         "idle_nat_gateways": count_idle_nat_gateways(design),
-        "missing_endpoints": [each for each in called if each not in network.endpoints],
+        "missing_endpoints": None if may_be_shared else missing,
     }
 
 

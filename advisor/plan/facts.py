@@ -60,7 +60,9 @@ from advisor.plan.replication import replicates_etcd_bucket
 from advisor.plan.reserved_enis import count_reserved_enis, has_trunk_eni
 from advisor.plan.resources import Meter, ResourceKind, ResourceRole, Resources
 from advisor.plan.traffic import worker_zones
+from advisor.plan.unread_facts import is_kops_release_assumed
 from advisor.plan.volumes import resolve_volume
+from advisor.versions import minor_version
 
 Facts = dict[str, Any]
 
@@ -169,7 +171,10 @@ def etcd_version(design: Design, catalog: Catalog) -> str | None:
     if design.etcd.version or detect_platform(design) != "kops":
         return design.etcd.version
     default = catalog.limits.find("kops.etcd_version", design.kubernetes.version)
-    return default.text if default else None
+    if default is None:
+        return None
+    # Kubernetes decides the minor version, and the kops release the patch.
+    return minor_version(default.text) if is_kops_release_assumed(design) else default.text
 
 
 def _look_up_instance_types(design: Design, catalog: Catalog) -> dict[str, InstanceType]:

@@ -10,7 +10,8 @@ when: >-
   && !(has(design.origin.declared.auto_mode_enabled) &&
   size(design.origin.declared.auto_mode_enabled) > 0) && size(design.origin.declared.node_groups) >
   0 && (size(design.origin.declared.pod_identities) > 0 || design.origin.declared.addons.exists(a,
-  has(a.credentials) && a.credentials == "pod-identity")) &&
+  has(a.credentials) && a.credentials == "pod-identity") ||
+  !design.origin.declared.lists_all_pod_identities) &&
   !design.origin.declared.addons.exists(a, a.name == "eks-pod-identity-agent")
 message: >-
   The files create Pod Identity associations but do not install the eks-pod-identity-agent add-on.

@@ -15,6 +15,9 @@ when: >-
   design.nodes.pools.all(p, p.kind in ["fargate", "auto-mode"] || p.imds.hops == 1 && p.imds.tokens
   == "required"))) && !design.origin.declared.addons.exists(k, k.name == "karpenter" &&
   !(has(k.credentials) && k.credentials == "none"))
+  || design.origin.declared.addons.exists(a, a.name in ["aws-ebs-csi-driver",
+  "aws-load-balancer-controller", "cluster-autoscaler"] && has(a.credentials) &&
+  a.credentials == "none") && !plan.shows_node_roles
 message: >-
   No IRSA role or Pod Identity association is set for {named("add-on",
   design.origin.declared.addons.filter(a, !(a.name in ["vpc-cni", "external-dns",

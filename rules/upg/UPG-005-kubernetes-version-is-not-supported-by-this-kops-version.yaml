@@ -13,6 +13,7 @@ when: >-
   || (minor(design.kubernetes.version) < minor(plan.provisioner_version)
   && !version_at_least(design.kubernetes.version,
   limit("kops.kubernetes_min", plan.provisioner_version)))
+  || !plan.shows_kops_release
 message: >-
   kops {plan.provisioner_version} does not support Kubernetes {design.kubernetes.version}.
   {minor(design.kubernetes.version) > minor(plan.provisioner_version) ? "That version requires a

@@ -12,6 +12,7 @@ when: >-
   limit("kops.kubernetes_min", plan.provisioner_version))
   && !version_at_least(design.kubernetes.version,
   limit("kops.kubernetes_warned_below", plan.provisioner_version))
+  || !plan.shows_kops_release
 message: >-
   The cluster uses Kubernetes {design.kubernetes.version}, but kops {plan.provisioner_version} has
   deprecated versions older than {limit("kops.kubernetes_warned_below", plan.provisioner_version)}.

@@ -13,8 +13,6 @@ from tests.connections.cases import CASES, Case
 
 RECORDED = json.loads(Path(__file__).with_name("unbroken.json").read_text("utf-8"))
 """By ``TARGET/DESIGN``: the findings and unevaluated rules that an unbroken export may have."""
-UNREAD_AUTOSCALERS = {"capa/self-hosted": {"NODE-160"}}
-"""Cluster Autoscaler runs in the management cluster there, so no file in the folder installs it."""
 
 
 @pytest.mark.slow(except_first=True)
@@ -33,7 +31,7 @@ def test_unbroken_export_gains_no_finding_and_no_unevaluated_rule(base: str) -> 
     outcome, recorded = check_unbroken(base), RECORDED["/".join(base.split("/")[:2])]
     assert outcome.findings - set(recorded["findings"].split()) == set()
     gained = outcome.not_evaluated - set(recorded["not_evaluated"].split())
-    assert gained == UNREAD_AUTOSCALERS.get(base, set())
+    assert gained == set()
 
 
 def test_cases_cover_enough_kinds_and_every_format() -> None:

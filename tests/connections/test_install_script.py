@@ -64,6 +64,24 @@ def test_script_installs_nothing(tmp_path: Path, script: str) -> None:
     assert read_install_script(tmp_path, DiskAccess(None)) is None
 
 
+@pytest.mark.parametrize(
+    ("provider", "command", "releases"),
+    [
+        ("clusterapi", "", ["web", "cluster-autoscaler"]),
+        ("aws", "", ["web"]),
+        ("clusterapi", "\n  install_chart cluster-autoscaler a b", ["web", "cluster-autoscaler"]),
+    ],
+)
+def test_autoscaler_in_the_management_cluster_counts_once(
+    tmp_path: Path, provider: str, command: str, releases: list[str]
+) -> None:
+    values = {"addons/values/cluster-autoscaler.yaml": f"cloudProvider: {provider}\n"}
+    write_files(tmp_path, {"addons/install.sh": FUNCTION + COMMAND + command} | values)
+    script = read_install_script(tmp_path, DiskAccess(None))
+    assert script is not None
+    assert [chart.release for chart in script.charts] == releases
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("key", ["region", "vpcId"])
 def test_controller_without_a_value_needs_imds(key: str) -> None:

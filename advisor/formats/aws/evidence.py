@@ -48,6 +48,8 @@ class Evidence:
     """Whether ARNs that the source computed have the real partition instead of an assumed one."""
     installs_addons_separately: bool = False
     """Whether the tool installs the default add-ons outside these resources, as eksctl does."""
+    has_custom_dns: bool = False
+    """Whether the source has a private hosted zone or a Resolver rule outside these resources."""
     eni_config_subnets: tuple[str, ...] = ()
     """The subnet of each ENIConfig that the source applies, as its inventory spells it."""
     pod_subnet_terms: tuple[Mapping[str, Any], ...] = ()

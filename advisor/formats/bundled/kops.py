@@ -42,6 +42,11 @@ class KopsFormat(ManifestFormat):
 
         return release_of(parsed, catalog)
 
+    def assumes_release(self, parsed: ParsedDocuments) -> bool:
+        from advisor.formats.kops.releases import list_named_releases
+
+        return not list_named_releases(parsed)
+
     def list_links(self, documents: Sequence[Tree]) -> FileLinks:
         from advisor.formats.kops.documents import list_cluster_links
 

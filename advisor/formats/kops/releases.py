@@ -152,9 +152,14 @@ def detect_release(foreign: ParsedDocuments, catalog: Catalog) -> str:
     A release supports only its own fields and Kubernetes versions up to its own. The result can be
     a release that is not in the catalog.
     """
-    headers = (found[1] for text in foreign.texts if (found := _HEADER.match(text.content)))
-    shown = [*headers, *(release for _, release in _find_release_requirements(foreign.documents))]
+    required = (release for _, release in _find_release_requirements(foreign.documents))
+    shown = [*list_named_releases(foreign), *required]
     return max([get_default_release(catalog), *shown], key=parse_version)
+
+
+def list_named_releases(foreign: ParsedDocuments) -> list[str]:
+    """Return the releases in the headers of exported files. A spec itself names none."""
+    return [found[1] for text in foreign.texts if (found := _HEADER.match(text.content))]
 
 
 def find_field_requiring_release(documents: Sequence[Tree], release: str) -> Place | None:

@@ -102,11 +102,19 @@ def _check_trust(account: KubernetesObject, role: IamRole) -> Iterator[Problem]:
         return
     namespace = "" if is_unknown(account.namespace) else account.namespace
     own = "" if is_unknown(account.name) else account.name
-    if not role.subjects or any(_may_accept(each, namespace, own) for each in role.subjects):
+    subjects = role.subjects or ()
+    known = [each for each in subjects if not is_unknown(each.pattern)]
+    if any(_may_accept(each, namespace, own) for each in known):
         return
-    if not any(map(_describe_subject_fault, role.subjects)):  # those are reported at the role
+    if role.trusts_web_identity is None or len(known) < len(subjects):
+        unread = f"names the role {name}, whose trust policy could not be read."
+        yield report("K8S-060", account, field, unread, "")._replace(is_evaluated=False)
+        return
+    if not subjects:
+        return
+    if not any(map(_describe_subject_fault, subjects)):  # those are reported at the role
         trusted = ", ".join(
-            quote(each.pattern.removeprefix(_SUBJECT_PREFIX)) for each in role.subjects[:3]
+            quote(each.pattern.removeprefix(_SUBJECT_PREFIX)) for each in subjects[:3]
         )
         yield report(
             "K8S-060",
@@ -153,8 +161,6 @@ def _may_be_audience(accepted: str, audience: str) -> bool:
 
 def _may_accept(subject: TrustedSubject, namespace: str, name: str) -> bool:
     """An empty namespace or name is unknown, and matches whatever the subject has in its place."""
-    if is_unknown(subject.pattern):
-        return True
     parts = subject.pattern.split(":")
     if not (namespace and name) and len(parts) != 4:
         return True

@@ -127,8 +127,8 @@
   when: it.is == "old"
   message: Kubernetes {it.minor} is too old for kops {it.kops}.
   remedy: >-
-    Upgrade kubernetesVersion one minor version at a time to between {it.from} and {it.to}. Use an
-    older kops release until then.
+    Upgrade kubernetesVersion one minor version at a time to between {it.from} and {it.to};
+    `k8s-advisor upgrade` plans the steps. Use an older kops release until then.
   fires: {kubernetesVersion: 1.30.9}
   quiet: {kubernetesVersion: 1.31.0}
 - refused: KOPS-032 Kubernetes version is too new for this kops release

@@ -12,6 +12,7 @@ from advisor.formats.aws.declarations.node_identity import (
     list_unmanaged_node_roles,
 )
 from advisor.formats.aws.declarations.recorder import (
+    UNREAD,
     DeclarationRecorder,
     Fields,
 )
@@ -70,6 +71,8 @@ def declare_access(context: ResourceImport, declared: DeclarationRecorder) -> No
                     "meets_trust_conditions": accepts_pod_identity(context, association),
                 },
             )
+        else:
+            declared.set("lists_all_pod_identities", UNREAD)
 
 
 def _declare_roles(context: ResourceImport, declared: DeclarationRecorder) -> None:

@@ -35,6 +35,7 @@ from advisor.formats.aws.resources import (
 )
 from advisor.formats.iam_policy import UNKNOWN_PART, all_true, any_true, match_text
 from advisor.model.declarations import CreationOrder, Credentials, Installer
+from advisor.model.vocabulary import Tool
 
 _VERSION_LOOKUP: Final = "data.aws_eks_addon_version."
 
@@ -67,7 +68,10 @@ def declare_addons(context: ResourceImport, declared: DeclarationRecorder) -> No
             }
             if release.get("Version").is_unresolved:
                 fields["image_tag"] = None
-            declared.add_addon(name, release.place, fields)
+            if context.resources.evidence.tool is Tool.EKSCTL:  # it gives its charts a role
+                declared.add("addons", name, release.place, fields)
+            else:
+                declared.add_addon(name, release.place, fields)
 
 
 def _describe_eks_addon(context: ResourceImport, addon: AwsResource) -> Fields:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import cached_property
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.declarations.endpoint_ingress import admits_https
@@ -14,9 +13,9 @@ from advisor.formats.aws.reading.network import parse_endpoint_service
 from advisor.formats.aws.reading.routes import SubnetRoutes
 from advisor.formats.aws.reading.worker_subnets import find_worker_subnets
 from advisor.formats.aws.resource_types import ROUTE, ROUTE_TABLE, SUBNET, VPC, VPC_ENDPOINT
-from advisor.formats.aws.resources import AwsResource
+from advisor.formats.aws.resources import AwsResource, AwsResources
 from advisor.formats.import_result import Place
-from advisor.model.declarations import EndpointState
+from advisor.model.declarations import EndpointSharing, EndpointState
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.endpoints import NODE_JOIN_ENDPOINTS
 from advisor.plan.network import GATEWAY_ENDPOINTS
@@ -42,6 +41,8 @@ _UNKNOWN: Final = _Connection(EndpointState.UNKNOWN)
 
 def declare_endpoints(context: ResourceImport, declared: DeclarationRecorder) -> None:
     """Record each service of which no endpoint is known to serve all nodes."""
+    if sharing := _find_endpoint_sharing(context):
+        declared.set("endpoint_sharing", sharing.value)
     endpoints = context.resources.find_by_type(VPC_ENDPOINT)
     if not endpoints:
         return
@@ -70,6 +71,27 @@ def declare_endpoints(context: ResourceImport, declared: DeclarationRecorder) ->
         declared.set("disconnected_endpoints", described, broken[0][1].place)
 
 
+def _find_endpoint_sharing(context: ResourceImport) -> EndpointSharing | None:
+    resources = context.resources
+    subnets = find_worker_subnets(context).subnets or context.layout.subnets
+    has_route = bool(SubnetRoutes(resources).list_connected_networks(s.key for s in subnets))
+    may_have_route = has_route or not resources.evidence.is_complete(ROUTE)
+    if may_have_route and _has_custom_dns(resources):
+        return EndpointSharing.DNS
+    return EndpointSharing.ROUTE if has_route else None
+
+
+def _has_custom_dns(resources: AwsResources) -> bool:
+    """Whether a private hosted zone or a Resolver rule may stand in for private DNS."""
+    zones = resources.find_by_type("AWS::Route53::HostedZone")
+    return (
+        resources.evidence.is_running  # Route 53 is not read
+        or resources.evidence.has_custom_dns
+        or any(zone.properties.has("VPCs") for zone in zones)
+        or bool(resources.find_by_type(*_DNS_ASSOCIATIONS))
+    )
+
+
 def _combine(connections: Sequence[_Connection]) -> _Connection:
     """Return the best connection of one service. Gateway endpoints can share the route tables."""
     for best in (_CONNECTED, _UNKNOWN):
@@ -95,6 +117,7 @@ class _EndpointTracer:
         self._defined = {subnet.key: subnet for subnet in context.resources.find_by_type(SUBNET)}
         # What can hide a route, such as an unread module, can hide an association or a rule too.
         self._is_complete = context.resources.evidence.is_complete(ROUTE)
+        self._has_custom_dns = _has_custom_dns(context.resources)
 
     def trace(self, endpoint: AwsResource, service: str) -> _Connection:
         kind = endpoint.get("VpcEndpointType")
@@ -182,16 +205,6 @@ class _EndpointTracer:
     def _name(self, subnet: ImportedSubnet) -> str:
         resource = self._defined.get(subnet.key)
         return (resource.physical_id or resource.name) if resource else subnet.key
-
-    @cached_property
-    def _has_custom_dns(self) -> bool:
-        """Whether a private hosted zone or a Resolver rule may stand in for private DNS."""
-        zones = self._resources.find_by_type("AWS::Route53::HostedZone")
-        return (
-            self._resources.evidence.is_running  # Route 53 is not read
-            or any(zone.properties.has("VPCs") for zone in zones)
-            or bool(self._resources.find_by_type(*_DNS_ASSOCIATIONS))
-        )
 
 
 def _is_empty(listed: PropertyValue) -> bool:

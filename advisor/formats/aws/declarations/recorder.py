@@ -110,18 +110,21 @@ class DeclarationRecorder:
             fields = {**fields, "credentials": self._find_credentials(name, fields)}
         self.add("addons", name, place, fields, field_places)
 
-    def _find_credentials(self, name: str, addon: Fields) -> Credentials | None:
+    def _find_credentials(self, name: str, addon: Fields) -> object:
+        """Return how an add-on gets its credentials, or ``UNREAD``."""
         values = addon.get("values")
         accounts = [each["name"] for each in self._tree.get("pod_identities", ())]
         if credentials := find_own_role(name, values, accounts):
             return credentials
         chart = addon.get("installer") is Installer.HELM
         if values is None or not self._tree.get("complete" if chart else "eks_resources_complete"):
-            return None
+            return UNREAD
+        if "lists_all_pod_identities" in self._tree.get("unread", ()):
+            return UNREAD
         # A chart names its service account after the release, so any association can be its own.
         unclaimed = set(accounts) - set(SERVICE_ACCOUNTS.values())
         if chart and (unclaimed or any(map(_OWN_CREDENTIALS.search, values))):
-            return None
+            return UNREAD
         return Credentials.NONE
 
     def _locate(self, path: str, place: Place) -> None:

@@ -28,6 +28,7 @@ from advisor.formats.aws.declarations.recorder import (
 )
 from advisor.formats.aws.declarations.rejected_values import declare_rejected_values
 from advisor.formats.aws.declarations.routes import declare_routes
+from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.reading.cluster import CONTROL_PLANE_LOG_GROUP, find_enabled_log_types
 from advisor.formats.aws.reading.context import ResourceImport, list_subnet_keys, logical_id_to_slug
 from advisor.formats.aws.reading.controllers import KARPENTER_DISCOVERY_TAG
@@ -45,6 +46,7 @@ from advisor.formats.aws.resources import (
     AwsResources,
     list_tag_keys,
 )
+from advisor.formats.aws.values import AzIndex
 from advisor.formats.aws.view_values import SET_BY_TOOL
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.model.vocabulary import SubnetRole
@@ -117,19 +119,32 @@ def _declare_cluster(context: ResourceImport, declared: DeclarationRecorder) -> 
 
 
 def _declare_cluster_zones(context: ResourceImport, declared: DeclarationRecorder) -> None:
-    """Record in how many AZs the cluster's subnets can be. An unknown AZ counts as another one."""
+    """Record in how many AZs the cluster's subnets can be, unless they may all be in one."""
     listed = context.cluster.get("ResourcesVpcConfig", "SubnetIds")
     if context.cluster.get("OutpostConfig"):  # a local cluster runs in the AZ of its rack
         return
-    if not isinstance(listed.value, list) or not context.resources.evidence.is_complete(SUBNET):
-        if listed.is_unresolved and listed.value is not SET_BY_TOOL:
-            declared.set("cluster_zones", UNREAD)
+    if not listed or listed.value is SET_BY_TOOL:
         return
-    zones: set[str | int] = set()
-    for index, reference in enumerate(listed.items()):
-        subnet = context.resources.find_referenced(reference, SUBNET)
-        zones.add((subnet and subnet.get("AvailabilityZone").nonempty_text()) or index)
-    declared.set("cluster_zones", len(zones), listed.stated)
+    subnets = list(listed.items())
+    zones = [_identify_zone(context, subnet) for subnet in subnets]
+    known = set(zones) - {None}
+    most = len(known) + zones.count(None)
+    # An unknown value can stand for several subnets.
+    is_counted = not any(each.is_unresolved and not each.reference for each in (listed, *subnets))
+    if len(known) > 1 or (is_counted and most <= 1):
+        declared.set("cluster_zones", most, listed.stated)
+    elif not context.resources.evidence.is_deployed:
+        declared.set("cluster_zones", UNREAD)
+
+
+def _identify_zone(context: ResourceImport, subnet: PropertyValue) -> str | AzIndex | None:
+    """Return what tells the AZ of a subnet from other AZs, or None if that is unknown."""
+    if resource := context.resources.find_referenced(subnet, SUBNET):
+        zone = resource.get("AvailabilityZone") or resource.get("AvailabilityZoneId")
+        return zone.value if isinstance(zone.value, AzIndex) else zone.nonempty_text()
+    record = context.resources.evidence.network_record
+    recorded = record.network.subnets if record else ()
+    return next((each.zone for each in recorded if each.id and each.id == subnet.text()), None)
 
 
 def _declare_log_group(context: ResourceImport, declared: DeclarationRecorder) -> None:

@@ -19,16 +19,20 @@ class WorkerSubnets(NamedTuple):
 
     subnets: list[ImportedSubnet]
     is_complete: bool
-    """Whether every list of subnets was resolved."""
+    """Whether every element of every list of subnets was resolved."""
 
 
 def find_worker_subnets(context: ResourceImport) -> WorkerSubnets:
     """Return the subnets that run pods, in the order of the source."""
-    resolved = [context.layout.find_subnets(list_subnet_keys(v)) for v in _list_settings(context)]
-    keys = {subnet.key for subnets in resolved for subnet in subnets}
-    keys.update(subnet.key for subnet in _list_karpenter_subnets(context))
+    keys = {subnet.key for subnet in _list_karpenter_subnets(context)}
+    is_complete = True
+    for setting in _list_settings(context):
+        found = context.layout.find_subnets(list_subnet_keys(setting))
+        keys.update(subnet.key for subnet in found)
+        if not found or len(found) < len(list(setting.items())):
+            is_complete = False
     subnets = [subnet for subnet in context.layout.subnets if subnet.key in keys]
-    return WorkerSubnets(subnets, all(resolved))
+    return WorkerSubnets(subnets, is_complete)
 
 
 def _list_settings(context: ResourceImport) -> list[PropertyValue]:

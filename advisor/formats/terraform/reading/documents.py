@@ -39,6 +39,7 @@ from advisor.formats.terraform.reading.kubernetes_objects import (
 )
 from advisor.formats.terraform.reading.module_objects import add_module_objects
 from advisor.formats.terraform.reading.module_use import find_eks_module_use
+from advisor.formats.terraform.reading.network_connections import has_custom_dns
 from advisor.formats.terraform.reading.node_selection_tags import add_selection_tags
 from advisor.formats.terraform.reading.ownership import (
     find_cluster_addresses,
@@ -279,7 +280,7 @@ def _build_cluster_document(
         "terraform": kind,
         "Resources": resources,
         "evidence": replace(
-            _build_evidence(kind, region, incomplete),
+            _build_evidence(kind, region, incomplete, instances),
             knows_partition=knows_partition,
             network_record=_find_network_record(instances),
         ),
@@ -412,13 +413,19 @@ def _list_incomplete_types(
     return incomplete
 
 
-def _build_evidence(kind: str, region: str, incomplete_types: Iterable[str]) -> Evidence:
+def _build_evidence(
+    kind: str,
+    region: str,
+    incomplete_types: Iterable[str],
+    instances: Mapping[str, TerraformResourceInstance],
+) -> Evidence:
     return Evidence(
         Tool.TERRAFORM,
         region,
         frozenset(incomplete_types),
         is_deployed=kind == "state",
         has_exact_references=kind != "plan",
+        has_custom_dns=has_custom_dns(instances.values()),
         locate=to_terraform_location,
     )
 
@@ -569,7 +576,7 @@ def _build_prior_state_document(tree: Tree, cluster: str, region: str) -> Tree |
     if cluster not in instances:
         return None
     found = ResourceConverter(instances, ReferenceResolver(instances, None)).resources(instances)
-    evidence = _build_evidence("state", region, ())
+    evidence = _build_evidence("state", region, (), instances)
     return {"terraform": "state", "Resources": found, "evidence": evidence, "changes": []}
 
 

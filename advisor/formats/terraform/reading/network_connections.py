@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from advisor.formats.aws.values import ResourceReference, UnknownValue
@@ -64,8 +64,6 @@ class _ConnectionFolder:
             properties[listed] = [self._resolve(each, f"aws_{name}") for each in ids]
         switches = self.list_linked(endpoint, _PRIVATE_DNS, "private_dns_enabled")
         dns = switches[0] if switches else self._read(endpoint, "private_dns_enabled")
-        if not dns and any(map(_may_resolve_names, self._links)):
-            dns = _UNKNOWN
         return properties | {"PrivateDnsEnabled": dns}
 
     def list_linked(self, owner: TerraformResourceInstance, kind: str, argument: str) -> list[Any]:
@@ -98,7 +96,10 @@ class _ConnectionFolder:
         return ResourceReference(0, address) if address else value
 
 
-def _may_resolve_names(link: TerraformResourceInstance) -> bool:
-    """Whether a private hosted zone or a Resolver rule may stand in for private DNS."""
-    is_private_zone = link.kind == _HOSTED_ZONE and bool(link.values.get("vpc"))
-    return is_private_zone or link.kind in _DNS_ASSOCIATIONS
+def has_custom_dns(instances: Iterable[TerraformResourceInstance]) -> bool:
+    """Return whether the configuration creates a private hosted zone or associates DNS rules."""
+    return any(
+        each.kind in _DNS_ASSOCIATIONS or (each.kind == _HOSTED_ZONE and each.values.get("vpc"))
+        for each in instances
+        if each.managed
+    )

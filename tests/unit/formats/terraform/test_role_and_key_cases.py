@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -359,6 +360,16 @@ CASES = {
     "ServiceAccount": ("K8S-060", PASSES, IRSA + ACCOUNT),
     "ServiceAccount of another Region": ("K8S-060", FIRES, _write_irsa(FOREIGN) + ACCOUNT),
     "ServiceAccount of another audience": ("K8S-060", FIRES, _write_irsa(audience="sts") + ACCOUNT),
+    "ServiceAccount with an unread trust policy": (
+        "K8S-060",
+        OPEN,
+        re.sub(r"assume_role_policy = .*", "assume_role_policy = var.unset }", IRSA) + ACCOUNT,
+    ),
+    "ServiceAccount with an unknown subject": (
+        "K8S-060",
+        OPEN,
+        IRSA.replace("system:serviceaccount:kube-system:", "${var.unset}") + ACCOUNT,
+    ),
     "default key policy": ("SEC-040", FIRES, _write_volumes(_write_key())),
     "account only": ("SEC-040", FIRES, _write_volumes(_write_key(_allow(ROOT), _allow(LOGS)))),
     "node role only": (
@@ -772,6 +783,43 @@ ROLES = "arn:aws:iam::111122223333:role"
             False,
         ),
         "nodes: alias": (_write_volumes(_write_key() + ALIAS, "aws_kms_alias.this.arn"), False),
+        "nodes: a service-linked role of the files": (
+            'resource "aws_iam_service_linked_role" "asg" {}\n'
+            + _write_volumes_for({"AWS": "${aws_iam_service_linked_role.asg.arn}"}),
+            True,
+        ),
+        "nodes: a role of the files": (
+            _write_volumes_for({"AWS": "${aws_iam_role.node.arn}"}),
+            False,
+        ),
+        "nodes: all service-linked roles": (
+            _write_volumes_for("*", ArnLike={"aws:PrincipalArn": f"{ROLES}/aws-service-role/*"}),
+            True,
+        ),
+        "nodes: only data keys": (
+            _write_volumes_for({"AWS": AUTO_SCALING}, "kms:GenerateDataKeyWithoutPlaintext"),
+            False,
+        ),
+        "nodes: a grant for a service": (
+            _write_volumes(_write_grant("aws_kms_key.this.key_id", "${var.unset}.amazonaws.com")),
+            False,
+        ),
+        "nodes: a grant for an unknown principal": (
+            _write_volumes(_write_grant("aws_kms_key.this.key_id", "${var.unset}")),
+            None,
+        ),
+        "logs: another service": (_write_logs(_allow({"Service": EC2})), False),
+        "logs: everyone": (_write_logs(_allow("*")), None),
+        "logs: another Region": (FOREIGN_LOGS, False),
+        "logs: another Region for another group": (
+            FOREIGN_LOGS.replace("/aws/eks/shop/cluster", "/shop/app"),
+            None,
+        ),
+        "logs: the exact group": (_write_logs_for("log-group:/aws/eks/shop/cluster"), True),
+        "logs: a pattern without wildcards": (
+            _write_logs_for("log-group:/aws/eks/*").replace("ArnLike", "StringEquals"),
+            False,
+        ),
         "logs: no Region": (_write_logs(_allow({"Service": "logs.amazonaws.com"})), None),
         "logs: streams of the group": (_write_logs_for("log-group:/aws/eks/shop/cluster:*"), None),
         "logs: streams of another group": (_write_logs_for("log-group:/aws/lambda/a:*"), False),
@@ -799,6 +847,12 @@ def test_key_admits_its_user(
     (tmp_path / "main.tf").write_text(CLUSTER + text)
     (use,) = api.load(tmp_path, context).design.origin.declared.key_uses
     assert use.is_allowed is expected
+
+
+def test_two_groups_with_the_name_of_the_cluster_logs_can_be_in_two_regions() -> None:
+    second = FOREIGN_LOGS[FOREIGN_LOGS.index('resource "aws_cloudwatch') :].replace('"this"', '"b"')
+    uses = _read_declared(CLUSTER + FOREIGN_LOGS + second).key_uses
+    assert [use.is_allowed for use in uses] == [None, None]
 
 
 def test_logs_of_any_region_count_if_the_region_is_unknown() -> None:
