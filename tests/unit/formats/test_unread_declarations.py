@@ -115,7 +115,7 @@ def _import_release(argument: str) -> Any:
         ('version = "1.13.0"', []),
         ("version = var.unset", ["version"]),
         ("namespace = var.unset", ["namespace"]),
-        ("values = var.unset", ["values", "image_tag"]),
+        ("values = var.unset", ["values", "image_tag", "credentials"]),
     ],
 )
 def test_unread_arguments_of_a_helm_release(argument: str, fields: list[str]) -> None:
