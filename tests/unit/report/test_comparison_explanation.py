@@ -118,6 +118,14 @@ EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
             {"workload.peak_factor": 1.4, "goals.capacity_after_zone_loss": "peak"} | nodes(8),
             f"It always runs enough nodes for the peak load. {EIGHT}",
         ),
+        "no peak": (
+            {"workload.peak_factor": 1.4, "goals.capacity_after_zone_loss": "peak"} | nodes(8),
+            {"workload.peak_factor": 1.4},
+            (
+                "Only a always runs enough nodes for the peak load. "
+                "It runs 6 x m6i.2xlarge instead of 8."
+            ),
+        ),
         "more pods": (
             {},
             workload(130, 21, 42) | nodes(8),
