@@ -120,6 +120,17 @@ def test_each_step_has_a_row_that_copies_its_commands(steps, expected):
     assert len({row.id for row in rows}) == len(rows)
 
 
+def test_a_step_does_not_repeat_its_title():
+    steps = [Heading("One"), Command("a"), Heading("Two"), "Wait.", Command("b")]
+    steps += ["Check b.", Heading("Three"), Command("c")]
+    first, second, third = (
+        row.about.plain.splitlines() for row in iter_step_rows(steps, "", print)
+    )
+    assert first == ["k8s-advisor deploys nothing. Run these commands yourself."]
+    assert second == ["Continue only if the previous commands succeeded.", "Wait."]
+    assert third[1:] == ["Check b.", "Three"]
+
+
 @pytest.mark.parametrize(
     ("guide", "title"),
     [("", "Next commands"), ("README.md", "Next commands, explained in README.md")],

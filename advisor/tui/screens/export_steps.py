@@ -9,7 +9,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.formats.exporting.command_blocks import format_steps
+from advisor.formats.exporting.command_blocks import CONTINUE_ON_SUCCESS, format_steps
 from advisor.formats.exporting.steps import ListedStep
 from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
 from advisor.tui.screens.export_rows import join_lines
@@ -18,6 +18,7 @@ from advisor.tui.widgets.row_page import PageRow, Source
 
 _COMMENT_WIDTH: Final = 64
 _RUN_SCRIPT: Final = "Run the script for these steps"
+_AFTER_SUCCESS: Final = "Continue only if the previous commands succeeded."
 _NOT_DEPLOYED: Final = "k8s-advisor deploys nothing. Run these commands yourself."
 
 
@@ -43,7 +44,7 @@ def iter_step_rows(
             f"copy {name}",
             Content(title or f"{position + 1}. {command}"),
             title=title.strip() or f"Step {position + 1}",
-            about=join_lines(*block.prose, _NOT_DEPLOYED),
+            about=_describe_block(block, title),
             action=("copy the commands", partial(copy, block.text, name)),
             source=partial(Source, "Commands", block.text, "shell"),
         )
@@ -51,6 +52,16 @@ def iter_step_rows(
             yield from _iter_script_rows(block, row, title.strip() or _RUN_SCRIPT)
         else:
             yield row
+
+
+def _describe_block(block: CommandBlock, title: str) -> Content:
+    """The pane shows neither the previous block, to which the prose refers, nor a second title."""
+    prose = [line for line in block.prose if line != CONTINUE_ON_SUCCESS]
+    if prose[:1] == [title]:  # after other prose, it marks where this step starts
+        del prose[0]
+    return join_lines(
+        _AFTER_SUCCESS if CONTINUE_ON_SUCCESS in block.prose else _NOT_DEPLOYED, *prose
+    )
 
 
 def _iter_script_rows(block: CommandBlock, row: PageRow, title: str) -> Iterator[PageRow]:
