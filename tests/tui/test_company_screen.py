@@ -87,7 +87,8 @@ async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
         await user.enter("cost=true")
         await user.enter(f"arn:aws:iam::{DEV}:policy/boundary")
         await user.type("4444-5555-6666")
-        await user.press("up escape d")
+        await user.press("up escape")
+        await user.pane.run_action("save_defaults")
         await settled(user.pilot)
         assert (user.design.account.id, user.design.account.tags) == (DEV, {"cost": "true"})
         assert user.design.identity.oidc.client_id == "007"

@@ -145,6 +145,7 @@ def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
     lines = lay_out(asked, SMALL, cursor=len(question.choices) - 1)
     assert re.match(r"▸ ○ us-west-2 \(Oregon\) \$\d+ -\$\d+", read_row(lines, asked, "us-west-2"))
     assert re.fullmatch(r" +↑ \d+ more", lines[-1].text.plain)
+    assert not any("…" in line.text.plain for line in lines)
 
 
 @pytest.mark.slow
@@ -226,7 +227,7 @@ def test_only_a_step_that_replaces_the_export_leads_the_details(ask, kind, start
 def test_only_another_option_than_the_answer_has_details(ask):
     asked = ask("ha-kops", "control-plane-count")
     panes = ["\n".join(line.text.plain for line in lay_out(asked, USUAL, at)) for at in (1, 2)]
-    assert "─" not in panes[0]
+    assert panes[0].rstrip().splitlines()[-1].startswith("  ○ 5 nodes")
     assert "─ 5 nodes ─" in panes[1]
 
 

@@ -32,7 +32,8 @@ def render_option_details(
         sentences = choice.written.sentences.items()
         unseen = [Content(sentence) for phrase, sentence in sentences if phrase not in visible]
         if choice.chosen:  # the question opens here, with only what its row has no room for
-            return fit_whole_phrases(unseen, width, height)
+            without_rule = width, min(height, _HEIGHT_WITH_RULE - 1)
+            return _render_whole_phrases(choice.label, unseen, row, without_rule)
         # The worst consequence for this design comes before what holds for any design.
         ranked = [*filter(None, (*phrases, Content(choice.written.detail)))]
         return _render_whole_phrases(choice.label, [*unseen, *ranked[:1]], row, size)
@@ -61,7 +62,7 @@ def _render_whole_phrases(
         return lines if lines != named[:1] else fit_whole_phrases(phrases, width, height)
     changes = _render_dependent_changes(row, width) if row else []
     room = height - 1 - (len(changes) if height > _HEIGHT_WITH_RULE else 0)
-    lines: list[Content] = []
+    lines = []
     for phrase in phrases:
         lines += fit_whole_phrases([phrase], width, room - len(lines))
     lines += changes

@@ -10,7 +10,13 @@ from textual.content import Content
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
-from advisor.tui.wrapping import count_fitting_texts, cut_text, fit_phrases, wrap_text
+from advisor.tui.wrapping import (
+    count_fitting_texts,
+    cut_text,
+    fit_phrases,
+    fit_whole_phrases,
+    wrap_text,
+)
 
 if TYPE_CHECKING:
     from advisor.recommend import Recommendation
@@ -43,7 +49,10 @@ def render_lead(
         height = min(height, 2 if compact else 3)
     why = Content.styled(_shorten_explanation(question), MUTED)
     room = height if question.kind is QuestionKind.MORE else min(4, height)  # it lists questions
-    lines = [*note, *wrap_text(why, width, room - len(note))]
+    if note:  # it says more than half a sentence would
+        lines = [*note, *fit_whole_phrases([why], width, room - len(note))]
+    else:
+        lines = wrap_text(why, width, room)
     if question.kind is QuestionKind.SUBNETS:
         subnets = [Content(subnet) for subnet in question.text.split(", ") if subnet]
         lines += fit_phrases(subnets, width, height - len(lines))
