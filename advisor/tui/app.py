@@ -7,14 +7,12 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import gc
 import os
 import signal
 import sys
 import textwrap
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import cached_property
-from typing import TYPE_CHECKING, Any, ClassVar, Final, TypeVar
+from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from textual import events
 from textual import work as in_background
@@ -27,10 +25,8 @@ from textual.widget import Widget
 from advisor import presets
 from advisor.errors import AdvisorError, ExitCode
 from advisor.tui import WizardContext, WizardResult
-from advisor.tui.base_app import BaseApp
-from advisor.tui.early_start import EarlyStart, has_own_designs
+from advisor.tui.early_start import EarlyStart
 from advisor.tui.hangup import watch_for_hangup
-from advisor.tui.launch_tasks import ClustersFound, EngineLoaded, load_engine, search_clusters
 from advisor.tui.small_terminal import (
     MIN_COLUMNS,
     MIN_ROWS,
@@ -39,6 +35,7 @@ from advisor.tui.small_terminal import (
     WizardScreen,
     is_action_allowed,
 )
+from advisor.tui.starting_app import StartingApp
 from advisor.tui.theme import ANSI_16_COLOR, DARK, THEMES, ReverseCursorLineFilter
 from advisor.tui.unbound import declare_action
 
@@ -47,18 +44,12 @@ if TYPE_CHECKING:
     from textual.dom import DOMNode
     from textual.filter import LineFilter
     from textual.screen import Screen
-    from textual.widget import AwaitMount
 
-    from advisor.actions.local_clusters import LocalCluster
-    from advisor.actions.saved_designs import SavedDesigns
     from advisor.inputs import LoadedDesign
-    from advisor.model.vocabulary import Tool
     from advisor.tui.messages import DesignWanted, JumpWanted
     from advisor.tui.open_design import OpenDesign
-    from advisor.tui.screens.new_design import NewDesign, NewDesignScreen
+    from advisor.tui.screens.new_design import NewDesign
     from advisor.tui.screens.start import StartChosen
-
-_T = TypeVar("_T")
 
 _AUTOSAVE_SECONDS: Final = 0.5
 """Autosave delay. Including write time, a killed process loses less than a second of work."""
@@ -66,7 +57,7 @@ _MAX_NOTE_LENGTH: Final = 200
 _ENDING_SIGNALS: Final = ("SIGTERM", "SIGHUP", "SIGINT")
 
 
-class AdvisorApp(BaseApp[WizardResult]):
+class AdvisorApp(StartingApp):
     """The wizard application."""
 
     TITLE = "k8s-advisor"
@@ -121,10 +112,7 @@ class AdvisorApp(BaseApp[WizardResult]):
 
     def __init__(self, opening: WizardContext | EarlyStart) -> None:
         # With NO_COLOR, highlight the cursor line in reverse video, as in 16-color mode.
-        super().__init__(ansi_color=True if "NO_COLOR" in os.environ else None)
-        self._opening = opening
-        self._questions: NewDesignScreen | None = None
-        self._clusters_at_launch: Sequence[LocalCluster] = ()
+        super().__init__(opening, ansi_color=True if "NO_COLOR" in os.environ else None)
         self.work: OpenDesign | None = None
         self._autosave: Timer | None = None
         self._input_notes: Sequence[str] = ()
@@ -139,18 +127,6 @@ class AdvisorApp(BaseApp[WizardResult]):
         else:
             few_colours = self.console.color_system in (None, "standard")
             self.theme = (ANSI_16_COLOR if few_colours else DARK).name
-
-    @property
-    def opening(self) -> WizardContext:
-        """The wizard's dependencies. No key that needs them is handled before they are loaded."""
-        assert isinstance(self._opening, WizardContext)
-        return self._opening
-
-    @cached_property
-    def _designs(self) -> SavedDesigns:
-        from advisor.actions.saved_designs import SavedDesigns
-
-        return SavedDesigns(self.opening.store)
 
     def get_theme_variable_defaults(self) -> dict[str, str]:
         """Return the variables that Textual's built-in themes lack."""
@@ -198,12 +174,6 @@ class AdvisorApp(BaseApp[WizardResult]):
                 lines += (f"To apply {what} to {name}, unless you already have:", *steps)
         return "\n".join(format_steps(lines, lambda line: [line]))
 
-    def must_hold_key(self, key: events.Key) -> bool:
-        """Hold a key that needs the engine until that is loaded."""
-        if isinstance(self._opening, WizardContext):
-            return False
-        return not (isinstance(self.screen, WizardScreen) and self.screen.can_handle_early(key))
-
     def intercept_key(self, key: events.Key) -> bool:
         """Let the screen take a key whatever has the focus."""
         return isinstance(self.screen, WizardScreen) and self.screen.intercept_key(key)
@@ -230,46 +200,16 @@ class AdvisorApp(BaseApp[WizardResult]):
     async def on_mount(self) -> None:
         """Show the requested design, or else the start screen or the questions."""
         self._install_signal_handlers()
-        opening = self._opening
-        if isinstance(opening, EarlyStart):
-            is_new_user = not has_own_designs(opening.store, opening.recoveries)
-            await (self._push_questions() if is_new_user else self._push_start())
-            self.call_after_refresh(load_engine, self, opening.load, is_new_user)
+        if isinstance(self._opening, EarlyStart):
+            await self._start_early(self._opening)
             return
         self._apply_custom_keys()
-        if opening.source is not None:
+        if self.opening.source is None:
+            await self._show_first_screen()
+        else:
             # Deferred, because Textual discards anything drawn while the app is mounting.
-            self.call_later(self._show_design, self._open_source(opening.source))
-        elif opening.rules is not None and not has_own_designs(opening.store, opening.recoveries):
-            await self._show_questions()
-            search_clusters(self, opening)
-        else:
-            self._show_start()
+            self.call_later(self._show_design, self._open_source(self.opening.source))
         self._finish_start()
-
-    async def on_engine_loaded(self, event: EngineLoaded) -> None:
-        """Complete the first screen, and handle the keys that had to wait."""
-        if isinstance(event.outcome, Exception):
-            raise event.outcome
-        if self._is_exiting:
-            return
-        self._opening = event.outcome
-        if self._questions is not None:
-            await self._show_questions()
-        else:
-            from advisor.tui.screens.start import StartScreen
-
-            assert isinstance(self.screen, StartScreen)
-            await self.screen.connect(self.opening, self._designs)
-        search_clusters(self, self.opening)
-        self._finish_start()
-        await self.release_keys()
-
-    def _finish_start(self) -> None:
-        if not self.is_headless:
-            self.call_after_refresh(_tune_garbage_collector)
-        if self.opening.warning:
-            self.notify(self.opening.warning, severity="warning", timeout=10, markup=False)
 
     def _apply_custom_keys(self) -> None:
         """Apply custom key bindings from the settings and warn about invalid ones."""
@@ -280,96 +220,6 @@ class AdvisorApp(BaseApp[WizardResult]):
             self.set_keymap(self.own_keys)
             for problem in problems:
                 self.notify(problem, title="Settings", severity="warning", timeout=10, markup=False)
-
-    def _show_start(self, saved_name: str = "", clusters: Sequence[LocalCluster] = ()) -> None:
-        """Show the start screen. Without ``clusters``, search the working directory meanwhile."""
-        self._push_start(saved_name, clusters)
-        if not clusters:
-            search_clusters(self, self.opening)
-
-    def _push_start(
-        self, saved_name: str = "", clusters: Sequence[LocalCluster] = ()
-    ) -> AwaitMount:
-        from advisor.tui.screens.start import StartScreen  # not needed if a design is given
-
-        designs = self._designs if isinstance(self._opening, WizardContext) else None
-        screen = StartScreen(self._opening, designs, saved_name, clusters)
-        return self.push_screen(self._prepare_screen(screen))
-
-    def on_clusters_found(self, event: ClustersFound) -> None:
-        """List the clusters. They replace the questions only if the user has not begun."""
-        from advisor.tui.screens.start import StartScreen
-
-        start = next((each for each in self.screen_stack if isinstance(each, StartScreen)), None)
-        count = sum(not cluster.is_sample for cluster in event.clusters)
-        if start is not None:
-            start.add_clusters(event.clusters)
-        elif count and self._questions is not None and self._questions in self.screen_stack:
-            self._clusters_at_launch = event.clusters
-            if self.has_input:
-                self._questions.announce_clusters(count)
-            else:
-                self._questions.leave()
-
-    # --- the five questions ---------------------------------------------------------------------
-
-    def _push_questions(self, tool: Tool | None = None) -> AwaitMount:
-        from advisor.tui.screens.new_design import NewDesignScreen
-
-        if self._questions is None:
-            self._questions = NewDesignScreen(tool)
-            self.install_screen(self._questions, "questions")  # Textual would discard the answers
-        return self.push_screen(self._prepare_screen(self._questions), self._close_questions)
-
-    async def _show_questions(self) -> None:
-        """Ask the five questions, with the answers that the user last gave."""
-        opening = self.opening
-        context = opening.build_search_context()
-        if context is None:
-            self.notify("Cannot recommend a design: no rules are loaded.", severity="warning")
-            return
-        try:
-            defaults = opening.load_defaults() if opening.load_defaults else None
-        except AdvisorError as problem:
-            await self._reject_questions(problem)
-            return
-        if self._questions not in self.screen_stack:
-            await self._push_questions(opening.export_tool)
-        assert self._questions is not None
-        await self._questions.connect(context, opening.region, defaults)
-
-    async def _reject_questions(self, problem: AdvisorError) -> None:
-        from advisor.tui.screens.dialogs import show_error_dialog
-
-        if self._questions in self.screen_stack:
-            await self.pop_screen()
-        if len(self.screen_stack) == 1:
-            await self._push_start()
-        dialog = show_error_dialog(self, "Cannot start a new design", problem)
-        self.run_worker(dialog, group="dialog", exclusive=True)
-
-    def _close_questions(self, chosen: NewDesign | None) -> None:
-        """Open the chosen design as an unsaved one, or else the start screen."""
-        from advisor.tui.open_design import OpenDesign
-
-        if chosen is not None:
-            design, defaults = chosen.design, chosen.defaults
-            work = OpenDesign(self, self.opening, design, saved=False, defaults=defaults)
-            # The Region is already answered, so the decisions begin with the number of AZs.
-            self._show_design(work, "export" if chosen.skip_to_export else "decide", "zone-count")
-        elif len(self.screen_stack) == 1:
-            self._show_start(clusters=self._clusters_at_launch)
-
-    def _prepare_screen(self, screen: Screen[_T]) -> Screen[_T]:
-        """Apply size classes to ``screen`` now, because Textual sets them after the first frame."""
-        self.stylesheet.read_all(screen.css_path)  # Textual would reparse every stylesheet
-        for room, points in (
-            (self.size.width, self.HORIZONTAL_BREAKPOINTS),
-            (self.size.height, self.VERTICAL_BREAKPOINTS),
-        ):
-            current = next(name for least, name in reversed(points) if room >= least)
-            screen.update_classes({name: name == current for _, name in points})
-        return screen
 
     def _install_signal_handlers(self) -> None:
         """Preserve unsaved work and exit on a signal, or when the terminal is gone."""
@@ -431,6 +281,13 @@ class AdvisorApp(BaseApp[WizardResult]):
         self._rollouts.append((work.design.name, work.rollouts))
         work.changed.subscribe(self, self._schedule_autosave)
         self.push_screen(self._prepare_screen(DesignScreen(work, self.opening, view, question)))
+
+    def _open_new_design(self, chosen: NewDesign) -> None:
+        from advisor.tui.open_design import OpenDesign
+
+        work = OpenDesign(self, self.opening, chosen.design, saved=False, defaults=chosen.defaults)
+        # The Region is already answered, so the decisions begin with the number of AZs.
+        self._show_design(work, "export" if chosen.skip_to_export else "decide", "zone-count")
 
     def _schedule_autosave(self, _: OpenDesign) -> None:
         if self._autosave is None:
@@ -667,9 +524,3 @@ def _summarize_notes(notes: Sequence[str]) -> str:
     first = textwrap.shorten(notes[0], _MAX_NOTE_LENGTH, placeholder="…")
     rest = f"all {len(notes)} notes" if notes[1:] else "the rest"
     return f"{first}\nFor {rest}, press / and choose Notes on the input."
-
-
-def _tune_garbage_collector() -> None:
-    """Freeze the loaded prices and rules so that garbage collection does not delay input."""
-    gc.freeze()
-    gc.set_threshold(10_000, 10, 10)

@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import sys
 import time
 from pathlib import Path
 
 from advisor import api
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp, _tune_garbage_collector
+from advisor.tui.app import AdvisorApp
 from advisor.tui.startup import prepare_wizard
 
 _POLL_SECONDS = 0.1
@@ -33,7 +34,8 @@ async def time_export_tab(home: Path, design: str) -> float:
     app = AdvisorApp(prepare_wizard(api.Context.create(home=home), design, InputOptions()))
     async with asyncio.timeout(_PATIENCE_SECONDS), app.run_test(size=(120, 40)):
         await wait_until_idle()
-        _tune_garbage_collector()  # as on a terminal
+        gc.freeze()  # as on a terminal
+        gc.set_threshold(10_000, 10, 10)
         start = time.process_time()
         await app.screen.run_action("view('export')")
         # Unlike sleeping, the pilot's pause takes CPU time.

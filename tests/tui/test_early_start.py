@@ -33,13 +33,13 @@ from advisor.__main__ import main
 
 def run(start):
     from advisor.tui.app import AdvisorApp
-    from advisor.tui import app
+    from advisor.tui import starting_app
 
     def report(wizard, *_):
         loaded = {"pydantic", "advisor.rules", "advisor.catalog"} & set(sys.modules)
         wizard.exit(advisor.tui.WizardResult(reference=f"{type(wizard.screen).__name__} {loaded}"))
 
-    app.load_engine = report
+    starting_app.load_engine = report
     print(AdvisorApp(start).run(headless=True).reference)
     return advisor.tui.WizardResult()
 
@@ -163,6 +163,25 @@ async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, s
         may_load.set()
         await user.wait_for("1 Design")
         assert app.work.design.name == "eks-standard"
+
+
+@pytest.mark.slow
+async def test_a_broken_company_file_leads_from_the_early_questions_to_its_error(early, app):
+    def load_defaults():
+        raise AdvisorError("The account ID needs 12 digits.")
+
+    wizard, may_load = early(lambda: replace(app.opening, load_defaults=load_defaults))
+    may_load.set()
+    async with wizard.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.wait_for("12 digits")
+        await user.press("escape", then="Start from a preset", without="12 digits")
+
+
+@pytest.mark.slow
+async def test_a_region_of_the_settings_without_prices_is_explained(app):
+    async with AdvisorApp(replace(app.opening, region="eu-north-9")).run_test() as pilot:
+        assert "✖" in await User(pilot).wait_for("eu-north-9", without="Searching")
 
 
 @pytest.mark.slow

@@ -77,6 +77,8 @@ class Recommendations(Vertical):
         self._search: BackgroundSearch | None = None
         self._is_stale = True
         """Whether the list belongs to earlier answers."""
+        self._is_blocked = False
+        """Whether an answer is invalid."""
         self._early_choice: SuggestionPane.Chosen | None = None
         """A choice that was made while the list was stale."""
 
@@ -95,7 +97,8 @@ class Recommendations(Vertical):
 
     def set_context(self, context: SearchContext) -> None:
         """Search the next answers with ``context``, even if they are the same."""
-        self._search_context, self._answers = context, None
+        self._search_context, self._answers, self._is_stale = context, None, True
+        self._early_choice = None
 
     # --- searching ------------------------------------------------------------------------------
 
@@ -104,7 +107,9 @@ class Recommendations(Vertical):
         if answers is not None and answers == self._answers:
             return
         self.stop_search()
-        self._answers, self._early_choice, self._is_stale = answers, None, True
+        if self._answers is not None or answers is None:  # a typed key can overtake the first ones
+            self._early_choice = None
+        self._answers, self._is_stale, self._is_blocked = answers, True, answers is None
         if answers is None:
             self._list.show_status("Correct the marked answer")
             return
@@ -203,7 +208,7 @@ class Recommendations(Vertical):
     def on_suggestion_pane_chosen(self, event: SuggestionPane.Chosen) -> None:
         """Take the highlighted design, as soon as it belongs to the current answers."""
         event.stop()
-        if self._answers is None:
+        if self._is_blocked:
             self.post_message(self.Blocked())
         elif self._is_stale:
             self._early_choice = event

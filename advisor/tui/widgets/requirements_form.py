@@ -93,8 +93,10 @@ class RequirementsForm(Vertical):
 
         self._regions, region = regions, self.chosen_region or region
         field = self._get_field("region", ListField)
+        # The settings can name a Region without prices. The search then says how to get them.
+        unpriced = {} if region in regions.values() else {region: region}
         with self.prevent(Select.Changed):
-            field.set_options(regions.items())
+            field.set_options({**unpriced, **regions}.items())
             field.value = region
         if not self._settings:
             self._settings = [row.add_class("form-setting") for row in build_setting_rows(tool)]
