@@ -81,7 +81,7 @@ def test_settings_that_are_validated_before_the_first_paint(settings, tmp_path):
 
 
 @pytest.mark.parametrize("work", [None, "saved", "unsaved", "unreadable"])
-def test_any_own_work_leads_to_the_start_screen(work, store):
+def test_any_saved_or_unsaved_design_leads_to_the_start_screen(work, store):
     recoveries = RecoveryStore(store.root)
     if work == "saved":
         store.save("shop", presets.text("dev"))

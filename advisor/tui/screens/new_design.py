@@ -235,8 +235,10 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
 
     def action_details(self) -> None:
         """Show the assumptions and every failure scenario."""
-        if self._results is not None:
-            self._results.open_details()
+        from advisor.tui.screens.dialogs import Reading
+
+        if self._results is not None and (details := self._results.render_details()):
+            self.app.push_screen(Reading(*details))
 
     async def action_back(self) -> None:
         """Leave the list, or else hide the settings, or else go to the start screen."""

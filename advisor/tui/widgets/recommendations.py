@@ -28,7 +28,6 @@ from advisor.report.new_design import (
 from advisor.report.wording.controls import describe_regulated_cost
 from advisor.report.wording.scenarios import describe_result, name_failure
 from advisor.tui.background import BackgroundSearch, Finished, Result
-from advisor.tui.screens.dialogs import Reading
 from advisor.tui.theme import MUTED, WARNING
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.columns import wrap_columns
@@ -216,10 +215,10 @@ class Recommendations(Vertical):
             design = confirm_suggestion(suggestion, self._search_context)
             self.post_message(self.Taken(design, event.skip_to_export))
 
-    def open_details(self) -> None:
-        """Show the assumptions and every failure scenario of the highlighted design."""
+    def render_details(self) -> tuple[str, Content] | None:
+        """Return the highlighted design's name, and its assumptions and failure scenarios."""
         if (suggestion := self._list.current) is None or self._suggestions is None:
-            return
+            return None
         evaluation = suggestion.evaluation
         results = [
             (Content.styled(name_failure(result.scenario), MUTED), describe_result(result))
@@ -237,4 +236,4 @@ class Recommendations(Vertical):
             *(Content.styled(f"· {note}", MUTED) for note in self._list_assumptions()),
         )
         name, _ = label_suggestion(suggestion, self._suggestions)
-        self.app.push_screen(Reading(name, Content("\n").join(lines)))
+        return name, Content("\n").join(lines)
