@@ -175,6 +175,8 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
         parts.append(part)
         room -= part.cell_length + 3
     caveat = Content.styled(format_exclusions(evaluation.bill), MUTED)
+    if caveat and not with_total:
+        caveat = Content.styled("Prices ", MUTED) + caveat
     if _has_too_few_nodes(evaluation):
         caveat = _TOO_FEW_NODES
     if caveat and Content("   ").join(parts).cell_length + len(caveat) < width:
