@@ -215,3 +215,11 @@ def test_unprotected_workloads_stay_visible_in_small_summaries(judge, names) -> 
         (text,) = (line.plain for line in lines if "except for db" in line.plain)
         assert len(text) <= width
         assert bool(re.search(r" and \d more", text)) == (len(names) > 1)
+
+
+@pytest.mark.parametrize(("rule", "is_named"), [("NODE-047", True), ("NODE-903", False)])
+def test_the_summary_line_says_if_the_total_pays_for_too_few_nodes(judge, rule, is_named) -> None:
+    evaluation = judge(DESIGNS["ha-kops"])
+    fired = (replace(evaluation.findings.fired[0], rule=rule),)
+    evaluation = replace(evaluation, findings=replace(evaluation.findings, fired=fired))
+    assert ("/month but too few nodes" in render_summary_line(evaluation, 118).plain) == is_named

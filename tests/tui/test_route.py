@@ -11,9 +11,9 @@ from advisor.inputs import open_design
 from advisor.model import paths
 from advisor.recommend.answers import get_question
 from advisor.tui import previews
-from advisor.tui.decision.frame import render_question_keys
+from advisor.tui.decision.frame import render_question_keys, render_question_marks
 from advisor.tui.navigation import NavigationState
-from advisor.tui.questions import build_question
+from advisor.tui.questions import AnswerStatus, build_question
 from advisor.tui.route_screens import find_first_question
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.question_pane import QuestionPane
@@ -168,3 +168,16 @@ async def test_the_advanced_questions_bring_their_list(wizard):
         assert listed.count("Survive an AZ outage") == 1
         await pilot.press("m")
         assert await settled(pilot) == route
+
+
+@pytest.mark.parametrize(
+    ("question", "status", "expected"),
+    [
+        ("nat", None, ""),
+        ("nat", AnswerStatus.GIVEN, " · your answer"),
+        ("cni", None, " · ⊘ irreversible"),
+    ],
+)
+def test_the_marks_after_a_title(catalog, question, status, expected):
+    asked = build_question(get_question(question), presets.load("ha-kops"), catalog, None, None)
+    assert render_question_marks(replace(asked, status=status)).plain == expected

@@ -40,6 +40,7 @@ def test_follow_up_questions_keep_the_route_within_its_limit(preset):
         ("eks-standard", "etcd-topology", False),
         ("eks-standard", "cni", True),
         ("eks-auto", "cni", False),
+        ("eks-auto", "ingress", True),
     ],
 )
 def test_the_route_skips_what_the_platform_decides(preset, question, is_asked):
