@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -89,7 +88,7 @@ def render_table(table: OptionTable) -> str:
     if len(set(node_counts)) > 1:
         columns.append(Column("Workers", node_counts, is_numeric=True))
     columns.append(Column("Monthly", [row.cost_text for row in rows], is_numeric=True))
-    columns.append(Column("Change", [_format_change(row) for row in rows], is_numeric=True))
+    columns.append(Column("Change", [row.cost_change.describe() for row in rows], is_numeric=True))
     columns += [_build_scenario_column(scenario, rows) for scenario in table.scenarios]
     if table.shows_use:
         uses = [row.option.written.good_for if row.option.written else "" for row in rows]
@@ -120,13 +119,6 @@ def _propose_example() -> tuple[api.Context, Design]:
 
 def _name_option(row: OptionRow, advice: Advice) -> str:
     return f"**{row.option.label}** ★" if row is advice.recommended_row else row.option.label
-
-
-def _format_change(row: OptionRow) -> str:
-    """Subtract the rounded totals, because a reader can check the result against them."""
-    assert row.monthly_usd is not None
-    dollars = round(row.monthly_usd) - round(row.baseline.bill.total)
-    return row.cost_change._replace(priced_usd=Decimal(dollars)).describe()
 
 
 def _build_scenario_column(scenario: ScenarioId, rows: Sequence[OptionRow]) -> Column:

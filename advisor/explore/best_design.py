@@ -18,13 +18,9 @@ def choose_result(
     The keys of ``results`` are the names that the reason uses.
     """
     scope = build_scope(now)
-    current = Candidate(
-        "the current design", now, scope=scope, shows_only_total=True, is_unnamed=True
-    )
+    current = Candidate("the current design", now, scope=scope, is_unnamed=True)
     candidates = {
-        Candidate(
-            name, result.evaluation, _find_objection(result), scope, shows_only_total=True
-        ): result
+        Candidate(name, result.evaluation, _find_objection(result), scope): result
         for name, result in results.items()
     }
     best = choose([current, *candidates]).best

@@ -34,6 +34,13 @@ class CostChange(NamedTuple):
     """False if only one total lacks something unread or a fixed charge, of unknown size."""
     nodes_usd: Decimal = Decimal(0)
     """For an option: the part of ``priced_usd`` that is only due to other nodes."""
+    between_totals: int | None = None
+    """The difference of the two totals in whole dollars, if the change is that of a total."""
+
+    @property
+    def whole_dollars(self) -> int:
+        """``priced_usd`` as it is shown, so that it agrees with the rounded totals beside it."""
+        return round(self.priced_usd) if self.between_totals is None else self.between_totals
 
     @property
     def usd(self) -> Decimal | None:
@@ -50,7 +57,7 @@ class CostChange(NamedTuple):
         """Return text such as ``-$189`` or ``+$12 + usage``; empty if nothing changes."""
         if not self.omits_same_gaps:
             return "unknown"
-        dollars = round(self.usd or 0)
+        dollars = 0 if self.usd is None else self.whole_dollars
         amount = f"{'+' if dollars > 0 else '-'}{format_dollars(abs(dollars))}{unit}"
         if self.added:
             return f"{amount} + usage" if dollars > 0 else "usage charges"
@@ -67,7 +74,7 @@ class CostChange(NamedTuple):
         charges = self.added or self.removed
         if not charges or not self.omits_same_gaps:
             return self.describe(unit)
-        amount = CostChange(self.usd or Decimal(0), (), ()).describe(unit)
+        amount = "" if self.usd is None else self._replace(added=(), removed=()).describe(unit)
         is_short = len(charges) == 1 and len(charges[0]) <= _LONGEST_CHARGE_NAME
         return (
             f"{amount} {'+' if self.added else '-'} {charges[0] if is_short else 'usage'}".strip()
@@ -86,6 +93,7 @@ def compute_cost_change(before: Evaluation, after: Evaluation) -> CostChange:
         tuple(added),
         tuple(name for name in old if name not in new),
         before.bill.omits_same_gaps(after.bill),
+        between_totals=round(after.bill.total) - round(before.bill.total),
     )
 
 
@@ -113,7 +121,8 @@ def compute_own_cost_change(
     )
     if is_about_nodes or _list_nodes(old) == _list_nodes(new):
         return change
-    return change._replace(priced_usd=change.priced_usd - compute_node_cost_change(before, after))
+    own_usd = change.priced_usd - compute_node_cost_change(before, after)
+    return change._replace(priced_usd=own_usd, between_totals=None)
 
 
 def _list_nodes(design: Design) -> list[tuple[object, ...]]:

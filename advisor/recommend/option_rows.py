@@ -104,7 +104,7 @@ class OptionRow:
         own = self.compare_cost_with(recommended)
         price = own.describe_in_sentence()
         total = compute_cost_change(recommended._result, self._result)
-        nodes = round(total.priced_usd) - round(own.priced_usd)
+        nodes = total.whole_dollars - own.whole_dollars
         has_prerequisite = self.with_prerequisite or recommended.with_prerequisite
         if nodes and own.omits_same_gaps and not has_prerequisite:
             price = f"{price or '$0'} for the option and {_format_change(nodes)} for the nodes"
@@ -131,8 +131,8 @@ class OptionRow:
         """What the change consists of, if it is more than the option's price; else empty."""
         change = self.cost_change
         if round(change.nodes_usd):
-            own = round(change.priced_usd - change.nodes_usd)
-            nodes = round(change.priced_usd) - own  # so that the rounded parts add up
+            own = self._compare_cost(self.baseline).whole_dollars
+            nodes = change.whole_dollars - own  # so that the rounded parts add up
             return f"{_format_change(own)} for the option and {_format_change(nodes)} for the nodes"
         if self.with_prerequisite is not None:
             later = compute_cost_change(self.baseline, self.with_prerequisite).describe("/month")

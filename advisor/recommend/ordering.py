@@ -73,8 +73,6 @@ class Candidate:
     evaluation: Evaluation
     objection: Objection | None = None
     scope: Scope = field(default_factory=Scope)
-    shows_only_total: bool = False
-    """Whether its table has no differences, so that a reader subtracts the rounded totals."""
     is_unnamed: bool = False
     """Whether ``name`` only describes it, as "the current design" does, and so takes a capital."""
 

@@ -261,7 +261,7 @@ def _require_every_price(derivation: Derivation) -> None:
 
 def _measure(derivation: Derivation) -> Candidate:
     name = label_platform(derivation.design)
-    return Candidate(name, derivation.evaluation, shows_only_total=True)
+    return Candidate(name, derivation.evaluation)
 
 
 def _select_proposals(alternatives: Alternatives, catalog: Catalog) -> tuple[Proposal, ...]:

@@ -106,9 +106,7 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
 
 def _subtract_totals(one: Candidate, other: Candidate) -> int:
     """Return the difference in whole dollars, as the table beside the sentence gives it."""
-    if one.shows_only_total and other.shows_only_total:
-        return round(one.total) - round(other.total)
-    return round(one.total - other.total)
+    return round(one.total) - round(other.total)
 
 
 def _describe_merit(winner: Candidate, failed: Mapping[Candidate, Test]) -> str:

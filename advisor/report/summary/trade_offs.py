@@ -94,7 +94,7 @@ def describe_cost_change(before: Evaluation, after: Evaluation, *, rounded: bool
     change = compute_cost_change(before, after)
     usd = change.priced_usd
     if rounded:
-        usd = Decimal(round(after.bill.total) - round(before.bill.total))
+        usd = Decimal(change.whole_dollars)
     has_share = before.bill.total and not before.bill.is_lower_bound
     share = usd / before.bill.total if has_share else Decimal(0)
     percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""

@@ -227,7 +227,9 @@ class _Layout:
 
     def _draw_sum(self, rows: Sequence[Row], *, is_partial: bool = False) -> Content:
         change = sum((row.change_usd for row in rows), Decimal(0))
-        return self._draw_cost(change, format_cost(rows, is_partial=is_partial))
+        usd = sum((row.usd for row in rows), Decimal(0))
+        between_totals = Decimal(round(usd) - round(usd - change))  # as in the option table
+        return self._draw_cost(between_totals, format_cost(rows, is_partial=is_partial))
 
     def _draw_cost(self, change_usd: Decimal, cost: str) -> Content:
         change = f"{round(change_usd):+,}" if round(change_usd) and self._change_width else ""

@@ -103,6 +103,19 @@ def test_unpriced_charges(before, after, expected):
     assert (change.usd, change.added, change.removed) == expected
 
 
+@named_cases(
+    "before, after, text",
+    {
+        "rounded towards each other": (3495.6, 4351.4, "+$855"),
+        "rounded apart": (3495.4, 4350.6, "+$856"),
+        "the same whole dollars": (99.6, 100.4, ""),
+    },
+)
+def test_a_change_is_the_difference_of_the_totals_as_they_are_shown(before, after, text):
+    change = compute_cost_change(sketch(before), sketch(after))
+    assert change.describe() == change.describe_with_charge() == text
+
+
 @named_cases("step", {"to a NodePool": 1, "from a NodePool": -1})
 def test_the_nodes_of_an_unknown_workload_may_cost_more_or_less(step):
     pair = [sketch(1000), sketch(1100, eks(UNKNOWN_SIZE, KARPENTER))]

@@ -475,31 +475,16 @@ def test_a_name_keeps_its_case(name, is_unnamed, opening):
 
 
 @named_cases(
-    "base, other, shows_totals, text",
+    "base, other, text",
     {
-        "the rounded difference": ({"usd": 100.4}, {"usd": 100.6}, (False, False), "cost the same"),
-        "the difference of rounded totals": (
-            {"usd": 100.4},
-            {"usd": 100.6},
-            (True, True),
-            "cost $1/month more",
-        ),
-        "only the base is rounded": (
-            {"usd": 100.4},
-            {"usd": 100.6},
-            (True, False),
-            "cost the same",
-        ),
-        "only the other is": ({"usd": 100.4}, {"usd": 100.6}, (False, True), "cost the same"),
-        "a new charge": ({}, UNPRICED, (False, False), "add unpriced charges"),
-        "a charge ends": (UNPRICED, {}, (False, False), "end unpriced charges"),
+        "the rounded totals differ": ({"usd": 100.4}, {"usd": 100.6}, "cost $1/month more"),
+        "they are equal": ({"usd": 99.6}, {"usd": 100.4}, "cost the same"),
+        "a new charge": ({}, UNPRICED, "add unpriced charges"),
+        "a charge ends": (UNPRICED, {}, "end unpriced charges"),
     },
 )
-def test_cost_in_a_sentence(base, other, shows_totals, text):
-    pair = zip((base, other), shows_totals, strict=True)
-    assert (
-        describe_cost(*(replace(candidate("", **c), shows_only_total=s) for c, s in pair)) == text
-    )
+def test_cost_in_a_sentence(base, other, text):
+    assert describe_cost(candidate("", **base), candidate("", **other)) == text
 
 
 @named_cases(
