@@ -211,7 +211,7 @@ def with_file_findings(evaluation: Evaluation, imported: ImportResult) -> Evalua
     the tool rejects the file. Any other check replaces the finding of the rule it is an alias of.
     """
     findings = evaluation.findings
-    refused = _list_rules_of_rejections(imported, findings)
+    refused = {rule for each in imported.findings if each.finding.refused_by for rule in each.rules}
     said = {each.rule for each in findings.fired} - refused
     shared = {
         alias: each
@@ -232,19 +232,6 @@ def with_file_findings(evaluation: Evaluation, imported: ImportResult) -> Evalua
     )
     fired = sort_findings((*own, *rules))
     return replace(evaluation, findings=replace(findings, fired=fired))
-
-
-def _list_rules_of_rejections(imported: ImportResult, findings: Findings) -> set[str]:
-    """Return the rules whose findings give way to the tool's rejection of the file.
-
-    A file that only an assumed release rejects may be right. Beside other rejections, those of the
-    release stay, because they explain them.
-    """
-    rejections = [each for each in imported.findings if each.finding.refused_by]
-    doubted = {each.rule for each in findings.fired if each.inference}
-    if all(doubted.intersection(each.rules) for each in rejections):
-        return set()
-    return {rule for each in rejections for rule in each.rules}
 
 
 def _merge_with_rule(own: Finding, shared: Finding | None, findings: Findings) -> Finding | None:

@@ -47,7 +47,6 @@ def qualify_inferred_findings(
 def _list_doubts(facts: Facts) -> Iterator[_Doubt]:
     yield from _doubt_default_max_pods(facts)
     yield from _doubt_missing_endpoints(facts)
-    yield from _doubt_kops_release(facts)
     for path, inference in facts.design.get("origin", {}).get("inferred", {}).items():
         section, _, field = path.partition(".")
         value = inference["value"]
@@ -86,17 +85,6 @@ def _doubt_missing_endpoints(facts: Facts) -> Iterator[_Doubt]:
             "the nodes use no endpoints of another VPC",
             "they have a route to another network, but the files share no DNS with it",
             facts.variables() | {"plan": {**facts.plan, "missing_endpoints": []}},
-        )
-
-
-def _doubt_kops_release(facts: Facts) -> Iterator[_Doubt]:
-    """The cluster can still be managed with the kops release of its Kubernetes version."""
-    version = facts.design.get("kubernetes", {}).get("version")
-    if version and "plan.shows_kops_release" in facts.assumed:
-        yield _Doubt(
-            f"the cluster uses kops {facts.plan.get('provisioner_version')}",
-            "the file names no release, and --tool-version is not set",
-            facts.variables() | {"plan": {**facts.plan, "provisioner_version": version}},
         )
 
 

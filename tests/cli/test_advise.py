@@ -513,7 +513,7 @@ def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
     run: Run, tmp_path: Path, first: int
 ) -> None:
     for old in list(old_manifests())[first::20]:
-        (tmp_path / "old.yaml").write_text(f"# Cluster old for kops 1.36,\n{old.text}")
+        (tmp_path / "old.yaml").write_text(old.text)
         done = run("advise", "old.yaml", "--at", "2026-12-18")
         lines = changed(done.out)
         if old.minor < 30:
@@ -526,12 +526,3 @@ def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
             assert not any("version:" in line for line in lines), old.name
         assert not any("kubernetesVersion" in line for line in lines), old.name
         assert not any("CIDR" in line for line in lines), old.name
-
-
-@pytest.mark.slow
-def test_old_version_is_a_warning_if_the_kops_release_is_unknown(run: Run, tmp_path: Path) -> None:
-    old = next(old for old in old_manifests() if old.minor == 29 and old.network == "cilium")
-    (tmp_path / "old.yaml").write_text(old.text)
-    assert run("advise", "old.yaml", "--at", "2026-12-18").code == ExitCode.OK
-    done = run("advise", "old.yaml", "--warnings", "--at", "2026-12-18")
-    assert "k8s-advisor upgrade" in " ".join(done.err.split())

@@ -164,11 +164,10 @@ def read_kops(version, *, header="", release="", etcd=""):
         "supported by the default": ("1.35.2", {}, "UPG-005", OPEN),
         "supported by the given release": ("1.35.2", {"release": "1.36"}, "UPG-005", PASSES),
         "supported by the exported release": ("1.35.2", {"header": HEADER}, "UPG-005", PASSES),
-        "too old for the default": ("1.30.9", {}, "UPG-005", "warning"),
+        "too old for the default": ("1.30.9", {}, "KOPS-031", "error"),
         "too old for the given release": ("1.30.9", {"release": "1.36"}, "KOPS-031", "error"),
         "current in the default": ("1.35.2", {}, "UPG-010", OPEN),
         "current in the given release": ("1.35.2", {"release": "1.36"}, "UPG-010", PASSES),
-        "etcd that an older kops runs": ("1.31.9", {"etcd": "3.4.13"}, "ETCD-018", "warning"),
         "etcd that no such kops runs": ("1.36.2", {"etcd": "3.4.13"}, "KOPS-161", "error"),
     },
 )
@@ -178,12 +177,5 @@ def test_kops_release_is_unknown_unless_it_is_named(version, known, rule, outcom
 
 def test_findings_name_the_assumed_kops_release():
     messages = {f.rule: f.message for f in check(read_kops("1.32.9"), date(2027, 8, 1)).fired}
-    assert "That the cluster uses kops 1.36" in messages["UPG-010"]
+    assert "kops 1.36" in messages["UPG-010"]
     assert messages["ETCD-012"].startswith("etcd 3.5 reached")
-
-
-@named_cases("cni, is_rejected", {"alone": ("calico", False), "as a cause": ("weave", True)})
-def test_old_version_is_an_error_only_beside_other_rejections(cni, is_rejected):
-    text = edit(KOPS, {"1.34.2": "1.30.9", "calico": cni})
-    fired = check(import_file(text.encode(), "shop.yaml", catalog=bundled())).fired
-    assert ("KOPS-031" in {each.rule for each in fired}) is is_rejected
