@@ -6,6 +6,7 @@ import threading
 from dataclasses import replace
 
 import pytest
+from textual.app import App
 
 from advisor import presets
 from advisor.actions.local_clusters import LocalCluster
@@ -14,11 +15,17 @@ from advisor.decisions.needs import NEEDS
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import first_needs
+from advisor.model.vocabulary import ScenarioId, Tool
 from advisor.store.recovery import RecoveryStore
 from advisor.tui.app import AdvisorApp
 from advisor.tui.early_start import has_own_designs, plan_early_start
 from advisor.tui.screens.new_design import NewDesignScreen
-from advisor.tui.widgets.requirement_settings import label_values
+from advisor.tui.widgets.requirement_rows import build_rows
+from advisor.tui.widgets.requirement_settings import (
+    build_setting_rows,
+    convert_to_answers,
+    label_values,
+)
 from tests.support.new_design import build_answers
 from tests.support.screen import settled
 from tests.tui.test_new_design import User, app, context, searches  # noqa: F401
@@ -100,6 +107,25 @@ def test_the_first_screen_has_the_labels_of_the_later_question(name):
     first = next(n for n in (*first_needs.QUESTIONS, *first_needs.OPTIONAL) if n.name == name)
     need = next(need for need in NEEDS if need.name == name)
     assert list(first.form.labels.items()) == list(label_values(need).items())
+
+
+async def test_the_rows_ask_for_each_need_once_and_can_be_read_before_they_are_mounted():
+    async with App().run_test():
+        first = build_rows((*first_needs.QUESTIONS, *first_needs.OPTIONAL))
+        fields = [field for row in (*first, *build_setting_rows(Tool.KOPS)) for field in row.fields]
+        values = {field.name: field.read() for field in fields}
+    assert len(values) == len(fields)
+    needs = convert_to_answers(values | {"runs-jobs": True}).needs
+    assert list(needs) == [need.name for need in NEEDS]
+    assert (needs["runs"], needs["tool"], needs["spot"]) == (("jobs",), "kops", True)
+    assert needs["largest_pod"] is None
+
+
+def test_the_az_outage_has_its_own_setting_and_is_no_further_scenario():
+    need = next(need for need in NEEDS if need.name == "required_scenarios")
+    offered = {scenario for (scenario,) in label_values(need).values()}
+    assert "spot" in offered
+    assert ScenarioId.ZONE not in offered
 
 
 @pytest.mark.slow
