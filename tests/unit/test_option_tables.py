@@ -35,7 +35,7 @@ def test_the_four_guides_show_each_table_once():
 
 @pytest.mark.parametrize("name", GUIDES)
 def test_a_guide_names_the_example_cluster(name):
-    assert f"{NEEDS['pods']} pods in {NEEDS['region']}" in GUIDES[name]
+    assert f"{NEEDS['pods']} pods in {NEEDS['region']}" in " ".join(GUIDES[name].split())
 
 
 @pytest.mark.parametrize(
