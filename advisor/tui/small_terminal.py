@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final, TypeVar
 
-from textual import events
+from textual import events, on
 from textual.app import ComposeResult
 from textual.content import Content
 from textual.screen import ModalScreen, Screen
@@ -33,6 +33,8 @@ def is_terminal_too_small(screen: Screen[Any]) -> bool:
 class WizardScreen(Screen[T]):
     """A full screen with a footer. A notice replaces it while the terminal is too small."""
 
+    _was_resumed = False
+
     def compose(self) -> ComposeResult:
         """Create the content, the footer and the notice."""
         yield from self.compose_body()
@@ -57,6 +59,12 @@ class WizardScreen(Screen[T]):
     def can_handle_early(self, key: events.Key) -> bool:
         """Return whether ``key`` needs no prices, rules or designs. Other keys wait for them."""
         return False
+
+    @on(events.ScreenResume)
+    def _skip_first_restyling(self, event: events.ScreenResume) -> None:
+        """Textual would style every widget again, just after it has styled and mounted them."""
+        if not self._was_resumed:
+            self._was_resumed, event.refresh_styles = True, False
 
     def on_resize(self) -> None:
         """Clear the focus if the content is hidden, and restore it once it is visible."""
