@@ -16,6 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import first_needs
 from advisor.model.vocabulary import ScenarioId, Tool
+from advisor.store.designs import ReadOnlyStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui.app import AdvisorApp
 from advisor.tui.early_start import has_own_designs, plan_early_start
@@ -87,6 +88,12 @@ def test_settings_that_are_validated_before_the_first_paint(settings, tmp_path):
     assert plan_early_start(tmp_path, pytest.fail) is None
 
 
+@pytest.mark.parametrize("read_only", [False, True])
+def test_an_early_start_keeps_the_read_only_mode(read_only, tmp_path):
+    start = plan_early_start(tmp_path, pytest.fail, read_only=read_only)
+    assert isinstance(start.store, ReadOnlyStore) == read_only
+
+
 @pytest.mark.parametrize("work", [None, "saved", "unsaved", "unreadable"])
 def test_any_saved_or_unsaved_design_leads_to_the_start_screen(work, store):
     recoveries = RecoveryStore(store.root)
@@ -114,6 +121,9 @@ async def test_the_rows_ask_for_each_need_once_and_can_be_read_before_they_are_m
         first = build_rows((*first_needs.QUESTIONS, *first_needs.OPTIONAL))
         fields = [field for row in (*first, *build_setting_rows(Tool.KOPS)) for field in row.fields]
         values = {field.name: field.read() for field in fields}
+        named = {field.name: field for field in fields}
+        assert str(named["graviton"]._buttons[0].label) == "amd64"
+        assert [named["vpc_id"].is_command(key) for key in "b1"] == [True, False]
     assert len(values) == len(fields)
     needs = convert_to_answers(values | {"runs-jobs": True}).needs
     assert list(needs) == [need.name for need in NEEDS]
