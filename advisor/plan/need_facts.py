@@ -5,28 +5,17 @@ from __future__ import annotations
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.model import paths
-from advisor.model.design import Design
-from advisor.model.vocabulary import NetworkAccess
+from advisor.model.design import Design, Goals
 
-UNSTATED_NEEDS: Final = {
-    "goals.network_access": NetworkAccess.PUBLIC,
-    "goals.largest_pod_vcpus": None,
-    "goals.largest_pod_gib": None,
-    "goals.gpus": None,
-    "goals.gpu_memory_gib": None,
-    "goals.gpus_per_pod": None,
-    "goals.local_disk_gib": None,
-    "goals.needs_control_plane_access": False,
-    "goals.allow_spot": True,
-    "workload.longest_run_hours": None,
-}
-"""The value of each tested need that requires nothing. A test holds it to their declarations."""
+_GOALS_OF_SCENARIOS: Final = frozenset(
+    {"environment", "availability_percent", "survive_zone_loss", "capacity_after_zone_loss"}
+)
+"""Imports and settings give these, and no need tests them."""
 
 
 def build_need_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     """Return the missed needs for the rules, or nothing if an unknown result may hide one."""
-    if all(paths.get(design, path) == value for path, value in UNSTATED_NEEDS.items()):
+    if not may_state_need(design):
         return {"missed_needs": []}
     # The declarations load every question, which a check of someone's files rarely needs.
     from advisor.plan.needs import list_needs
@@ -34,3 +23,14 @@ def build_need_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     needs = list_needs(design, catalog)
     missed = [{"title": need.title, "cause": need.cause} for need in needs if need.met is False]
     return {"missed_needs": missed} if missed or all(need.met for need in needs) else {}
+
+
+def may_state_need(design: Design) -> bool:
+    """Return False if every field that a tested need reads has its default."""
+    if design.workload.longest_run_hours is not None:
+        return True
+    return any(
+        getattr(design.goals, name) != field.default
+        for name, field in Goals.model_fields.items()
+        if name not in _GOALS_OF_SCENARIOS
+    )

@@ -68,6 +68,7 @@ examples:
     - preset: eks-standard
       set:
         nodes.pools[workers].imds.hops: 2
+        origin.declared.roles: [{name: nodes, purpose: node}]
         origin.declared.addons: [{name: aws-ebs-csi-driver, credentials: none}]
     - preset: eks-standard
       set:

@@ -144,7 +144,7 @@ STATED = {"goals.allow_graviton": True}
 )
 def test_a_need_is_met_by_the_settings_that_it_implies(monkeypatch, changes, results):
     need = declare(Switch(), default=False, path="goals.allow_graviton", implies={True: LOGS})
-    monkeypatch.setattr(planned_needs, "_TESTED_NEEDS", (replace(need, question=QUESTION),))
+    monkeypatch.setattr(planned_needs, "TESTED_NEEDS", (replace(need, question=QUESTION),))
     assumed = {"origin.assumed": changes.get("origin.assumed", {})}
     design = paths.replace(paths.replace(Design(name="blank"), changes), assumed)
     found = planned_needs.list_needs(design, get_context().catalog)

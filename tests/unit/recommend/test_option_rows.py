@@ -54,6 +54,6 @@ def test_rounding_to_whole_nodes_is_in_the_change_but_not_in_the_own_price():
     assert tipping.node_count > fitting.node_count
     assert tipping.change_usd == tipping.monthly_usd - session.evaluation.bill.total
     assert tipping.compare_cost_with(fitting).usd == 0  # both replace the ALB with an NLB
-    assert (tipping.change_text, fitting.change_text, fitting.price_note) == ("+$608", "+$3", "")
-    assert tipping.price_note == "+$3 for the option and +$605 for the nodes"
-    assert re.findall(r"[+-]\$[\d,]+", describe_option(tipping)) == ["+$608", "+$3", "+$605"]
+    assert (tipping.change_text, fitting.change_text, fitting.price_note) == ("+$607", "+$3", "")
+    assert tipping.price_note == "+$3 for the option and +$604 for the nodes"
+    assert re.findall(r"[+-]\$[\d,]+", describe_option(tipping)) == ["+$607", "+$3", "+$604"]

@@ -274,7 +274,7 @@ def run(monkeypatch):
     """Propose from stated derivations."""
 
     def start(best, *platforms, needs=NEEDS, offers=(), options=None, **others):
-        def build(given, context, *, confirms):
+        def build(given, context, *, confirms, stop_if_cancelled):
             stated = {
                 "node_platforms": {each.design.autoscaling.engine: each for each in platforms},
                 "spot_variants": [],
