@@ -32,6 +32,11 @@ class Instances(NamedTuple):
     counts: Mapping[str, int]
     vcpus: int
 
+    @property
+    def total(self) -> int:
+        """The number of instances."""
+        return sum(self.counts.values())
+
 
 class Reserve(NamedTuple):
     """The nodes that run only to take over in an AZ outage."""
@@ -79,6 +84,18 @@ class AddonRequests:
 
     kind: ClassVar = "add-ons"
     vcpus: Change[float]
+
+
+@dataclass(frozen=True, slots=True)
+class NodeShortfall:
+    """One design needs all of its nodes, and would lack a resource with the other's ``nodes``."""
+
+    kind: ClassVar = "node-shortfall"
+    is_baseline: bool
+    nodes: int
+    resource: str
+    at_peak: bool
+    after_zone_outage: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,7 +195,13 @@ class ChargeAmount:
 
 
 CapacityCause = (
-    SpareNodes | PeakCapacity | WorkloadSize | AddonRequests | InstanceCount | RunningHours
+    SpareNodes
+    | PeakCapacity
+    | WorkloadSize
+    | AddonRequests
+    | NodeShortfall
+    | InstanceCount
+    | RunningHours
 )
 PriceCause = InstancePrice | PurchaseOption | RegionPrices | ChargeQuantity | ChargeAmount
 ArchitectureCause = OtherRegions | ControlPlaneType | EtcdPlacement | SystemNodes

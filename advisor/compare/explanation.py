@@ -9,10 +9,11 @@ from typing import Final, NamedTuple
 from advisor.compare import compute_known_differences, split_compared_costs
 from advisor.compare.causes import Cause
 from advisor.compare.part_causes import find_part_causes
-from advisor.compare.risks import Risks, find_risks
+from advisor.compare.risks import Risks, find_risks, list_own_outages
 from advisor.evaluate import Evaluation
 from advisor.model.siblings import are_siblings
 from advisor.recommend.cost_change import compute_cost_change
+from advisor.scenarios import ScenarioResult
 
 _MAX_PARTS_OF_PAIR: Final = 3
 _MAX_PARTS_OF_SEVERAL: Final = 1
@@ -39,6 +40,8 @@ class Explanation(NamedTuple):
     """The position of the design that is known to cost less."""
     risks: dict[int, Risks]
     """By position, the risks of the cheaper design, or else of both."""
+    costlier_outages: tuple[ScenarioResult, ...]
+    """The results in which only the costlier design is down, despite what it spends."""
 
 
 def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
@@ -53,7 +56,8 @@ def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
         cheaper = next((at for at, pair in rivals.items() if usd and _is_cheaper(*pair)), None)
         risks = {at: find_risks(*pair) for at, pair in rivals.items() if cheaper in (at, None)}
         parts = _explain_parts(first, other, max_parts)
-        explanations.append(Explanation(position, usd, parts, cheaper, risks))
+        outages = () if cheaper is None else list_own_outages(*reversed(rivals[cheaper]))
+        explanations.append(Explanation(position, usd, parts, cheaper, risks, outages))
     return explanations
 
 

@@ -19,6 +19,7 @@ from advisor.compare.causes import (
     InstanceCount,
     InstancePrice,
     Instances,
+    NodeShortfall,
     PeakCapacity,
     PurchaseMix,
     PurchaseOption,
@@ -39,6 +40,7 @@ from advisor.plan.layout import pool_zones
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.required_sizes import is_workload_assumed, must_hold_peak, must_keep_spare_nodes
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind
+from advisor.plan.sizing import SizingResult
 
 _MIN_SHARE: Final = 0.25
 """The share of a difference that a factor must account for."""
@@ -161,7 +163,49 @@ def _explain_growth(before: PricedInstances, after: PricedInstances, growth: flo
     ]
     expected = log(prod(factor for factor, _ in factors)) / log(growth)
     is_followed = 1 / _MAX_MISMATCH <= expected <= _MAX_MISMATCH
-    return _select_causes(factors, growth) if is_followed else []
+    if is_followed:
+        return _select_causes(factors, growth)
+    needs = [cause for factor, cause in factors if log(factor) / log(growth) > 0]
+    return _explain_shortfall(before, after, needs)
+
+
+def _explain_shortfall(
+    before: PricedInstances, after: PricedInstances, needs: Sequence[Cause]
+) -> list[Cause]:
+    """A small need can exceed what the nodes hold, and then costs whole nodes in several AZs."""
+    if len({*before.instances.counts, *after.instances.counts}) != 1:
+        return []
+    smaller, larger = sorted((before, after), key=lambda each: each.instances.vcpus)
+    nodes = smaller.instances.total
+    needed = _grow_to_requirements(larger.evaluation, nodes)
+    if needed is None or needed.machines != larger.instances.total:
+        return []
+    shortfall = NodeShortfall(
+        is_baseline=larger is before,
+        nodes=nodes,
+        resource=needed.limit,
+        at_peak=_get_held_peak(larger.evaluation) > 1,
+        after_zone_outage=must_keep_spare_nodes(larger.evaluation.design),
+    )
+    own = _grow_to_requirements(smaller.evaluation, nodes)
+    if own is None or own.machines > nodes:  # it is too small even without the other's needs
+        return [shortfall]
+    if needed.limit != "CPU":
+        needs = [cause for cause in needs if not isinstance(cause, AddonRequests)]
+    return [*needs, shortfall]
+
+
+def _grow_to_requirements(evaluation: Evaluation, nodes: int) -> SizingResult | None:
+    """Grow the only node group from ``nodes``. None if there are several, or no size is enough."""
+    capacity = compute_cluster_capacity(evaluation.design, evaluation.scenarios.catalog)
+    if capacity is None or len(capacity.pools) != 1:
+        return None
+    start, at_peak = {capacity.pools[0].name: nodes}, _get_held_peak(evaluation) > 1
+    if must_keep_spare_nodes(evaluation.design):
+        grown = capacity.size_for_zone_outage(peak=at_peak, start=start)
+    else:
+        grown = capacity.grow_to_fit(start, peak=at_peak)
+    return grown if grown.enough else None
 
 
 def _iter_workload_factors(before: Evaluation, after: Evaluation) -> Iterator[_Factor]:

@@ -11,7 +11,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.plan.zone_capacity import get_level_for_running_nodes
-from advisor.recommend.capabilities import list_removed_capabilities
+from advisor.recommend.capabilities import describe_removed_capabilities
 from advisor.rules import Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
@@ -32,6 +32,7 @@ class Risks(NamedTuple):
     has_commitment: bool
     """Whether only this design's total assumes a Savings Plan or Reserved Instances."""
     lost_capabilities: tuple[str, ...]
+    """Clauses that say what it lacks, or what it exposes to the internet."""
     problems: tuple[str, ...]
     """The rules that report an error or a warning only for this design."""
     more_components: int
@@ -49,9 +50,18 @@ def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
         capacity_level=_find_lower_level(design, rival),
         has_more_spot=_get_spot_percent(design) > _get_spot_percent(rival),
         has_commitment=bool(design.bill.commitments) and not rival.bill.commitments,
-        lost_capabilities=tuple(list_removed_capabilities(rival.design, design.design)),
+        lost_capabilities=describe_removed_capabilities(rival.design, design.design),
         problems=tuple(sorted(_list_problems(design) - {f.rule for f in rival.findings.fired})),
         more_components=max(0, len(design.own_work) - len(rival.own_work)),
+    )
+
+
+def list_own_outages(design: Evaluation, rival: Evaluation) -> tuple[ScenarioResult, ...]:
+    """Return the results in which ``design`` is down, and ``rival`` is known not to be."""
+    return tuple(
+        own
+        for own, other in zip(design.scenarios, rival.scenarios, strict=True)
+        if own.outcome is Outcome.DOWN and other.outcome not in (Outcome.DOWN, Outcome.UNKNOWN)
     )
 
 

@@ -26,6 +26,12 @@ _FLEXIBLE_PURCHASES = (
     Purchase.COMPUTE_SAVINGS_PLAN_3Y,
 )
 """The purchase options that apply to any instance family."""
+_ABSENCES = {
+    "load balancer": "no load balancer receives ingress traffic",
+    "HTTP routing": "no ingress controller routes HTTP requests",
+    "internet egress": "the nodes must do without internet egress",
+    "node autoscaler": "no autoscaler adds nodes",
+}
 
 
 def list_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
@@ -33,6 +39,15 @@ def list_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
     kept = _list_capabilities(after)
     names = (name for key, name in _list_capabilities(before).items() if key not in kept)
     return tuple(dict.fromkeys(names))
+
+
+def describe_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
+    """Return a clause about ``after`` for each property of ``before`` that it lacks."""
+    kept, clauses = _list_capabilities(after), _ABSENCES | list_internet_exposures(after)
+    removed = [key for key in _list_capabilities(before) if key not in kept]
+    if "load balancer" in removed and "HTTP routing" in removed:
+        removed.remove("HTTP routing")
+    return tuple(clauses[key] for key in removed)
 
 
 def _list_capabilities(design: Design) -> dict[str, str]:
@@ -46,7 +61,7 @@ def _list_capabilities(design: Design) -> dict[str, str]:
         ("HTTP routing", "ingress", routes_http and not has_only_layer_4_traffic(design)),
         ("internet egress", "egress", INTERNET_EGRESS in exposures and wants_egress),
         ("node autoscaler", "autoscaling", design.autoscaling.engine != NodeAutoscaler.NONE),
-        *((f"closed {key}", "privacy", key not in exposures) for key in EXPOSURE_FIELDS),
+        *((key, "privacy", key not in exposures) for key in EXPOSURE_FIELDS),
     )
     return {key: name for key, name, holds in properties if holds}
 

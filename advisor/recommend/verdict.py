@@ -15,7 +15,7 @@ from advisor.model.unknown_inputs import is_workload_size_unknown
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.model.zone_goals import get_zone_loss_capacity, has_zone_outage_goal
 from advisor.plan.required_sizes import is_workload_assumed
-from advisor.recommend.capabilities import list_removed_capabilities
+from advisor.recommend.capabilities import describe_removed_capabilities
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.recommend.ordering import (
     Candidate,
@@ -71,11 +71,11 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
         return _decline(f"{obstacle}, so none is the best.")
     winner, failed = find_best(candidates), choose(candidates).failed
     for other in candidates:
-        removed = list_removed_capabilities(other.evaluation.design, winner.evaluation.design)
+        removed = describe_removed_capabilities(other.evaluation.design, winner.evaluation.design)
         if removed and (other not in failed or failed[other].criterion != Criterion.REQUIREMENTS):
             return _decline(
-                f"{winner.name} gives up {' and '.join(removed)} that {other.name} has, so they "
-                f"meet different requirements."
+                f"{winner.name} and {other.name} meet different requirements. "
+                f"In {winner.name}, {' and '.join(removed)}."
             )
     rivals = [candidate for candidate in candidates if candidate is not winner]
     rival, test = find_runner_up(winner, rivals)

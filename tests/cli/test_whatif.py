@@ -41,6 +41,13 @@ def test_a_lost_zone_leaves_just_enough(run: Run, preset: str, nodes: str, perce
     assert found["would_have_helped"] == []
 
 
+def test_the_price_of_more_azs_says_that_it_keeps_the_nodes(run: Run) -> None:
+    run("ask", "eks-standard", "--name", "two", "--answer", "zone-count=2", "--recommended")
+    note = "The fix with more AZs keeps the current nodes."
+    assert note in run("whatif", "two").out
+    assert note not in run("whatif", "eks-standard").out
+
+
 @pytest.mark.slow
 def test_published_incidents(run: Run) -> None:
     two = lost(run, "ha-kops", "--incident", "two-zones")

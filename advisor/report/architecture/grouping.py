@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final
 
+from advisor.cost.charges import Charge
 from advisor.cost.lines import Line
 from advisor.evaluate import Evaluation
 from advisor.plan.resources import BalancerSize, EndpointSize, Resource, ResourceKind, ResourceRole
@@ -19,6 +20,7 @@ OTHER_NODE_GROUPS: Final = "other-node-groups"
 CLUSTER_PREFIX: Final = "cluster:"
 BACKUPS_PREFIX: Final = "backups:"
 SERVICE_PREFIX: Final = "service:"
+GUARDDUTY: Final = f"{SERVICE_PREFIX}guardduty"
 
 _KEYS_BY_NETWORK_KIND: Final = {
     ResourceKind.INTERNET_GATEWAY: model.INTERNET_GATEWAY,
@@ -73,8 +75,12 @@ def group_resources(
     lines: defaultdict[str, list[Line]] = defaultdict(list)
     for line in evaluation.bill.lines:
         identity = (line.resource, line.kind, line.role)
+        if line.charge is Charge.RUNTIME_MONITORING and not line.region:
+            # It is charged per node, but no estimate counts it as a cost of the nodes.
+            resources.setdefault(GUARDDUTY, [])
+            lines[GUARDDUTY].append(line)
         # An unpriced line can stand for resources that may not exist, and are not drawn.
-        if line.amount is not None or identity in keys:
+        elif line.amount is not None or identity in keys:
             lines[keys[identity]].append(line)
         elif line.kind is ResourceKind.EKS_CLUSTER:
             lines[model.EKS].append(line)

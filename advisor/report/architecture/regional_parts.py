@@ -18,6 +18,7 @@ from advisor.report.architecture.compute_parts import count_instances
 from advisor.report.architecture.grouping import (
     BACKUPS_PREFIX,
     CLUSTER_PREFIX,
+    GUARDDUTY,
     SERVICE_PREFIX,
     ResourceGroup,
 )
@@ -85,6 +86,9 @@ def build_services(groups: Mapping[str, ResourceGroup], design: Design) -> Itera
         purposes = deduplicate([_describe_purpose(each, design) for each in group.resources])
         detail = ", ".join(filter(None, purposes))
         yield Part(key, title, detail, symbol, Area.SERVICES, cost=group.cost)
+    if group := groups.get(GUARDDUTY):
+        detail = "Runtime Monitoring"
+        yield Part(GUARDDUTY, "GuardDuty", detail, Symbol.SERVICE, Area.SERVICES, cost=group.cost)
 
 
 def _describe_purpose(resource: Resource, design: Design) -> str:

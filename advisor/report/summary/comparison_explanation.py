@@ -20,6 +20,7 @@ from advisor.report.wording.scenarios import name_failure
 from advisor.scenarios import ScenarioResult
 
 _MAX_NAMED_SCENARIOS: Final = 3
+_MAX_CAUSE_LENGTH: Final = 200
 _LOWER_LEVELS: Final = {
     ZoneLossCapacity.NORMAL: "After an AZ outage, its nodes are sized for the normal load only.",
     ZoneLossCapacity.WAIT: "After an AZ outage, its pods may wait for new nodes.",
@@ -44,7 +45,7 @@ class ExplanationText(NamedTuple):
     lead: str
     causes: tuple[CauseText, ...]
     risks: str
-    """Empty if neither design is known to be cheaper, and neither risks more."""
+    """Empty if neither design is known to be cheaper, and neither has a risk of its own."""
 
     def list_paragraphs(self) -> list[str]:
         """Return the lead, each cause and the risks."""
@@ -84,13 +85,23 @@ def _describe_risks(explanation: Explanation, names: Sequence[str]) -> str:
         if explanation.cheaper is None:
             paragraphs += [f"Risks of {name}: {sentences}"] if sentences else []
         elif sentences:
-            paragraphs.append(f"The cheaper design, {name}, risks more. {sentences}")
+            paragraphs.append(f"Risks of the cheaper design, {name}: {sentences}")
         else:
             paragraphs.append(
                 f"The cheaper design, {name}, risks nothing more in the modeled failures."
             )
             paragraphs += _iter_shared_unknowns(risks.unknown)
+        if explanation.costlier_outages:
+            outage = explanation.costlier_outages[0]
+            paragraphs.append(
+                f'Although it costs more, {rival} fails in "{name_failure(outage.scenario)}" '
+                f"({_describe_outcome_and_cause(outage)})."
+            )
     return " ".join(paragraphs)
+
+
+def _describe_outcome_and_cause(result: ScenarioResult) -> str:
+    return f"{describe_outcome(result)}: {printable(result.cause, _MAX_CAUSE_LENGTH)}"
 
 
 def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
@@ -102,7 +113,7 @@ def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
 
 def _iter_risks(risks: Risks, rival: str) -> Iterator[str]:
     if risks.worse:
-        outcome = "" if risks.worse[1:] else f" ({describe_outcome(risks.worse[0])})"
+        outcome = "" if risks.worse[1:] else f" ({_describe_outcome_and_cause(risks.worse[0])})"
         yield f"It does worse in {_name_scenarios(risks.worse)}{outcome}."
     if risks.undecided:
         yield f"It may do worse in {_name_scenarios(risks.undecided)}."
@@ -113,7 +124,7 @@ def _iter_risks(risks: Risks, rival: str) -> Iterator[str]:
     if risks.has_commitment:
         yield "Its commitment is charged for the whole term, even if it is not used."
     if risks.lost_capabilities:
-        yield f"It gives up {join_words(risks.lost_capabilities)}."
+        yield f"Unlike in {rival}, {join_words(risks.lost_capabilities)}."
     burdens = []
     if risks.problems:
         burdens.append(f"{format_count(len(risks.problems), 'problem')} that {rival} does not have")

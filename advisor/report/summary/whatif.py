@@ -159,6 +159,7 @@ def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: 
     notes: tuple[str | Cell, ...] = (
         Cell(_describe_unknown(unknown, cluster)),
         *describe_shared_assumptions(result for result, _ in known),
+        _describe_kept_nodes(known),
         _describe_basis(results, design),
         minor_gaps,
     )
@@ -203,6 +204,13 @@ def _describe_unknown(results: Sequence[ScenarioResult], cluster: Cluster) -> st
     if "" in names:
         sentences.append(f"Unknown from this input: {', '.join(names[''])}.")
     return " ".join(sentences)
+
+
+def _describe_kept_nodes(fixes: Sequence[ScenarioFix]) -> str:
+    """A design that is sized again for its AZs has another price, which a comparison shows."""
+    if not any(fix and "placement.zones" in fix.changes for _, fix in fixes):
+        return ""
+    return "The fix with more AZs keeps the current nodes. Sizing them again may cost less."
 
 
 def _describe_basis(results: ScenarioResults, design: Design) -> str:

@@ -25,6 +25,7 @@ _WORKLOAD_SIZES: Final = {
     "cpu": "requests {} vCPUs",
     "memory": "requests {} GiB of memory",
 }
+_SCARCE_RESOURCES: Final = {"pods": "pod capacity", "volumes": "volume attachments"}
 _QUANTITIES: Final = {
     Charge.NAT_HOURS: ("NAT gateway", "NAT gateways"),
     Charge.BALANCER_HOURS: ("load balancer", "load balancers"),
@@ -85,6 +86,8 @@ def _describe_capacity(cause: causes.CapacityCause, baseline: str) -> str:
         case causes.AddonRequests(vcpus):
             change = f"{vcpus.after:.1f} vCPUs instead of {vcpus.before:.1f}"
             return f"Its add-ons request {change}, not counting DaemonSets."
+        case causes.NodeShortfall():
+            return _describe_shortfall(cause, baseline)
         case causes.InstanceCount(instances):
             return f"It runs {_compare_instances(instances)}."
         case causes.RunningHours(hours):
@@ -125,14 +128,23 @@ def _describe_architecture(cause: causes.ArchitectureCause, baseline: str) -> st
             return f"{subject} reserves {_list_instances(nodes)} for {purpose}."
 
 
+def _describe_shortfall(cause: causes.NodeShortfall, baseline: str) -> str:
+    subject = baseline if cause.is_baseline else "it"
+    resource = _SCARCE_RESOURCES.get(cause.resource, cause.resource)
+    load = "peak load" if cause.at_peak else "load"
+    outage = " after an AZ outage" if cause.after_zone_outage else ""
+    nodes = format_count(cause.nodes, "node")
+    return f"With {nodes}, {subject} would lack the {resource} for the {load}{outage}."
+
+
 def _describe_spare_nodes(reserve: Change[Reserve | None], baseline: str) -> str:
     old, new = reserve.before, reserve.after
     if old and new:
         own, other = _name_fraction(new), _name_fraction(old) or f"{old.spare_nodes} of {old.nodes}"
         share = f"{own} of the" if own else f"{new.spare_nodes} of {new.nodes}"
         return (
-            f"To survive an AZ outage, {share} nodes are spare with {_name_zone_count(new)} AZs, "
-            f"and {other} with {_name_zone_count(old)}."
+            f"To hold the load after an AZ outage, {share} nodes are spare "
+            f"with {_name_zone_count(new)} AZs, and {other} with {_name_zone_count(old)}."
         )
     kept = new or old
     assert kept is not None, "equal reserves are no cause"
@@ -157,11 +169,10 @@ def _list_instances(instances: Instances) -> str:
 
 def _compare_instances(instances: Change[Instances]) -> str:
     old, new = instances.before, instances.after
-    old_count, new_count = sum(old.counts.values()), sum(new.counts.values())
     if len({*old.counts, *new.counts}) == 1:
-        return f"{_list_instances(new)} instead of {old_count}"
-    nodes = format_count(new_count, "instance")
-    return f"{new.vcpus:,} vCPUs on {nodes} instead of {old.vcpus:,} on {old_count}"
+        return f"{_list_instances(new)} instead of {old.total}"
+    nodes = format_count(new.total, "instance")
+    return f"{new.vcpus:,} vCPUs on {nodes} instead of {old.vcpus:,} on {old.total}"
 
 
 def _describe_mix(mix: PurchaseMix) -> str:

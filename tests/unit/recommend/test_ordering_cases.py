@@ -570,7 +570,7 @@ def app(**fields):
         "the cheaper lacks a capability": (
             [{"design": NO_INGRESS, "usd": 500}, {}],
             None,
-            "A gives up ingress that B has, so they meet different requirements.",
+            "meet different requirements. In A, no load balancer receives ingress traffic.",
         ),
         "the one with the capability has an error": (
             [{"design": NO_INGRESS}, {"fired": [ERROR]}],

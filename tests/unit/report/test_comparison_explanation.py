@@ -6,12 +6,14 @@ from functools import cache
 import pytest
 
 from advisor import api, presets
+from advisor.compare import split_compared_costs
 from advisor.compare.causes import Change, ChargeAmount, ChargeQuantity, Reserve, SpareNodes
 from advisor.compare.explanation import explain_differences
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
 from advisor.cost.charges import Charge
 from advisor.model import paths
 from advisor.recommend import choose_design
+from advisor.report.architecture.describe import describe_architecture
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.wording.cost_causes import describe_cause
 from tests.support.tables import named_cases
@@ -75,7 +77,8 @@ def find_reason(before, after, part):
     return text.causes[labels.index(part)].reason
 
 
-SPARE = "To survive an AZ outage, half of the nodes are spare with two AZs, and a third with three."
+HOLD = "To hold the load after an AZ outage"
+SPARE = f"{HOLD}, half of the nodes are spare with two AZs, and a third with three."
 EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
 
 
@@ -198,6 +201,50 @@ def test_add_ons_explain_the_nodes_that_follow_their_requests():
 
 
 KOPS = {"preset": "ha-kops"}
+EKS = {"preset": "eks-standard"}
+LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
+
+
+@named_cases(
+    "before, after, reason",
+    {
+        "add-ons tip the count over": (
+            EKS,
+            KOPS,
+            (
+                "Its add-ons request 1.4 vCPUs instead of 0.6, not counting DaemonSets. "
+                f"With 6 nodes, it {LACKS_CPU} {EIGHT}"
+            ),
+        ),
+        "in the baseline": (
+            KOPS,
+            EKS,
+            (
+                "Its add-ons request 0.6 vCPUs instead of 1.4, not counting DaemonSets. "
+                f"With 6 nodes, a {LACKS_CPU} It runs 6 x m6i.2xlarge instead of 8."
+            ),
+        ),
+        "more nodes than it lacks": (EKS, KOPS | nodes(9), "It runs 9 x m6i.2xlarge instead of 6."),
+        "the other design is too small already": (
+            NO_AZ_GOAL | workload(50, 8, 60) | nodes(2),
+            NO_AZ_GOAL | workload(50, 8, 62) | nodes(3),
+            (
+                "With 2 nodes, it would lack the memory for the load. "
+                "It runs 3 x m6i.2xlarge instead of 2."
+            ),
+        ),
+        "without an AZ goal": (
+            NO_AZ_GOAL | workload(50, 8, 54) | nodes(2),
+            NO_AZ_GOAL | workload(50, 8, 60) | nodes(3),
+            (
+                "Its workload requests 60 GiB of memory instead of 54. With 2 nodes, it would lack "
+                "the memory for the load. It runs 3 x m6i.2xlarge instead of 2."
+            ),
+        ),
+    },
+)
+def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reason):
+    assert find_reason(before, after, WORKERS) == reason
 
 
 @named_cases(
@@ -275,10 +322,7 @@ def test_the_cause_of_another_part(before, after, part, reason):
         "uneven": (
             Reserve(3, 2, 4),
             Reserve(2, 2, 4),
-            (
-                "To survive an AZ outage, half of the nodes are spare with two AZs, and 2 of 4 "
-                "with three."
-            ),
+            f"{HOLD}, half of the nodes are spare with two AZs, and 2 of 4 with three.",
         ),
         "nearly even": (Reserve(3, 6, 17), Reserve(2, 11, 22), SPARE),
         "only the other": (
@@ -307,7 +351,7 @@ NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
     "before, after, present, absent",
     {
         "three AZs": ({}, TWO_AZS | nodes(8), NO_RISK, "design, b"),
-        "one NAT gateway": ({}, ONE_NAT, "b, risks more. It does worse in 3 failure", "Spot"),
+        "one NAT gateway": ({}, ONE_NAT, "design, b: It does worse in 3 failure", "Spot"),
         "its finding": (ONE_NAT, {}, "1 problem that b does not have", "design, b"),
         "Spot": ({}, SPOT, "EC2 can reclaim its Spot nodes", "commitment"),
         "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaim its"),
@@ -315,7 +359,32 @@ NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
         "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
         "a higher capacity level": ({}, WAITS | nodes(9), NO_RISK, "AZ outage"),
-        "no ingress": ({}, {"load_balancing.kind": "none"}, "It gives up ingress.", "design, a"),
+        "no ingress": (
+            {},
+            {"load_balancing.kind": "none"},
+            "Unlike in a, no load balancer receives ingress traffic.",
+            "design, a",
+        ),
+        "internet exposure": (
+            {"preset": "eks-standard"},
+            {"preset": "eks-private"},
+            "Unlike in b, the Kubernetes API faces the internet",
+            "privacy",
+        ),
+        "each is worse in one scenario": (
+            {"preset": "eks-standard"},
+            KOPS,
+            'design, a: It does worse in the failure scenario "VPC DNS outage" (workloads and API',
+            "risks more",
+        ),
+        "the costlier design is down": (
+            {},
+            TWO_AZS | nodes(8),
+            'costs more, b fails in "AZ down" (workloads down: database loses its quorum).',
+            "design, b",
+        ),
+        "only the cheaper design is down": ({}, TWO_AZS, '"AZ down"', "Although"),
+        "both are down": (TWO_AZS | nodes(8), TWO_AZS | nodes(10), NO_RISK, "Although"),
         "a missing price": (ONE_NAT, UNPRICED, "Risks of a: It does worse", "cheaper"),
         "a lower total with an unpriced charge": (
             {},
@@ -376,3 +445,10 @@ def test_the_first_part_goes_the_way_of_the_total(others):
     explanation = explain({}, costlier, *others)[0].explanation
     assert explanation.usd > 0
     assert explanation.parts[0].usd > 0
+
+
+def test_the_picture_and_the_table_agree_on_the_cost_of_the_nodes():
+    evaluation = build(EKS)
+    table = {part.label: part.amounts[0] for part in split_compared_costs([evaluation])}
+    drawn = {p.title: p.cost.usd for p in describe_architecture(evaluation).parts if p.cost}
+    assert (drawn["workers"], drawn["GuardDuty"]) == (table[WORKERS], table["GuardDuty"])
