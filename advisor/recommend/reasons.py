@@ -106,6 +106,8 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
 
 def _subtract_totals(one: Candidate, other: Candidate) -> int:
     """Return the difference in whole dollars, as the table beside the sentence gives it."""
+    if one.shows_cents:
+        return round(one.total - other.total)
     return round(one.total) - round(other.total)
 
 

@@ -33,7 +33,7 @@ def open_wizard(context, reference, **options):
 async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
     design = paths.replace(api.propose(context, pods=60).recommended, {"name": "shop"})
     saved = DesignStore(context.home).save("shop", design)
-    page = Path("shop-vs-shop-with-2-azs.html")
+    page = Path("shop-with-3-azs-vs-shop-with-2-azs.html")
     page.write_text("mine")
     async with open_wizard(context, "shop").run_test(size=SIZE) as pilot:
         user = User(pilot)
@@ -53,9 +53,11 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
 
         await pilot.resize_terminal(80, 24)
         await user.wait_for("Why shop with 2 AZs costs more", without="$/month")
-        await user.press("m", then="Choose shop.", without="Why shop")
+        await user.press("m", then="Choose shop with 3 AZs.", without="Why shop")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
+    assert "<h1>shop with 3 AZs</h1>" in page.read_text()
+    assert "Why shop with 2 AZs costs more" in page.read_text()
 
 
 async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context, delivered):

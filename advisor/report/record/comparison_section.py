@@ -16,13 +16,21 @@ from advisor.rules import RuleBook
 
 
 def build_comparison(
-    before: Evaluation, after: Evaluation, rules: RuleBook, names: tuple[str, str]
+    against: Evaluation,
+    subject: Evaluation,
+    rules: RuleBook,
+    names: tuple[str, str],
+    *,
+    is_baseline: bool,
 ) -> Iterator[Block]:
     """Yield the verdict, its explanation, the differences and the risks of the change."""
-    pair = (before, after)
-    comparison = compare(pair, rules)
     if names[0] == names[1]:
-        names = ("before", "after")
+        names = ("after", "before") if is_baseline else ("before", "after")
+    gaps = describe_compared_gaps(names[:1], [against.design])  # the summary has the subject's
+    pair = (against, subject)
+    if is_baseline:
+        pair, names = (subject, against), (names[1], names[0])
+    comparison = compare(pair, rules)
     verdict, table = choose_design(pair, names), ComparisonTable(comparison)
     notes = filter(None, (table.combined_cost, *table.similarities))
     yield Paragraph(" ".join((describe_verdict(verdict, names), *notes)))
@@ -33,7 +41,7 @@ def build_comparison(
         if text.risks:
             yield Paragraph(text.risks)
     yield from (_build_table(section, names) for section in table.list_document_sections())
-    yield from map(Paragraph, describe_compared_gaps(names[:1], [before.design]))
+    yield from map(Paragraph, gaps)
     risks = tuple(
         (finding.rule, finding.message)
         for transition in comparison.transitions

@@ -56,10 +56,13 @@ def build_decision_record(
     bench: RecordContext,
     against: Evaluation | None = None,
     names: tuple[str, str] | None = None,
+    *,
+    is_baseline: bool = False,
 ) -> DecisionRecord:
     """Build the decision record for ``evaluation``, optionally compared with ``against``.
 
-    ``names`` replaces the names of ``against`` and ``evaluation``, in that order.
+    ``names`` replaces the names of ``against`` and ``evaluation``, in that order. The
+    differences count from ``against``, or with ``is_baseline`` from ``evaluation``.
     """
     session = Session(
         evaluation.design, bench.judge, catalog=bench.catalog, rules=bench.rules, keeps_answers=True
@@ -67,7 +70,9 @@ def build_decision_record(
     main = list(_iter_main_sections(evaluation, bench, session))
     if against is not None:
         names = names or (against.design.name, evaluation.design.name)
-        comparison = build_comparison(against, evaluation, bench.rules, names)
+        comparison = build_comparison(
+            against, evaluation, bench.rules, names, is_baseline=is_baseline
+        )
         main.insert(0, (f"Compared with {names[0]}", comparison, 40))
     split = [split_section(Section(title, tuple(blocks)), limit) for title, blocks, limit in main]
     appendix = [

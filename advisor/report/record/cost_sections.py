@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.cost import Bill
+from advisor.cost.charges import Charge
 from advisor.cost.views import CostGrouping
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import mark_assumed
@@ -43,7 +44,10 @@ def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
 
 
 def _label_category(bill: Bill, category: str) -> str:
-    assumed = [line.is_assumed for line in bill.lines if line.category == category]
+    lines = [line for line in bill.lines if line.category == category]
+    assumed = [line.is_assumed for line in lines]
+    if any(line.charge is Charge.RUNTIME_MONITORING for line in lines):
+        category = f"{category}, with GuardDuty"  # a comparison on the same page lists it apart
     if all(assumed):
         return mark_assumed(str(category))
     return f"{category} (partly assumed)" if any(assumed) else str(category)

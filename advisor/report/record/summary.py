@@ -176,7 +176,7 @@ def _describe_single_points_of_failure(evaluation: Evaluation, architecture: Arc
     if not names and evaluation.scenarios.cluster.workers.unknown_capacity:
         return "Single points of failure at peak load are unknown."
     if not names:
-        return "No single AZ, node or NAT gateway failure causes an outage at peak load."
+        return "No single AZ, node or NAT gateway failure causes an outage."
     more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
     return f"Single points of failure at peak load: {', '.join(names[:_MAX_NAMED])}{more}."
 

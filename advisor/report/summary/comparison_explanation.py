@@ -17,7 +17,7 @@ from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change, describe_outcome
 from advisor.report.wording.cost_causes import describe_cause
 from advisor.report.wording.scenarios import name_failure
-from advisor.scenarios import ScenarioResult
+from advisor.scenarios import Outcome, ScenarioResult
 
 _MAX_NAMED_SCENARIOS: Final = 3
 _MAX_CAUSE_LENGTH: Final = 200
@@ -106,9 +106,15 @@ def _describe_outcome_and_cause(result: ScenarioResult) -> str:
 
 def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
     if len(results) == 1:
-        yield f'For both, "{name_failure(results[0].scenario)}" has an unknown outcome.'
+        (result,) = results
+        subject = "API" if result.api.outcome is Outcome.UNKNOWN else "workloads"
+        title = name_failure(result.scenario)
+        effect = f'the effect of "{title}"'
+        if result.api.outcome is not result.workloads.outcome:
+            effect += f" on the {subject}"
+        yield f"For both, {effect} is unknown."
     elif results:
-        yield f"For both, {len(results)} of them have an unknown outcome."
+        yield f"For both, the effects of {len(results)} of them are not fully known."
 
 
 def _iter_risks(risks: Risks, rival: str) -> Iterator[str]:

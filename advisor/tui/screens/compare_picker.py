@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from textual.app import App
@@ -86,7 +86,22 @@ async def choose_designs(
         except AdvisorError as problem:
             await show_error_dialog(app, "Cannot compare these designs", problem)
             return None
+    if work is not None:
+        name = _name_open_design(subject, work, chosen)
+        designs = [each._replace(name=name) if each.reference == "" else each for each in designs]
     return CompareScreen(designs, opening)
+
+
+def _name_open_design(subject: str, work: OpenDesign, others: Sequence[str | _Variant]) -> str:
+    """Tell the open design apart from its saved version, or from the variants of one answer."""
+    if subject in others:
+        return subject if work.is_saved else f"{subject} (unsaved)"
+    questions = {other.question if isinstance(other, _Variant) else None for other in others}
+    for variant in _VARIANTS:
+        is_varied = questions == {variant.question}
+        if is_varied and get_answer(get_question(variant.question), work.design) == variant.value:
+            return f"{subject} {variant.label}"
+    return subject
 
 
 def _list_variants(work: OpenDesign, subject: str) -> list[PickerItem]:
@@ -116,8 +131,7 @@ def _load_design(
             raise AdvisorError(f"{name} is not possible. {row.refused}")
         return ComparedDesign(name, row.evaluation)
     if work is not None and not reference:
-        name = subject if work.is_saved else f"{subject} (unsaved)"
-        return ComparedDesign(name, work.evaluation, reference, list_design_files(work))
+        return ComparedDesign(subject, work.evaluation, reference, list_design_files(work))
     loaded = opening.load_listed(reference)
     files = (loaded.saved.path,) if loaded.saved else ()
     evaluation = opening.evaluator(loaded.design)

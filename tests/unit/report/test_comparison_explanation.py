@@ -452,3 +452,16 @@ def test_the_picture_and_the_table_agree_on_the_cost_of_the_nodes():
     table = {part.label: part.amounts[0] for part in split_compared_costs([evaluation])}
     drawn = {p.title: p.cost.usd for p in describe_architecture(evaluation).parts if p.cost}
     assert (drawn["workers"], drawn["GuardDuty"]) == (table[WORKERS], table["GuardDuty"])
+
+
+def test_the_verdict_rounds_the_difference_that_the_table_shows():
+    first, other = build(EKS), build(KOPS)
+    difference = other.bill.total - first.bill.total
+    assert f"${difference:,.0f}/month more" in choose_design([first, other], "ab").reason
+
+
+def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
+    design = api.propose(get_context(), pods=60).recommended
+    pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
+    (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
+    assert 'For both, the effect of "STS down" on the workloads is unknown.' in text.risks
