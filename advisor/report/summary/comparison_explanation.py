@@ -45,7 +45,7 @@ class ExplanationText(NamedTuple):
     lead: str
     causes: tuple[CauseText, ...]
     risks: str
-    """Empty if neither design is known to be cheaper, and neither has a risk of its own."""
+    """Empty if neither design is known to be cheaper, and no risks differ."""
 
     def list_paragraphs(self) -> list[str]:
         """Return the lead, each cause and the risks."""
