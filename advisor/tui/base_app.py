@@ -70,6 +70,8 @@ class BaseApp(App[R]):
         """Queue key presses and pass all other events through immediately."""
         if isinstance(event, events.Key | events.MouseDown | events.Paste):
             self.has_input = True
+        if isinstance(event, events.MouseDown) and self._is_holding:
+            self._typed.clear()  # they were meant for the focus and the cursor before the click
         if not isinstance(event, events.Key) or event.is_forwarded:
             await super().on_event(event)
             return
@@ -98,6 +100,12 @@ class BaseApp(App[R]):
     def must_hold_key(self, key: events.Key) -> bool:
         """Return whether ``key``, and all keys after it, must wait for ``release_keys``."""
         return False
+
+    def hold_key(self, key: str) -> None:
+        """Hold ``key`` for a click that must wait, in place of all keys that are queued."""
+        # With a widget or a screen as its sender, the key would not bubble up to the bindings.
+        self._typed = deque([events.Key(key, None).set_sender(self)])
+        self._is_holding = True
 
     async def release_keys(self) -> None:
         """Continue with the keys that were held."""

@@ -60,6 +60,10 @@ class WizardScreen(Screen[T]):
         """Return whether ``key`` needs no prices, rules or designs. Other keys wait for them."""
         return False
 
+    def must_hold_key(self, key: events.Key) -> bool:
+        """Return whether ``key`` waits until this screen calls the app's ``release_keys``."""
+        return False
+
     @on(events.ScreenResume)
     def _skip_first_restyling(self, event: events.ScreenResume) -> None:
         """Textual would style every widget again, just after it has styled and mounted them."""

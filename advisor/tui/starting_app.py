@@ -53,10 +53,11 @@ class StartingApp(BaseApp[WizardResult]):
         return SavedDesigns(self.opening.store)
 
     def must_hold_key(self, key: events.Key) -> bool:
-        """Hold a key that needs the engine until that is loaded."""
+        """Hold a key that needs the engine, or something else that the screen waits for."""
+        screen = self.screen
         if isinstance(self._opening, WizardContext):
-            return False
-        return not (isinstance(self.screen, WizardScreen) and self.screen.can_handle_early(key))
+            return isinstance(screen, WizardScreen) and screen.must_hold_key(key)
+        return not (isinstance(screen, WizardScreen) and screen.can_handle_early(key))
 
     def _prepare_screen(self, screen: Screen[_T]) -> Screen[_T]:
         """Apply size classes to ``screen`` now, because Textual sets them after the first frame."""

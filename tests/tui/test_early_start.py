@@ -21,6 +21,7 @@ from advisor.store.recovery import RecoveryStore
 from advisor.tui.app import AdvisorApp
 from advisor.tui.early_start import has_own_designs, plan_early_start
 from advisor.tui.screens.new_design import NewDesignScreen
+from advisor.tui.widgets import recommendations
 from advisor.tui.widgets.requirement_rows import build_rows
 from advisor.tui.widgets.requirement_settings import (
     build_setting_rows,
@@ -199,6 +200,97 @@ async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, s
         may_load.set()
         await user.wait_for("1 Design")
         assert app.work.design.name == "eks-standard"
+
+
+async def click_text(pilot, text, times=1):
+    lines = (await User(pilot).wait_for(text)).splitlines()
+    y = next(y for y, line in enumerate(lines) if text in line)
+    await pilot.click(offset=(lines[y].index(text), y), times=times)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("before", "clicks", "after"),
+    [
+        pytest.param("", 1, "", id="a click"),
+        pytest.param("", 2, "", id="a double click"),
+        pytest.param("enter enter", 1, "down", id="between keys"),
+    ],
+)
+async def test_an_early_click_opens_its_design_once(early, store, before, clicks, after):
+    store.save("shop", presets.text("dev"))
+    app, may_load = early()
+    handled = []
+    app.intercept_key = lambda key: handled.append(key.key)
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press(before, then="shop")
+        await click_text(pilot, "eks-standard", clicks)
+        await user.press(after)
+        may_load.set()
+        await user.wait_for("1 Design")
+        await settled(pilot)
+        assert app.work.design.name == "eks-standard"
+    assert handled == ["enter", *after.split()]
+
+
+@pytest.fixture
+def may_list_alternatives(app, monkeypatch):
+    """The search shows its first design, and the others once this event is set."""
+    event, suggest = threading.Event(), recommendations.suggest_designs
+
+    def suggest_slowly(answers, search_context, *, show_first, **_):
+        found = suggest(answers, search_context)
+        show_first(found._replace(designs=found.designs[:1]))
+        event.wait(120)
+        return found
+
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest_slowly)
+    yield event
+    event.set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("move", "row"), [("down", 1), ("end", -1)])
+async def test_an_early_move_to_an_alternative_waits_for_the_list(
+    early, may_list_alternatives, searches, move, row
+):
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press(f"{'enter ' * 5} {move} enter", then="Loading prices")
+        may_load.set()
+        await user.wait_for("Searching for alternatives")
+        answers = app.screen.query_one("Recommendations")._answers
+        may_list_alternatives.set()
+        await user.wait_for("not saved")
+        assert app.work.evaluation.bill == searches[answers].designs[row].evaluation.bill
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("may_list_alternatives")
+@pytest.mark.parametrize("opened_by", ["enter", "click"])
+async def test_keys_work_in_a_design_that_opens_while_a_move_waits(early, opened_by):
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter " * (6 if opened_by == "enter" else 5) + "down")
+        may_load.set()
+        if opened_by == "click":
+            await click_text(pilot, "★ Recommended")
+        await user.wait_for("not saved")
+        await user.press("4", then="Before you deploy")
+
+
+@pytest.mark.slow
+async def test_an_early_move_does_not_wait_for_the_designs_of_an_invalid_answer(early):
+    app, may_load = early()
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.press("enter 0 " + "down " * 8 + "enter", then="Loading prices")
+        may_load.set()
+        await user.wait_for("Correct the marked answer")
+        await user.press("end backspace 7", then="★ Recommended")
 
 
 @pytest.mark.slow

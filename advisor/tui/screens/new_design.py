@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 _MIN_ROWS_FOR_GAPS: Final = 38
 """From this height on, gaps between the questions leave room for the picture."""
+_KEYS_TO_ALTERNATIVES: Final = frozenset({"down", "pagedown", "end"})
 
 
 class NewDesign(NamedTuple):
@@ -114,6 +115,22 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
     def can_handle_early(self, key: events.Key) -> bool:
         """Return whether ``key`` only answers a question."""
         return not self._waits_for_list and self._form.is_answered_by(key)
+
+    def must_hold_key(self, key: events.Key) -> bool:
+        """Hold a move to the alternatives until they are listed, or Enter would open another."""
+        if self._results is None or not self._results.is_searching:
+            return False
+        return self._is_in_list and key.key in _KEYS_TO_ALTERNATIVES
+
+    def on_recommendations_settled(self, event: Recommendations.Settled) -> None:
+        """Continue with the keys that waited for the list."""
+        event.stop()
+        self._release_keys()
+
+    @on(events.ScreenSuspend)
+    def _release_keys(self) -> None:
+        if isinstance(self.app, BaseApp):
+            self.app.call_later(self.app.release_keys)
 
     def announce_clusters(self, count: int) -> None:
         """Say where the clusters of the working directory are listed."""

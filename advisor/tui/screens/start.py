@@ -19,6 +19,7 @@ from textual.widgets import OptionList, Static
 from advisor import __version__, presets
 from advisor.errors import AdvisorError
 from advisor.tui import WizardContext
+from advisor.tui.base_app import BaseApp
 from advisor.tui.screens import saved_designs
 from advisor.tui.screens.dialogs import confirm, show_error_dialog
 from advisor.tui.screens.start_list import StartList
@@ -250,8 +251,9 @@ class StartScreen(WizardScreen[None]):
         event.stop()
         if (item := self.current) is None:
             return
-        if not self._is_connected:  # unlike a click, a key waits for the engine
-            self.app.simulate_key("enter")
+        if not self._is_connected:  # later keys wait behind the click, so the cursor stays
+            assert isinstance(self.app, BaseApp)
+            self.app.hold_key("enter")
         elif item.origin is StartItemKind.FOLD:
             self._open_folds ^= {item.key}
             self.fill()

@@ -63,6 +63,9 @@ class Recommendations(Vertical):
     class Blocked(Message):
         """The user chose a design while an answer is invalid."""
 
+    class Settled(Message):
+        """No further design follows: the search has ended, or an answer is invalid."""
+
     def __init__(self, context: SearchContext) -> None:
         super().__init__()
         self._search_context = context
@@ -101,6 +104,11 @@ class Recommendations(Vertical):
 
     # --- searching ------------------------------------------------------------------------------
 
+    @property
+    def is_searching(self) -> bool:
+        """Whether designs for the current answers are still to come."""
+        return not self._is_blocked and (self._is_stale or self._search is not None)
+
     def search(self, answers: NewDesignAnswers | None, *, is_typing: bool) -> None:
         """Search for changed answers. None stands for invalid ones."""
         if answers is not None and answers == self._answers:
@@ -111,6 +119,7 @@ class Recommendations(Vertical):
         self._answers, self._is_stale, self._is_blocked = answers, True, answers is None
         if answers is None:
             self._list.show_status("Correct the marked answer")
+            self.post_message(self.Settled())
             return
         self._list.show_status("Searching…")
         if is_typing:
@@ -166,6 +175,7 @@ class Recommendations(Vertical):
             self._list.show_problem(f"{event.problem.message} {event.problem.hint}".rstrip())
             self._show_details()
         self._list.show_complete()
+        self.post_message(self.Settled())
 
     # --- the highlighted design -----------------------------------------------------------------
 
