@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from advisor import presets
 from advisor.debug import log_debug
@@ -14,18 +14,15 @@ from advisor.errors import AdvisorError, NotFoundError, did_you_mean
 from advisor.formats.input_files import InputFile, Role
 from advisor.inputs.access import DiskAccess, size_limit
 from advisor.inputs.clusters import select_clusters, split_clusters
-from advisor.inputs.discovery import discover_file
-from advisor.inputs.exported_folder import (
-    ExportedFolder,
-    read_exported_folder,
-)
-from advisor.inputs.exported_inputs import add_exported_folders
 from advisor.inputs.options import InputOptions
 from advisor.inputs.resolved import STDIN, InputKind, LoadedDesign, ResolvedInput
 from advisor.model.text import MAX_PLAN_BYTES, convert_to_utf8, detect_bom_encoding, printable
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import compute_digest, is_spelled_as_path
 from advisor.store.folder_transaction import check_write_is_finished
+
+if TYPE_CHECKING:
+    from advisor.inputs.exported_folder import ExportedFolder
 
 _DEFAULTS: Final = InputOptions()
 
@@ -59,6 +56,8 @@ def resolve(
     elif kind is InputKind.SAVED and store is not None:
         resolved = _read_saved(reference, store)
     else:
+        from advisor.inputs.exported_inputs import add_exported_folders  # only a path needs it
+
         resolved = _read_path(
             reference, store, options, one_cluster=one_cluster, for_writing=for_writing
         )
@@ -125,6 +124,8 @@ def find_exported_folder(
     """Return the export in the folder that ``reference`` stands for, without searching it."""
     if reference == STDIN or not _is_folder(reference, options):
         return None
+    from advisor.inputs.exported_folder import read_exported_folder  # only a folder needs it
+
     access = DiskAccess(options.root, options.extract)
     path = access.locate(reference)
     check_write_is_finished(path)
@@ -272,6 +273,8 @@ def _read_path(
         data = access.read_bytes(path)
         saved = SavedDesignFile(reference, path, compute_digest(data))
     name = str(saved.path) if saved else options.stdin_name
+    from advisor.inputs.discovery import discover_file  # not needed for a preset or a saved design
+
     detected, found = discover_file(InputFile(name, convert_to_utf8(data)), access, options)
     resolved = ResolvedInput(
         InputKind.FILE,

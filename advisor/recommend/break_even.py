@@ -13,7 +13,7 @@ from advisor.recommend.demand import Demand, classify_demand
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import get_threshold
 from advisor.recommend.stages import Choice
-from advisor.sizing.group_layout import SYSTEM_GROUP_FROM_VCPUS
+from advisor.sizing.group_roles import SYSTEM_GROUP_FROM_VCPUS
 
 
 def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:

@@ -12,13 +12,14 @@ from advisor.model.design import Design
 from advisor.plan.node_groups import follows_pods
 from advisor.plan.required_sizes import is_workload_assumed
 from advisor.sizing.counts import resize_node_groups
-from advisor.sizing.shortlist import is_sized_by_workload, list_instance_type_candidates
 
 
 def list_instance_type_options(
     design: Design, pool: str, catalog: Catalog, keep: Collection[str]
 ) -> tuple[Option, ...]:
     """Return the group's instance types, and then the cheapest sizes that fit the workload."""
+    from advisor.sizing.shortlist import list_instance_type_candidates  # it loads the sizer
+
     group = find_node_group(design, pool)
     lists = list_instance_type_candidates(design, group, catalog, keep=keep)
     return tuple(describe_instance_types(types, design, catalog) for types in lists)
@@ -50,6 +51,8 @@ def list_node_count_options(
 
 def explain_node_count(decision: Decision, design: Design, pool: str, catalog: Catalog) -> str:
     """Return why a count that needs no change is right."""
+    from advisor.sizing.shortlist import is_sized_by_workload
+
     group, workload = find_node_group(design, pool), design.workload
     if decision.id == "pool-min" and follows_pods(group, design):
         return "A NodePool has no minimum size: it launches the nodes that the pods need."

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import find_cheaper_type
@@ -37,9 +37,10 @@ from advisor.recommend.stages.choice import apply_choices
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR, choose_subnets
 from advisor.sizing.allowances import SAMPLE_PODS
 from advisor.sizing.counts import resize_node_groups, with_node_groups
-from advisor.sizing.fleets import TypeRule, plan_fleets
-from advisor.sizing.group_layout import NodeTypes
 from advisor.sizing.group_roles import list_workers_first
+
+if TYPE_CHECKING:
+    from advisor.sizing.group_layout import NodeTypes
 
 _LARGER_VCPUS: Final = (4, 8, 16, 32, 48, 64)
 """The node sizes to try, in order, while the subnets have too few addresses."""
@@ -97,6 +98,8 @@ def _can_fit_network(design: Design, given: Given, catalog: Catalog) -> bool:
 def _plan_nodes(
     design: Design, given: Given, request: NodeRequest, catalog: Catalog, least_vcpus: int = 0
 ) -> _PlannedNodes:
+    from advisor.sizing.fleets import TypeRule, plan_fleets  # not needed for held node groups
+
     if design.control_plane.managed and (zone := find_only_node_zone(design)):
         # The sizer fills every AZ, so it does not see the one that only has subnets for EKS.
         narrowed = paths.replace(design, {"placement.zones": [zone]})
@@ -126,6 +129,8 @@ def _plan_nodes(
 
 
 def _read_node_types(design: Design) -> NodeTypes:
+    from advisor.sizing.group_layout import NodeTypes
+
     by_group = tuple((pool.name, pool.instance_types[0]) for pool in design.nodes.pools)
     return NodeTypes(by_group, adds_prefixes=design.network.prefix_delegation)
 

@@ -76,7 +76,6 @@ from advisor.recommend.stored_nodes import (
     release_stored_nodes,
 )
 from advisor.rules import RuleBook
-from advisor.sizing.shortlist import explain_fixed_instance_types
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 from advisor.update_behavior import keep_control_plane_zones
 
@@ -447,6 +446,8 @@ class Recommender:
         if pool is not None and decision.id in _COUNT_QUESTIONS and is_tie:
             reason = node_options.explain_node_count(decision, design, pool, self._catalog)
         elif pool is not None and decision.id == "pool-types" and not reason:
+            from advisor.sizing.shortlist import explain_fixed_instance_types  # it loads the sizer
+
             group = find_node_group(design, pool)
             reason = explain_fixed_instance_types(group, self._catalog)
         reason = reason or "No other option suits this design."

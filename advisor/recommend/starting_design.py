@@ -24,7 +24,6 @@ from advisor.model.vocabulary import Environment, Tool
 from advisor.plan.endpoints import add_required_endpoints
 from advisor.recommend.estimates import ESTIMATES, estimate_workload
 from advisor.recommend.given import MANAGED, TOOL, Given
-from advisor.recommend.needs import list_default_goals
 from advisor.recommend.patches import apply_patch, build_patch
 from advisor.recommend.provisioners import choose_provisioner
 from advisor.sizing.counts import with_node_groups
@@ -77,6 +76,8 @@ def build_starting_design(given: Given, catalog: Catalog, first: str | None = No
     Args:
         first: The field whose answer prevails if answers exclude each other.
     """
+    from advisor.recommend.needs import list_default_goals  # not needed for an existing design
+
     provisioner, excluded = choose_provisioner(given.values, given.design, first)
     values = {path: value for path, value in given.values.items() if path not in excluded}
     environment = Environment(values.get("goals.environment", Environment.PRODUCTION))

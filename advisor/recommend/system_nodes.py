@@ -16,7 +16,7 @@ from advisor.model.vocabulary import Environment
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.recommend.given import Given
 from advisor.sizing.counts import with_node_groups
-from advisor.sizing.group_layout import SYSTEM_GROUP_FROM_VCPUS
+from advisor.sizing.group_roles import SYSTEM_GROUP_FROM_VCPUS
 
 _TAINT: Final = Taint(key=SYSTEM_TAINT, value="true")
 

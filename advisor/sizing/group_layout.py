@@ -37,7 +37,7 @@ from advisor.sizing.counts import (
     grow_node_groups,
     with_node_groups,
 )
-from advisor.sizing.group_roles import FEWEST_NODES
+from advisor.sizing.group_roles import FEWEST_NODES, SYSTEM_GROUP_FROM_VCPUS
 from advisor.sizing.group_sizing import GroupSizer, SizedGroup
 from advisor.sizing.group_templates import derive_group_templates
 from advisor.sizing.inputs import collect_sizing_inputs
@@ -54,8 +54,6 @@ from advisor.sizing.type_ranking import SIZABLE_VCPUS
 
 MAX_NODE_GROUPS: Final = 30
 """The default EKS quota for managed node groups in a cluster."""
-SYSTEM_GROUP_FROM_VCPUS: Final = 100
-"""From this workload size, a system node group adds only a few percent to the cost."""
 WORTHWHILE: Final = Decimal("0.97")
 """A more complex layout must cost at most this fraction of the other. The cost can fall by the
 difference when the workload grows, so it is small."""

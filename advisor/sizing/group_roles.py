@@ -19,6 +19,8 @@ from advisor.scheduling import PodSet, count_pods_per_node
 
 FEWEST_NODES: Final = 2
 """With one node, every node replacement stops all pods."""
+SYSTEM_GROUP_FROM_VCPUS: Final = 100
+"""From this workload size, a system node group adds only a few percent to the cost."""
 
 
 def rank_group_role(group: NodePool, design: Design, catalog: Catalog) -> int:

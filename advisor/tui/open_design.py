@@ -24,8 +24,6 @@ from advisor.actions.loading.cluster import LoadedCluster
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputKind, LoadedDesign
-from advisor.model.baseline import read_baseline
-from advisor.model.comments import write_keeping_comments
 from advisor.model.derived_fields import (
     has_derived_architecture,
     has_given_tool,
@@ -183,6 +181,8 @@ class OpenDesign:
         cls, owner: DOMNode, opening: WizardContext, recovery: RecoveredDesign
     ) -> OpenDesign:
         """Resume unsaved work from an earlier session. Raises ``AdvisorError``."""
+        from advisor.model.baseline import read_baseline
+
         design = recovery.design()
         location, base = design.origin.location, read_baseline(design)
         if location and base and opening.load_located and not recovery.origin:
@@ -657,6 +657,8 @@ class OpenDesign:
         return saved
 
     def _keep_comments(self, design: Design) -> Design | str:
+        from advisor.model.comments import write_keeping_comments  # only saving needs it
+
         with suppress(AdvisorError):  # its file may be gone or damaged by now
             if self._design_file is not None and self._design_file.is_file():
                 return write_keeping_comments(design, self._store.text(self.origin))

@@ -163,3 +163,16 @@ def test_the_wizard_paints_before_it_imports_the_recommender() -> None:
     )
     later = ("advice", "criteria", "option_rows", "preferences", "recommender", "verdict")
     assert set(done.stdout.split()) & {f"advisor.recommend.{name}" for name in later} == set()
+
+
+def test_the_wizard_recommends_an_answer_without_the_sizer_or_the_file_search() -> None:
+    modules = "advisor.tui.startup, advisor.tui.screens.design, advisor.recommend.recommender"
+    statement = f"import sys, {modules}; print(*sys.modules)"
+    done = subprocess.run(
+        [sys.executable, "-c", statement], capture_output=True, text=True, check=True
+    )
+    later = (
+        *("sizing.group_sizing", "recommend.needs", "changes.assessment"),
+        *("inputs.discovery", "inputs.exported_folder", "model.baseline", "model.comments"),
+    )
+    assert set(done.stdout.split()) & {f"advisor.{name}" for name in later} == set()

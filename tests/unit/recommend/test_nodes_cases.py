@@ -66,7 +66,7 @@ def sizer(monkeypatch):
     def count_missing(design, catalog):
         return int(design.nodes.pools[0].instance_types[0] in state.lacks)
 
-    monkeypatch.setattr(nodes, "plan_fleets", plan)
+    monkeypatch.setattr("advisor.sizing.fleets.plan_fleets", plan)
     monkeypatch.setattr(nodes, "count_missing_addresses", count_missing)
     return state
 
@@ -285,7 +285,7 @@ def test_system_nodes_take_the_cheapest_type(sizer):
 
 @named_cases("design, types", {"derived": (mark(eks()), ["m6i.large"]), "stored": (eks(), None)})
 def test_recommended_type_if_the_sizer_fails(monkeypatch, design, types):
-    monkeypatch.setattr(nodes, "plan_fleets", reject_workload)
+    monkeypatch.setattr("advisor.sizing.fleets.plan_fleets", reject_workload)
     choice = choose_instance_types(design, "workers", CATALOG)
     assert (choice and choice.value) == types
 

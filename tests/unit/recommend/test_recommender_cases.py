@@ -16,6 +16,7 @@ from advisor.recommend.estimates import CPU_REQUESTS
 from advisor.recommend.ordering import Criterion, Objection
 from advisor.recommend.recommender import Recommender, list_architecture_questions
 from advisor.recommend.stages import Choice
+from advisor.sizing import shortlist
 from tests.support.tables import EXISTING_SUBNETS, A, B, named_cases, sizes, workers
 from tests.unit.recommend.records import (
     CATALOG,
@@ -560,7 +561,7 @@ def test_advice_on_the_only_type(monkeypatch, planned, reason):
     own = (recommender.node_options.describe_instance_types(["m6i.2xlarge"], PLAIN, CATALOG),)
     monkeypatch.setattr(recommender.node_options, "list_instance_type_options", lambda *_: own)
     monkeypatch.setattr(recommender, "choose_instance_types", lambda *_: planned)
-    monkeypatch.setattr(recommender, "explain_fixed_instance_types", lambda *_: "Fixed.")
+    monkeypatch.setattr(shortlist, "explain_fixed_instance_types", lambda *_: "Fixed.")
     assert (
         start().advise(PLAIN, get_question("pool-types"), "workers").recommendation.reason == reason
     )
