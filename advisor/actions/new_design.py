@@ -28,6 +28,7 @@ from advisor.plan.address_table import build_address_table
 from advisor.recommend.budget_offers import Offer
 from advisor.recommend.confirmation import confirm_design
 from advisor.recommend.context import DerivationContext
+from advisor.recommend.nodes import find_type_without_addresses
 from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals, propose
 from advisor.recommend.shortlist import select_shortlist
 from advisor.session import apply_changes
@@ -81,6 +82,8 @@ class Suggestions(NamedTuple):
     """What the user's VPC or CIDR lacks for the first design at its maximum size."""
     open_needs: tuple[OpenNeed, ...] = ()
     """What the workload needs, and the first design does not meet or model."""
+    type_without_addresses: str = ""
+    """The instance type that the first design would have if the user's VPC had more addresses."""
 
 
 def parse_name(text: str) -> str:
@@ -172,13 +175,16 @@ def _collect_suggestions(
         )
         for row in select_shortlist(proposals)
     )
-    shortage = ""
+    shortage = smaller_type = ""
     if designs and (answers.vpc or answers.vpc_cidr):
         addresses = build_address_table(designs[0].evaluation.design, context.catalog)
         shortage = addresses.shortage if addresses and not addresses.fits else ""
+        smaller_type = find_type_without_addresses(designs[0].evaluation.design, context.catalog)
     derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
     open_needs = list_open_needs(proposals, workload, derivation)
-    return Suggestions(answers, requirements, proposals, designs, shortage, open_needs)
+    return Suggestions(
+        answers, requirements, proposals, designs, shortage, open_needs, smaller_type
+    )
 
 
 def _rename(proposal: Proposal, name: str, context: SearchContext) -> Evaluation:

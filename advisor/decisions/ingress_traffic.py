@@ -47,7 +47,7 @@ PROTOCOLS: Final = Decision(
     step=Step.INGRESS,
     title="Application protocols",
     why=(
-        "What clients outside the cluster use, which is HTTP if you select nothing. An ALB "
+        "Select the protocols that external clients use (default: HTTP). An ALB "
         "carries HTTP and gRPC, and other protocols need an NLB."
     ),
     input=Input.MANY,

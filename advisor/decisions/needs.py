@@ -417,7 +417,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         Number(1, 720, "hours", whole=True),
         "Hours that the longest job runs. A node that is being replaced waits one hour longer.",
         FormField(
-            Row("Longest job", "A node that is being replaced waits this long, and one more hour."),
+            Row("Longest job", "Before a node is replaced, its jobs get this time plus one hour."),
             placeholder="not set",
         ),
         metavar="HOURS",

@@ -72,8 +72,8 @@ NETWORK: Final = FormNeed(
     FormField(
         Row(
             "Network",
-            "Private API: only applications face the internet. Private: they are internal "
-            "too. Isolated: also no internet egress.",
+            "Private API: only applications face the internet. Private: applications are "
+            "internal too. Isolated: also no internet egress.",
         ),
         {
             "Public": NetworkAccess.PUBLIC,

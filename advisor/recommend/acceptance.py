@@ -263,7 +263,7 @@ def _iter_changed_nodes(
         label = f"{label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
     if derivation.concessions:
-        reason += f" For the budget, the design {join_concessions(derivation.concessions)}."
+        reason += f" To fit the budget, the design {join_concessions(derivation.concessions)}."
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]
     caution = _describe_address_changes(before, derivation.design)
     if uses_spot(derivation.design):

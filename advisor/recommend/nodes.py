@@ -22,7 +22,7 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.vocabulary import EtcdTopology
 from advisor.plan.addresses import count_missing_addresses
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.pod_subnets import get_added_pod_cidr, list_pod_subnets
 from advisor.plan.simulation import CONFIRMING_ORDERS, list_size_checks, simulate_design
 from advisor.recommend.given import Given
 from advisor.recommend.layouts import (
@@ -53,6 +53,13 @@ class _PlannedNodes(NamedTuple):
     design: Design
     usual_type: str
     """The ladder's type for the general workers, if they got one that fits much better."""
+
+
+class _SteadyType(NamedTuple):
+    name: str
+    """The type that a node group gets without a budget or a shortage of IP addresses."""
+    lacks_addresses: bool
+    usual_type: str
 
 
 class NodeRequest(NamedTuple):
@@ -189,14 +196,9 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
         return _STEADY_TYPE  # it follows the On-Demand workers, so another size can cost less
     if group.taints or not is_first:
         return "Among current instance types, it runs these pods at the lowest cost."
-    request = NodeRequest(compute_spot_share(design, catalog), is_confirmed=False)
-    try:
-        steady, usual_type = _plan_nodes(design, _hold_subnets(design), request, catalog)
-    except AdvisorError:
-        return _STEADY_TYPE
     own = group.instance_types[0]
-    name = next((p.instance_types[0] for p in steady.nodes.pools if p.name == group.name), own)
-    if name != own and count_missing_addresses(steady, catalog):
+    name, lacks_addresses, usual_type = _plan_steady_type(design, group, catalog)
+    if lacks_addresses:
         return (
             f"The subnets have too few IP addresses for {name} nodes at maximum size. "
             "Fewer, larger nodes fit."
@@ -211,6 +213,33 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
             "pods at similar sizes."
         )
     return _STEADY_TYPE
+
+
+def find_type_without_addresses(design: Design, catalog: Catalog) -> str:
+    """Return the smaller type that the workers gave up for lack of IP addresses; empty if none."""
+    groups = list_workers_first(design, catalog)
+    if not groups:
+        return ""
+    # Custom networking takes a network interface from the pods, which can favor larger nodes.
+    plain = design
+    if get_added_pod_cidr(design):
+        plain = paths.replace(design, {"network.custom_networking": False, POD_VPC_CIDR: None})
+    steady = _plan_steady_type(plain, groups[0], catalog)
+    own, other = map(catalog.instance_type, (groups[0].instance_types[0], steady.name))
+    is_smaller = own and other and other.vcpus < own.vcpus
+    return steady.name if steady.lacks_addresses and is_smaller else ""
+
+
+def _plan_steady_type(design: Design, group: NodePool, catalog: Catalog) -> _SteadyType:
+    own = group.instance_types[0]
+    request = NodeRequest(compute_spot_share(design, catalog), is_confirmed=False)
+    try:
+        steady, usual_type = _plan_nodes(design, _hold_subnets(design), request, catalog)
+    except AdvisorError:
+        return _SteadyType(own, False, "")
+    name = next((p.instance_types[0] for p in steady.nodes.pools if p.name == group.name), own)
+    lacks_addresses = name != own and bool(count_missing_addresses(steady, catalog))
+    return _SteadyType(name, lacks_addresses, usual_type)
 
 
 def _hold_subnets(design: Design) -> Given:

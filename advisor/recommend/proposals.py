@@ -341,7 +341,7 @@ def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
     if best.concessions:
         listed = join_concessions(best.concessions)
         ideal = format_dollars(best.without_budget.bill.total)
-        return f"For the budget, it {listed}. Without the budget, it would cost {ideal}/month."
+        return f"To fit the budget, it {listed}. Otherwise it would cost {ideal}/month."
     if uses_spot(best.design):
         is_production = best.design.goals.environment == "production"
         if is_production and best.design.workload.hours_per_week >= HOURS_PER_WEEK:

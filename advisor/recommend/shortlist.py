@@ -50,9 +50,11 @@ def _select_compromises(proposals: Proposals) -> list[ListedDesign]:
     """List the closest design, the offers that fit, and then the other platforms that have room."""
     listed = [ListedDesign(c.proposal, c.wishes, c.offer) for c in proposals.compromises]
     platforms = {listed[0].proposal.platform}
+    # A budget never moves a self-managed design to Karpenter, so that one can undercut the closest.
+    lowest_usd = proposals.closest.evaluation.bill.total if proposals.closest else 0
     others = []
     for proposal in sorted(proposals.best_by_platform, key=lambda p: p.evaluation.bill.total):
-        if proposal.platform not in platforms:
+        if proposal.platform not in platforms and proposal.evaluation.bill.total >= lowest_usd:
             platforms.add(proposal.platform)
             others.append(ListedDesign(proposal))
     # A choice of control plane matters more than one of node platform.

@@ -36,9 +36,9 @@ def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> tuple[
     if suggestion.proposal is suggestions.proposals.lean:
         return LEAN_NAME, summarize_lean_design(evaluation.design, first.evaluation.design)
     if suggestion.offer:
-        return suggestion.offer.title, name
+        return name, suggestion.offer.title
     if suggestion.relaxed:
-        return f"Without {label_requirements(suggestion.relaxed, 'or')}", name
+        return name, f"Without {label_requirements(suggestion.relaxed, 'or')}"
     return name, summarize_difference(evaluation, first.evaluation.design)
 
 
@@ -71,6 +71,13 @@ def describe_address_fit(suggestions: Suggestions) -> str:
         return suggestions.address_shortage
     cidr = get_added_pod_cidr(suggestions.designs[0].evaluation.design)
     return f"EKS pods need more addresses, so {cidr} is added to the VPC." if cidr else ""
+
+
+def describe_larger_nodes(suggestions: Suggestions) -> str:
+    """Say that the VPC decided the node size of the first design; empty if it did not."""
+    if name := suggestions.type_without_addresses:
+        return f"To fit the subnets, nodes are larger than {name} and can cost more."
+    return ""
 
 
 def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:

@@ -154,6 +154,18 @@ def describe_causes(problem: Problem) -> Iterator[str]:
             yield f"Confirm first: {printable(conditions, _MAX_TEXT_LENGTH)}"
 
 
+def describe_exceeded_budget(problem: Problem) -> str:
+    """Say that the fix takes the design over a budget that it meets now; "" if it does not."""
+    if problem.fix is None or problem.fix.effect.evaluations is None:
+        return ""
+    before, after = problem.fix.effect.evaluations
+    budget = after.design.goals.monthly_budget_usd
+    if budget is None or not before.bill.total <= budget < after.bill.total:
+        return ""
+    total = format_dollars(after.bill.total)
+    return f"The fix raises the cost to {total}/month, over your budget of ${budget:,}."
+
+
 def describe_remaining_outage(problem: Problem) -> str:
     """Say what the first failure of a problem still does after its fix; "" if it is survived."""
     result = problem.outages[0].failure.scenario if problem.outages else None

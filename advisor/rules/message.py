@@ -75,7 +75,12 @@ def render_template(texts: Sequence[str], values: Sequence[str | None], title: s
     if None in sentences[0]:
         sentences[0] = [f"{title}."]
     complete = ("".join(filter(None, parts)) for parts in sentences if None not in parts)
-    return " ".join(" ".join(complete).split())
+    return _group_thousands(" ".join(" ".join(complete).split()))
+
+
+def _group_thousands(text: str) -> str:
+    """Separate the thousands of dollar amounts, which rules write as plain numbers."""
+    return re.sub(r"(?<![^ (])\$([1-9]\d{3,})\b", lambda match: f"${int(match[1]):,}", text)
 
 
 def format_value(value: object) -> str:

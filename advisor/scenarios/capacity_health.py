@@ -43,7 +43,13 @@ def check_capacity(
         return ServiceHealth(CAPACITY, report_unknown(workers.unknown_nodes))
     count = _describe_nodes(healthy, lost)
     if lost and not any(loss.healthy for loss in losses) and not _can_relaunch(failure, losses):
-        cause = "the only node is lost" if lost == 1 else "every node is lost"
+        subject = "the only node" if lost == 1 else "every node"
+        occupied = {zone for loss in losses for zone, nodes in loss.group.nodes.items() if nodes}
+        # An AZ that is only degraded loses no node, so the cause must hold for it too.
+        is_one_zone = (
+            len(occupied) == 1 and occupied == failure.zones and REGION not in failure.names
+        )
+        cause = f"{subject} is {'in that AZ' if is_one_zone else 'lost'}"
         return ServiceHealth(CAPACITY, Impact(Outcome.DOWN, cause), count)
     if workers.unknown_capacity:
         if is_lasting:

@@ -70,6 +70,19 @@ def fit_whole_phrases(phrases: Sequence[Content], width: int, height: int) -> li
     return lines
 
 
+def fit_whole_sentences(text: str, width: int, height: int) -> str:
+    """Return the leading sentences that fit into ``height`` lines, but at least one."""
+    sentences = split_sentences(text)
+    while sentences[1:] and len(Content(" ".join(sentences)).wrap(max(width, 1))) > height:
+        sentences.pop()
+    return " ".join(sentences)
+
+
+def split_sentences(text: str) -> list[str]:
+    """Split ``text`` after each sentence."""
+    return re.split(r"(?<=[.?]) (?=[A-Z]|kops )", text)
+
+
 def count_fitting_texts(texts: Sequence[str], max_words: int) -> int:
     """Return how many leading ``texts`` have at most ``max_words`` together, but at least one."""
     totals = accumulate(len(text.split()) for text in texts)

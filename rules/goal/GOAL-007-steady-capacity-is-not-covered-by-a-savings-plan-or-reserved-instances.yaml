@@ -9,8 +9,9 @@ when: >-
   && 2 * plan.nodes_min >= plan.nodes_desired
   && bill.commitment_saves_usd > 0.1 * bill.monthly_usd
 message: >-
-  No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment would save
-  ${int(bill.commitment_saves_usd + 0.5)} of the ${int(bill.monthly_usd + 0.5)}/month total.
+  No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment for all of
+  them would save ${int(bill.commitment_saves_usd + 0.5)} of the
+  ${int(bill.monthly_usd + 0.5)}/month total. The automatic fix covers half of the nodes.
 why: >-
   The minimum node count runs all year, and On-Demand pricing costs about 50% more than a
   commitment. Commit only to capacity that you are sure to keep, because you pay for the full term

@@ -16,7 +16,12 @@ from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
 from advisor.recommend import cost_change
 from advisor.recommend.answers import get_question
 from advisor.report.layout.amounts import format_dollars
-from advisor.report.new_design import describe_address_fit, explain_suggestion, label_suggestion
+from advisor.report.new_design import (
+    describe_address_fit,
+    describe_larger_nodes,
+    explain_suggestion,
+    label_suggestion,
+)
 from advisor.session import Session
 from advisor.tui.problems.details import render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
@@ -64,7 +69,8 @@ def list_problems(session, opened=None):
 )
 def test_five_distinct_rows_and_the_lean_one_fit_a_small_terminal_and_one_is_kops(needs):
     suggestions, named = suggest(*needs)
-    assert len(named) == len(suggestions.designs) <= 5 + ("Lean production" in named)
+    labels = {label_suggestion(design, suggestions) for design in suggestions.designs}
+    assert len(labels) == len(suggestions.designs) <= 5 + ("Lean production" in named)
     assert any(name.startswith("Self-managed with kops") for name in named)
     for row in _render_table(suggestions, WIDTH_AT_80_COLUMNS):
         assert row.cell_length <= WIDTH_AT_80_COLUMNS
@@ -186,6 +192,16 @@ def test_the_first_screen_says_how_the_design_fits_the_cidr(pods, cidr, notice):
     )
     suggestions = suggest_designs(answers, get_context().judgement)
     assert re.fullmatch(notice, describe_address_fit(suggestions))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("cidr", "is_small"), [("10.20.0.0/16", False), ("10.20.0.0/23", True)])
+def test_the_first_screen_says_if_the_cidr_decides_the_node_size(cidr, is_small):
+    answers = build_answers(
+        Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC, vpc_cidr=cidr
+    )
+    notice = describe_larger_nodes(suggest_designs(answers, get_context().judgement))
+    assert ("nodes are larger than m6a.2xlarge" in notice) is is_small
 
 
 @pytest.mark.slow

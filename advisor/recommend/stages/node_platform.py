@@ -60,8 +60,8 @@ def choose_by_demand(design: Design) -> Choice:
         ),
         Demand.VARYING: (
             f"{requests}, and demand varies. The estimate leaves out what Karpenter saves by "
-            f"consolidating nodes. From {threshold:g} vCPUs, that can exceed the cost of its "
-            "system nodes."
+            f"consolidating nodes. From {threshold:g} vCPUs, those savings can exceed the cost "
+            "of its system nodes."
         ),
     }
     demand = classify_demand(design, threshold)

@@ -79,7 +79,8 @@ def _choose_zone_count_for_goals(design: Design) -> Iterator[Choice]:
         reason = f"An ALB needs 2 AZs. {_NO_THIRD_ZONE}"
         yield Choice(2, reason, Criterion.COST, rival=3, presumed_cause="load_balancing.kind")
     else:
-        yield Choice(2, f"EKS needs subnets in 2 AZs. {_NO_THIRD_ZONE}", Criterion.COST, rival=3)
+        reason = f"EKS needs subnets in 2 AZs even if nodes use only one. {_NO_THIRD_ZONE}"
+        yield Choice(2, reason, Criterion.COST, rival=3)
 
 
 def _describe_zone_goal(design: Design) -> str:

@@ -20,7 +20,13 @@ from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, TableRow
-from advisor.report.wording.totals import FormatUsd, describe_total, format_total, name_commitments
+from advisor.report.wording.totals import (
+    FormatUsd,
+    describe_total,
+    format_total,
+    name_commitments,
+    name_exclusions,
+)
 
 _REST: Final = "Everything else"
 
@@ -100,7 +106,7 @@ def build_caveat_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     """Return the rows that qualify the totals, if they concern any design."""
     bills = [evaluation.bill for evaluation in evaluations]
     texts = {
-        "  excluding": [" and ".join(bill.excluded) for bill in bills],
+        "  excluding": [name_exclusions(bill) for bill in bills],
         f"  without {name_commitments(bills)}": [
             f"{'at least ' * bill.is_lower_bound}{format_dollars(bill.total_without_commitment)}"
             * bool(bill.commitments)

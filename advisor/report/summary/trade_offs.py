@@ -69,8 +69,16 @@ def explain_scenario_differences(before: Evaluation, after: Evaluation) -> list[
     """Return the same as ``describe_scenario_differences``, in whole sentences."""
     sentences = []
     for comparison, changes in _group_differences(before, after).items():
-        events = [name_event(each.scenario.id) + qualify_change(each) for each in changes]
-        sentences.append(f"It copes {comparison} with {join_words(events)}.")
+        degree = "less" if comparison == "worse" else "more"
+        events: dict[str, list[str]] = {"It": [], "Its Kubernetes API": []}
+        for change in changes:
+            subject = "Its Kubernetes API" if qualify_change(change) else "It"
+            events[subject].append(name_event(change.scenario.id))
+        sentences += (
+            f"{subject} is {degree} resilient to {join_words(names)}."
+            for subject, names in events.items()
+            if names
+        )
     return sentences
 
 

@@ -106,10 +106,18 @@ def describe_network_savings(design: Design, first: Design) -> str:
 def list_network_savings(design: Design, first: Design) -> list[str]:
     """Return what ``design`` gives up in its network and ``first`` keeps, as a budget can cause."""
     savings, own, other = [], design.network, first.network
-    if (zones := count_node_zones(design)) < count_node_zones(first):
+    if (zones := count_node_zones(design)) < _count_occupied_zones(first):
         savings.append(f"Only {format_count(zones, 'AZ')}")
     if own.node_subnets is NodeSubnets.PUBLIC and other.node_subnets is not NodeSubnets.PUBLIC:
         savings.append("Public nodes")
     elif own.nat.mode is NatMode.SINGLE and other.nat.mode is NatMode.PER_ZONE:
         savings.append("One NAT gateway")
     return savings
+
+
+def _count_occupied_zones(design: Design) -> int:
+    """Each node group starts in the first AZ, so small groups can leave the others empty."""
+    zones, pools = count_node_zones(design), design.nodes.pools
+    if any(pool.zones for pool in pools):
+        return zones
+    return min(zones, max((pool.desired for pool in pools), default=0) or zones)

@@ -35,9 +35,14 @@ def format_monthly_total(bill: Bill, usd: FormatUsd = format_usd) -> str:
     return f"{total} ({format_without_commitment(bill, usd)})" if bill.commitments else total
 
 
+def name_exclusions(bill: Bill) -> str:
+    """Name what the total leaves out. It does include control plane logs and flow logs."""
+    return " and ".join("pod logs" if name == "logs" else name for name in bill.excluded)
+
+
 def format_exclusions(bill: Bill) -> str:
-    """Return `excluding monitoring and logs`, or an empty string if the total has both."""
-    return f"excluding {' and '.join(bill.excluded)}" if bill.excluded else ""
+    """Return `excluding monitoring and pod logs`, or an empty string if the total has both."""
+    return f"excluding {name_exclusions(bill)}" if bill.excluded else ""
 
 
 def append_exclusions(total: str, bill: Bill) -> str:
@@ -140,7 +145,7 @@ def describe_unseen(bill: Bill) -> str:
 
 def describe_exclusions(bill: Bill) -> str:
     """Return ``format_exclusions`` as a sentence, for a total that stands in a table."""
-    return f"Excludes {' and '.join(bill.excluded)}." if bill.excluded else ""
+    return f"Excludes {name_exclusions(bill)}." if bill.excluded else ""
 
 
 def describe_commitment(bill: Bill) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
@@ -15,6 +14,7 @@ from advisor.tui.wrapping import (
     cut_text,
     fit_phrases,
     fit_whole_phrases,
+    split_sentences,
     wrap_text,
 )
 
@@ -61,7 +61,7 @@ def render_lead(
 
 def _shorten_explanation(question: WizardQuestion) -> str:
     """Return the leading sentences of the explanation. The help has all of it."""
-    sentences = re.split(r"(?<=[.?]) (?=[A-Z]|kops )", question.why)
+    sentences = split_sentences(question.why)
     if question.choices:  # the first sentence says what is asked, and the options say the rest
         return sentences[0]
     if question.kind is QuestionKind.ENTRY and question.screen:

@@ -16,6 +16,7 @@ from advisor.model.text import printable
 from advisor.report.layout.text import capitalize_first
 from advisor.report.problems import (
     describe_causes,
+    describe_exceeded_budget,
     describe_remaining_outage,
     format_field_value,
 )
@@ -40,9 +41,10 @@ def render_summary(row: ProblemRow) -> Content:
     """Render why a row is listed, as one paragraph."""
     if row.problem is not None:
         waivers = filter(None, map(_describe_waiver, row.problem.findings[:1]))
-        return Content(" ").join(
-            [*map(Content, waivers), *map(render_rule_text, describe_causes(row.problem))]
-        )
+        sentences = [*map(Content, waivers), *map(render_rule_text, describe_causes(row.problem))]
+        if excess := describe_exceeded_budget(row.problem):
+            sentences.insert(0, Content.styled(f"▲ {excess}", WARNING))
+        return Content(" ").join(sentences)
     if row.unevaluated or row.action is RowAction.FOLD:
         return Content(_UNEVALUATED)
     return Content()

@@ -152,12 +152,12 @@ def _name_question(path: str, design: Design) -> str:
 def _build_fold_row(
     unevaluated: tuple[Finding, ...], design: Design, *, is_unfolded: bool
 ) -> ProblemRow:
-    rules = format_count(len(unevaluated), "rule needs", "rules need")
+    rules = format_count(len(unevaluated), "skipped rule needs", "skipped rules need")
     lack = "your files do not have" if is_imported(design) else "the design does not set"
     return ProblemRow(
         _FOLD_ID,
         ("?", MUTED),
-        f"{rules} facts that {lack}",
+        f"{rules} values that {lack}",
         "Hide them" if is_unfolded else "Show what is missing",
         action=RowAction.FOLD,
     )

@@ -19,7 +19,7 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.problems import name_problem
 from advisor.report.wording.departures import describe_extra_cost, title_departure
 from advisor.report.wording.scenarios import describe_unprotected
-from advisor.tui.decision.consequences import list_consequences
+from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
 from advisor.tui.problem_marks import render_problem_counts
 from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.theme import (
@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from advisor.tui.placeholders import Placeholder
 
 _MAX_CHANGES: Final = 2
+_MAX_CHANGES_IN_FULL: Final = 5
 _LANGUAGES: Final = {
     ".json": "json", ".md": "markdown", ".sh": "bash", ".tf": "terraform", ".tfvars": "terraform",
     ".yaml": "yaml", ".yml": "yaml",
@@ -94,7 +95,11 @@ def _describe_dependent_changes(row: OptionRow) -> str:
     design = row.design or row.baseline.design
     architecture = {decision.path for decision, _ in list_architecture_questions(design)}
     changes = sorted(row.dependent_changes, key=lambda change: change.path not in architecture)
-    named = [f"{c.title}: {c.after}" for c in changes if c.title != c.path][:_MAX_CHANGES]
+    if gives_up_external_etcd(row):  # a consequence says so
+        changes = [change for change in changes if change.path != "etcd.topology"]
+    named = [f"{c.title}: {c.after}" for c in changes if c.title != c.path]
+    if len(changes) > _MAX_CHANGES_IN_FULL:
+        del named[_MAX_CHANGES:]
     if others := len(changes) - len(named):
         named.append(format_count(others, "other setting"))
     return join_words(named) if named else ""

@@ -12,6 +12,7 @@ from textual.binding import Binding, BindingType
 from textual.containers import Vertical
 from textual.content import Content
 from textual.message import Message
+from textual.reactive import reactive
 from textual.widgets import OptionList, Static
 
 from advisor.actions.new_design import Suggestion, Suggestions
@@ -19,6 +20,7 @@ from advisor.recommend.layouts import describe_instances
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
+    describe_larger_nodes,
     describe_shortfall,
     describe_suggestion_needs,
     explain_suggestion,
@@ -30,6 +32,7 @@ from advisor.tui.summary import render_summary_line
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.columns import Cells, align_columns, wrap_columns
 from advisor.tui.widgets.detail_list import ReadingList
+from advisor.tui.wrapping import fit_whole_sentences
 
 _HEADER: Final[Cells] = ("Design", "Per month", "How it differs", "Nodes")
 _MAX_OPEN_NEED_LINES: Final = 3
@@ -56,6 +59,18 @@ class SuggestionList(ReadingList):
             self.post_message(SuggestionPane.Left())
 
 
+class _Reason(Static):
+    """The reason for a design. In a pane of fixed height, it ends after a whole sentence."""
+
+    text = reactive("", layout=True)
+
+    def render(self) -> Content:
+        """Render the sentences that fit."""
+        if self.styles.is_auto_height:
+            return Content(self.text)
+        return Content(fit_whole_sentences(self.text, *self.size))
+
+
 class SuggestionPane(Vertical):
     """The recommended design and its alternatives. They are dimmed while they are out of date."""
 
@@ -80,7 +95,7 @@ class SuggestionPane(Vertical):
         self._header = Static(classes="suggestion-header")
         self._list = SuggestionList(compact=True)
         self._open_needs = Static(classes="suggestion-open-needs")
-        self._reason = Static(classes="suggestion-reason")
+        self._reason = _Reason(classes="suggestion-reason")
         self._status, self._is_brief = "", False
 
     def compose(self) -> ComposeResult:
@@ -130,7 +145,11 @@ class SuggestionPane(Vertical):
 
     def show(self, suggestions: Suggestions) -> None:
         """List the designs so far, with the cursor on the first one."""
-        notices = (describe_shortfall(suggestions), describe_address_fit(suggestions))
+        notices = (
+            describe_shortfall(suggestions),
+            describe_address_fit(suggestions),
+            describe_larger_nodes(suggestions),
+        )
         text = "\n".join(f"▲ {notice}" for notice in notices if notice)
         self._replace(suggestions, Content.styled(text, WARNING))
         self._draw_title("Searching for alternatives…")
@@ -162,10 +181,10 @@ class SuggestionPane(Vertical):
         suggestion = self.current
         self._draw_open_needs(suggestion)
         if self._suggestions is None or suggestion is None:
-            self._reason.update("")
+            self._reason.text = ""
             self.border_subtitle = ""
         else:
-            self._reason.update(Content(explain_suggestion(suggestion, self._suggestions)))
+            self._reason.text = explain_suggestion(suggestion, self._suggestions)
             summary = render_summary_line(
                 suggestion.evaluation, self.size.width - 2, with_total=False
             )

@@ -174,19 +174,19 @@ def test_the_excluded_charges(changes, named, not_named):
 
 def test_a_total_says_what_it_excludes():
     without, complete = price(TEAM), price(MANAGED)
-    assert append_exclusions("$9", without.bill) == "$9, excluding monitoring and logs"
+    assert append_exclusions("$9", without.bill) == "$9, excluding monitoring and pod logs"
     assert append_exclusions("$9", complete.bill) == "$9"
-    sentence = "Excludes monitoring and logs."
+    sentence = "Excludes monitoring and pod logs."
     assert describe_total(without.bill) == [sentence]
     assert describe_totals("ab", [without.bill, without.bill]) == [sentence]
     assert describe_totals("ab", [without.bill, complete.bill]) == [f"a: {sentence}"]
     assert describe_totals("ab", [complete.bill, complete.bill]) == []
     row = build_caveat_rows([without, complete])[0]
-    assert [cell.text for cell in row.cells] == ["monitoring and logs", "-"]
+    assert [cell.text for cell in row.cells] == ["monitoring and pod logs", "-"]
 
 
 def test_the_wizard_says_what_a_total_excludes_if_there_is_space():
-    evaluation, phrase = price(TEAM), "excluding monitoring and logs"
+    evaluation, phrase = price(TEAM), "excluding monitoring and pod logs"
     assert render_summary(evaluation, 40, 20)[1].plain == phrase
     needed = 1 + len(render_requirements(evaluation, 40))
     assert len(render_summary(evaluation, 40, needed)) == needed

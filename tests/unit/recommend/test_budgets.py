@@ -93,7 +93,7 @@ def test_the_size_that_is_offered_is_the_largest_that_fits():
     suggestions = suggest("development", 20, 200, "eu-central-1")
     (row,) = (row for row in suggestions.designs if row.relaxed == ("the size",))
     pods = row.evaluation.design.workload.pods
-    assert label_suggestion(row, suggestions)[0] == f"{pods} pods instead of 20"
+    assert label_suggestion(row, suggestions)[1] == f"{pods} pods instead of 20"
     assert suggest("development", pods, 200, "eu-central-1").proposals.fitting
     assert not suggest("development", pods + 1, 200, "eu-central-1").proposals.fitting
 

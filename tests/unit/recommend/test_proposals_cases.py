@@ -401,7 +401,7 @@ def test_reason_for_the_recommended_design(run, best, reason):
     assert found.recommended is found.fitting[1]
 
 
-WITHOUT = "Without the budget, it would cost $1,200/month."
+WITHOUT = "Otherwise it would cost $1,200/month."
 PART_TIME = {"workload.hours_per_week": 167}
 WORTH = "the saving of Spot is worth its interruptions."
 
@@ -410,8 +410,8 @@ WORTH = "the saving of Spot is worth its interruptions."
     "design, concessions, variant, sentence",
     {
         "nothing to say": (GROUPS, (), None, ""),
-        "one concession": (GROUPS, ("a",), None, f"For the budget, it a. {WITHOUT}"),
-        "three": (GROUPS, ("a", "b", "c"), None, f"For the budget, it a, b and c. {WITHOUT}"),
+        "one concession": (GROUPS, ("a",), None, f"To fit the budget, it a. {WITHOUT}"),
+        "three": (GROUPS, ("a", "b", "c"), None, f"To fit the budget, it a, b and c. {WITHOUT}"),
         "Spot in production": (SPOT_GROUPS, (), None, ""),
         "part-time Spot": (eks(SPOT, PART_TIME), (), None, f"For part-time work, {WORTH}"),
         "Spot in development": (eks(SPOT, DEVELOPMENT), (), None, f"Outside production, {WORTH}"),
@@ -575,3 +575,10 @@ def test_other_platforms_fill_a_shortlist_of_compromises(compromises, platforms)
     listed = [(GROUPS, 900), (NODE_POOL, 1200), (AUTO, 1100), (kops(), 1300), (kops(SPOT), 1400)]
     found = collect(wishes=[(Wish.BUDGET,)] * compromises, platforms=[proposal(*e) for e in listed])
     assert [each.proposal.platform for each in select_shortlist(found)[compromises:]] == platforms
+
+
+@named_cases("extra_usd, is_listed", {"as much": (0, True), "less": (-1, False)})
+def test_no_other_platform_costs_less_than_the_closest_design(extra_usd, is_listed):
+    total = collect(wishes=[(Wish.BUDGET,)]).closest.evaluation.bill.total
+    found = collect(wishes=[(Wish.BUDGET,)], platforms=[proposal(kops(), total + extra_usd)])
+    assert len(select_shortlist(found)) == 1 + is_listed

@@ -22,11 +22,18 @@ ONE_GATEWAY = {"network.nat.mode": "single"}
 PUBLIC = {"network.node_subnets": "public"}
 
 
+def size_groups(nodes):
+    groups = range(len(FIRST.nodes.pools))
+    return {f"nodes.pools[{i}].{count}": nodes for i in groups for count in ("min", "desired")}
+
+
 @pytest.mark.parametrize(
     ("own", "first", "savings"),
     [
         pytest.param({}, {}, [], id="the same network"),
         pytest.param(TWO_ZONES | ONE_GATEWAY, {}, ["Only 2 AZs", "One NAT gateway"], id="less"),
+        pytest.param(TWO_ZONES, size_groups(2), [], id="the first has nodes in only two AZs too"),
+        pytest.param(TWO_ZONES, size_groups(3), ["Only 2 AZs"], id="the first fills three AZs"),
         pytest.param({}, TWO_ZONES | ONE_GATEWAY, [], id="more"),
         pytest.param(PUBLIC | ONE_GATEWAY, {}, ["Public nodes"], id="public nodes need no gateway"),
         pytest.param(PUBLIC | ONE_GATEWAY, PUBLIC | ONE_GATEWAY, [], id="both give it up"),
@@ -67,8 +74,8 @@ def test_a_difference_beside_whole_totals_is_theirs(before, after, exact, rounde
 def test_failures_that_differ_are_explained_in_sentences():
     fragile = sketch(zone="down", node="degraded")
     events = "losing one node and an AZ outage"
-    assert explain_scenario_differences(sketch(), fragile) == [f"It copes worse with {events}."]
-    assert explain_scenario_differences(fragile, sketch()) == [f"It copes better with {events}."]
+    assert explain_scenario_differences(sketch(), fragile) == [f"It is less resilient to {events}."]
+    assert explain_scenario_differences(fragile, sketch()) == [f"It is more resilient to {events}."]
 
 
 @pytest.mark.parametrize(

@@ -207,3 +207,19 @@ def test_names_of_buckets(store: str, taken: bool) -> None:
 def test_a_store_outside_s3_is_not_checked_as_a_bucket() -> None:
     with pytest.raises(MissingFact):
         f.has_valid_bucket_name("memfs://tests")
+
+
+@pytest.mark.parametrize(
+    ("text", "value", "expected"),
+    [
+        ("$", "1909", "$1,909"),
+        ("$", "1909.5", "$1,909.5"),
+        ("$", "955", "$955"),
+        ("$", "12,500", "$12,500"),
+        ("", "NAT ($12500)", "NAT ($12,500)"),
+        ("name ", '"$1234"', 'name "$1234"'),
+        ("port ", "8080", "port 8080"),
+    ],
+)
+def test_only_dollar_amounts_get_a_separator(text, value, expected):
+    assert render_template((text, ""), (value,)) == expected

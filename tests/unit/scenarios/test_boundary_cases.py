@@ -516,3 +516,14 @@ def test_new_nodes_for_the_peak_after_an_az_outage(changes, outcome):
     needs = requests(20, 2) | {"goals.capacity_after_zone_loss": "normal"}
     one_group = workers(group_per_zone=False)
     assert get_impact(needs | one_group | changes, [ZONE_A], CAPACITY).outcome is outcome
+
+
+@named_cases(
+    "changes, failed, cause",
+    {
+        "one AZ has them all": (sizes(1, 1, 1), [ZONE_A], "the only node is in that AZ"),
+        "several AZs fail": ({}, [ZONE_A, ZONE_B, ZONE_C], "every node is lost"),
+    },
+)
+def test_cause_of_losing_every_node(changes, failed, cause):
+    assert get_impact(NO_AUTOSCALER | changes, failed, CAPACITY).cause == cause
