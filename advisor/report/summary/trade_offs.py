@@ -67,7 +67,7 @@ def describe_scenario_differences(before: Evaluation, after: Evaluation) -> list
 
 def explain_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
     """Return the same as ``describe_scenario_differences``, in whole sentences."""
-    sentences = []
+    sentences: list[str] = []
     for comparison, changes in _group_differences(before, after).items():
         degree = "less" if comparison == "worse" else "more"
         events: dict[str, list[str]] = {"It": [], "Its Kubernetes API": []}

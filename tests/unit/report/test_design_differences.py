@@ -98,3 +98,9 @@ def test_a_gain_for_the_api_is_not_shown_as_the_outcome_of_the_workloads():
     before, after = sketch(dns=("degraded", "down")), sketch(dns=("degraded", "unaffected"))
     phrases = list_consequences(option_row("cni", "cilium", after, before))
     assert [phrase.plain for phrase in phrases] == ["✓ VPC DNS outage: API survives"]
+
+
+def test_a_failure_that_differs_only_for_the_api_names_it():
+    before, after = sketch(zone=("down", "unaffected")), sketch(zone=("down", "down"))
+    sentence = "Its Kubernetes API is less resilient to an AZ outage."
+    assert explain_scenario_differences(before, after) == [sentence]
