@@ -26,12 +26,14 @@ class CheckedFix(NamedTuple):
     """Set if the fix changes the design, but the files keep the problem."""
     rejection: str = ""
     """Set if the fix must not be applied, because the edited files would have a new error."""
+    obstacle: str = ""
+    """Why the fix would change nothing in the files of an opened cluster."""
 
 
 def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
     """Compare the files as they would be written now, and with ``fix``.
 
-    A fix that the files cannot hold stays available, because the design can still be exported.
+    For a design, a fix that the files cannot hold stays available, because it can be exported.
     """
     if work.files is None:
         return CheckedFix(caveat="This changes only the design." * is_imported(work.design))
@@ -42,7 +44,8 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         describe_unwritten_change,
     )
 
-    cluster, name = work.cluster, name_input(work.files.input.name)
+    cluster, source = work.cluster, work.files.input
+    name = name_input(source.files[0].name if len(source.files) == 1 else source.name)
     caveat = f"This changes the design, but not {name}"
     if cluster:
         caveat = f"The problem stays, because {name} cannot take this fix"
@@ -68,9 +71,7 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         # As a pending edit, it would keep all others from being written.
         return CheckedFix(rejection=text) if cluster else CheckedFix(caveat=text)
     if cluster and not diff:
-        shown = cluster.reading.preview(fixed).evaluation.design
-        if shown != work.evaluation.design:  # it would count as an answer, and hide the problem
-            return CheckedFix(rejection=f"{caveat}.")
+        return CheckedFix(obstacle=f"No automatic fix: {name} has no setting for this change.")
     reason = explain_unconfirmed_fix(fix.repair, edit) if fix.repair else ""
     if edit.added_errors:
         error_found = edit.added_errors[0]

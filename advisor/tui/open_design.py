@@ -593,7 +593,13 @@ class OpenDesign:
             return "conflict with the files"
         if self.is_saved:
             return ""
-        return "pending changes" if self.cluster and not self.origin else "not saved"
+        if self.cluster is None or self.origin:
+            return "not saved"
+        if self.cluster.has_preview:
+            preview = self.cluster.preview
+            if preview.unwritten and not (preview.written or preview.obstacle):
+                return "changes that the files cannot hold"
+        return "pending changes"
 
     @property
     def is_saved(self) -> bool:

@@ -238,13 +238,13 @@ def plan_upgrade(
 
 
 def plan_design_upgrade(
-    evaluation: Evaluation, catalog: Catalog, parameters: Parameters
+    evaluation: Evaluation, catalog: Catalog, parameters: Parameters, to: str | None = None
 ) -> UpgradeResult:
     """Plan the steps for a design, such as an unsaved one in the wizard, without file changes."""
     source = UpgradeSource(evaluation.design.name, "", "")
     _set_running_version(evaluation.design, source, None)
-    deployment = _describe_deployment(evaluation, catalog, source, None)
-    return _plan_steps(evaluation, parameters, source, deployment)
+    deployment = _describe_deployment(evaluation, catalog, source, to)
+    return replace(_plan_steps(evaluation, parameters, source, deployment), target=to)
 
 
 def _set_running_version(design: Design, source: UpgradeSource, start: str | None) -> Design:

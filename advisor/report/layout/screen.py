@@ -54,6 +54,8 @@ class Screen(NamedTuple):
 
     width: int = DEFAULT_WIDTH
     color: bool = False
+    has_details: bool = False
+    """Whether the details of a report always follow, as in the wizard, which has no ``-v``."""
 
     def paint(self, text: str, style: Style) -> str:
         """Apply ``style`` to ``text``, if the output supports color."""

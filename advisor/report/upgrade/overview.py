@@ -59,7 +59,8 @@ def _format_migration(result: UpgradeResult, gaps: str, screen: Screen) -> Itera
     phases = [phase for phase in list_migration_phases(result) if phase[0][0].isdigit()]
     yield _format_items("Risks of an in-place upgrade", list_in_place_risks(result.plan), screen)
     yield [line for title, _, _ in phases for line in screen.wrap_after(title[:3], title[3:])]
-    notes = (Cell("Take a full backup first. Add -v for the commands of every phase."), gaps)
+    hint = _refer_to_details("the commands of every phase", screen)
+    notes = (Cell(f"Take a full backup first. {hint}"), gaps)
     save = replace(result, target=result.plan.end).upgrade_arguments(
         "--new-cluster", "--name", "next"
     )
@@ -69,10 +70,14 @@ def _format_migration(result: UpgradeResult, gaps: str, screen: Screen) -> Itera
 def _format_in_place_upgrade(
     result: UpgradeResult, gaps: str, screen: Screen
 ) -> Iterator[list[str]]:
-    required, to_review = _list_manual_changes(result)
+    required, to_review = _list_manual_changes(result, screen)
     serious = [text for text in to_review if _ENDANGERS_DATA.search(text)]
     others = [text for text in to_review if text not in serious]
-    warnings = [*_list_risks(result), *serious, *_abbreviate(others, _MAX_REVIEW_ITEMS, "item")]
+    warnings = [
+        *_list_risks(result),
+        *serious,
+        *_abbreviate(others, _MAX_REVIEW_ITEMS, "item", screen),
+    ]
     first = [each.how for each in result.plan.manual_steps if each.comes_first]
     yield _format_items("Required changes", [*first, *required], screen)
     yield _format_items("Review before you upgrade", warnings, screen)
@@ -80,9 +85,11 @@ def _format_in_place_upgrade(
     unseen = sum(len(step.unseen) for step in result.plan.steps)
     undetected = f"{format_count(unseen, 'breaking change')} can be checked only in the cluster."
     insights_note = strip_control_characters(result.insights.note) if result.insights else ""
-    hint = "Add -v for the checks to run first, the commands of each step and how to roll back."
+    hint = _refer_to_details(
+        "the checks to run first, the commands of each step and how to roll back", screen
+    )
     notes = (
-        Cell(_describe_manual_components(result)),
+        Cell(_describe_manual_components(result, screen)),
         join_sentences(undetected if unseen else "", hint),
         join_sentences(insights_note, _describe_manifest_search(result), gaps),
     )
@@ -93,14 +100,21 @@ def _format_items(title: str, items: Sequence[str], screen: Screen) -> list[str]
     return format_list(title, map(strip_control_characters, items), screen)
 
 
-def _abbreviate(items: Sequence[str], limit: int, noun: str) -> list[str]:
+def _abbreviate(items: Sequence[str], limit: int, noun: str, screen: Screen) -> list[str]:
     """Keep the first items, and count the others."""
     if len(items) <= limit + 1:
         return list(items)
-    return [*items[:limit], f"Add -v for {format_count(len(items) - limit, f'more {noun}')}."]
+    return [
+        *items[:limit],
+        _refer_to_details(format_count(len(items) - limit, f"more {noun}"), screen),
+    ]
 
 
-def _list_manual_changes(result: UpgradeResult) -> tuple[list[str], list[str]]:
+def _refer_to_details(subject: str, screen: Screen) -> str:
+    return f"See Details for {subject}." if screen.has_details else f"Add -v for {subject}."
+
+
+def _list_manual_changes(result: UpgradeResult, screen: Screen) -> tuple[list[str], list[str]]:
     """Return the changes that the user must make, and the detected ones that need a review."""
     plan = result.plan
     groups = group_required_changes(plan.met)
@@ -115,11 +129,12 @@ def _list_manual_changes(result: UpgradeResult) -> tuple[list[str], list[str]]:
             if not is_fixed_by_step(group[0], result)
         ),
         *describe_failing_insights(result),
-        *_abbreviate(describe_removed_apis(result), _MAX_OBJECTS, "object"),
+        *_abbreviate(describe_removed_apis(result), _MAX_OBJECTS, "object", screen),
         *_abbreviate(
             [f"A PDB blocks node drains: {line}" for line in describe_blocking_budgets(result)],
             _MAX_OBJECTS,
             "PDB",
+            screen,
         ),
     ]
     pending = sorted((c for c in others if not c.blocks), key=lambda c: c.what.order != "before")
@@ -178,14 +193,15 @@ def _build_step_row(result: UpgradeResult, position: int) -> Row:
     )
 
 
-def _describe_manual_components(result: UpgradeResult) -> str:
+def _describe_manual_components(result: UpgradeResult, screen: Screen) -> str:
     """Name what the commands of the plan leave at its old version."""
     if not (manual := [each for each in result.plan.manual_steps if not each.comes_first]):
         return ""
     if len(lines := describe_components(manual)) == 1:
         return strip_control_characters(f"Upgrade this manually. {lines[0]}")
     names = [f"{component.kind} {printable(component.name, 200)}" for component in manual]
-    return f"Upgrade these manually, as -v describes: {printable(', '.join(names), 600)}."
+    details = "Details" if screen.has_details else "-v"
+    return f"Upgrade these manually, as {details} describes: {printable(', '.join(names), 600)}."
 
 
 def _describe_manifest_search(result: UpgradeResult) -> str:

@@ -98,16 +98,34 @@ def render_effects(problem: Problem) -> Content:
 
 def render_losses(fix: ProblemFix) -> list[Content]:
     """Render what a fix gives up or risks. A loss that needs consent is an error."""
-    is_running = fix.effect.evaluations and fix.effect.evaluations[0].design.origin.tool
     return [
         Content.styled(
             describe_loss(loss)
-            if is_running
+            if _is_running(fix)
             else f"{capitalize_first(printable(loss.message, 500))}.",
             ERROR if loss.needs_consent else WARNING,
         )
         for loss in fix.losses
     ]
+
+
+def render_conditions(problem: Problem) -> Content:
+    """Render the losses of a fix to a running cluster, if the user has something to confirm."""
+    fix = problem.fix
+    if fix is None or not _is_running(fix):
+        return Content()
+    stated = " ".join(loss.confirm for loss in fix.losses)
+    others = (
+        [text for text in problem.saving.confirm if text not in stated] if problem.saving else []
+    )
+    if not (others or any(loss.confirm or loss.needs_consent for loss in fix.losses)):
+        return Content()
+    rest = printable(f"Confirm first: {' '.join(others)}", _MAX_TEXT_LENGTH) if others else ""
+    return _join_paragraphs([*render_losses(fix), Content.styled(rest, WARNING)])
+
+
+def _is_running(fix: ProblemFix) -> bool:
+    return bool(fix.effect.evaluations and fix.effect.evaluations[0].design.origin.tool)
 
 
 def _iter_field_changes(fix: ProblemFix) -> Iterator[Content]:
@@ -152,7 +170,8 @@ def render_background(row: ProblemRow) -> Content:
     problem = row.problem
     if problem is None:
         return _join_paragraphs([render_summary(row), render_change(row)])
-    paragraphs = [render_summary(row), *(render_losses(problem.fix) if problem.fix else ())]
+    summary = render_summary(row)
+    paragraphs = [summary, *(render_losses(problem.fix) if problem.fix else ())]
     paragraphs.append(render_change(row) if problem.fix or problem.manual_fix else Content())
     for outage in problem.outages:
         if result := outage.failure.scenario:
@@ -161,8 +180,10 @@ def render_background(row: ProblemRow) -> Content:
     for finding in {finding.rule: finding for finding in problem.findings}.values():
         tools = ", ".join(f"{r.tool} {r.since}".strip() for r in finding.refused_by)
         sources = "; ".join(f"{source.ref} ({source.seen})" for source in finding.sources)
+        title = f"{finding.rule} {finding.title}"
+        is_said = render_rule_text(finding.why).plain in summary.plain
         paragraphs += [
-            _render_section(f"{finding.rule} {finding.title}", finding.why),
+            Content.styled(title, _HEADING) if is_said else _render_section(title, finding.why),
             _render_section("Fix", finding.remedy),
             _render_section("Rejected by", tools),
             Content.styled(f"Source: {sources}" if sources else "", MUTED),

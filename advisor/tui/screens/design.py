@@ -571,7 +571,8 @@ class DesignScreen(WizardScreen[None]):
             build_upgrade_plan_dialog,  # few sessions ask for it
         )
 
-        self.app.push_screen(build_upgrade_plan_dialog(self.work.session.evaluation, self._opening))
+        target = self._problems.upgrade_target if self._problems else None
+        self.app.push_screen(build_upgrade_plan_dialog(self.work, self._opening, target))
 
     def action_explain(self) -> None:
         """Show help for the active question or problem, and the keys."""

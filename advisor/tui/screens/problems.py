@@ -30,6 +30,7 @@ from advisor.tui.problem_marks import render_legend
 from advisor.tui.problems.details import (
     render_background,
     render_change,
+    render_conditions,
     render_effects,
     render_remedy,
 )
@@ -40,7 +41,7 @@ from advisor.tui.problems.rows import (
     mark_pending_fix,
 )
 from advisor.tui.screens.decide import Row
-from advisor.tui.theme import ERROR, MUTED, WARNING, render_key_hints
+from advisor.tui.theme import MUTED, WARNING, render_key_hints
 from advisor.tui.timers import call_after
 from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
@@ -205,6 +206,10 @@ class ProblemsView(Vertical):
         self._is_unfolded |= any(f.rule == rule for f in self._listed.findings.not_evaluated)
         rows = build_problem_rows(self._problems, self._listed, is_unfolded=self._is_unfolded)
         rows = [mark_pending_fix(row) if self._is_pending(row) else row for row in rows]
+        rows = [
+            row._replace(action=RowAction.EXPLAIN) if self._find_obstacle(row) else row
+            for row in rows
+        ]
         wanted = (row.id for row in rows if any(f.rule == rule for f in row.findings))
         self.list.show(rows, next(wanted, ""))
         self._draw_preview()
@@ -212,6 +217,11 @@ class ProblemsView(Vertical):
     def _is_pending(self, row: ProblemRow) -> bool:
         cluster, fix = self._work.cluster, row.problem.fix if row.problem else None
         return bool(cluster and fix and cluster.is_pending(fix.values))
+
+    def _find_obstacle(self, row: ProblemRow) -> str:
+        """Return why the files cannot take the fix of ``row``, once that has been checked."""
+        checked = self._checked.get(row.id, CheckedFix())
+        return checked.rejection or checked.obstacle
 
     def on_problem_list_highlighted(self, event: ProblemList.Highlighted) -> None:
         """Preview the fix under the cursor."""
@@ -255,7 +265,12 @@ class ProblemsView(Vertical):
         checked, files = self._checked.get(row.id) if fix else None, self._work.files
         title = "Changes" if fix else "How to fix it" if row.problem else "Rules"
         parts = [render_change(row)]
-        if row.instructions:
+        if row.problem and (obstacle := self._find_obstacle(row)):
+            parts = [
+                Content.styled(obstacle, WARNING),
+                render_remedy(row.problem) or render_change(row),
+            ]
+        elif row.instructions:
             title = "What it takes"
             parts = [Content.styled(text, WARNING) for text in row.instructions]
             parts.append(
@@ -272,7 +287,6 @@ class ProblemsView(Vertical):
                 parts.append(render_remedy(row.problem))
             warnings = [Content.styled(text, WARNING) for text in (checked.caveat, *checked.notes)]
             parts[1:1] = warnings
-            parts.insert(0, Content.styled(checked.rejection, ERROR))
         self._change.border_title = Content(title)
         self._text.update(Content("\n\n").join(part for part in parts if part))
         self._change.display = any(parts)
@@ -289,7 +303,10 @@ class ProblemsView(Vertical):
         self._timer = None
         if (row := self.current) and row.problem and row.problem.fix:
             self._check_fix(row, row.problem.fix)
-            self._draw_change(row, row.problem.fix)
+            if self._find_obstacle(row):
+                self._draw_rows()
+            else:
+                self._draw_change(row, row.problem.fix)
 
     def _check_fix(self, row: ProblemRow, fix: ProblemFix) -> CheckedFix:
         if row.id not in self._checked:
@@ -308,7 +325,11 @@ class ProblemsView(Vertical):
         if (row := self.current) is None:
             return
         if row.action is RowAction.FIX and row.problem and row.problem.fix:
-            self._apply_fix(row, row.problem.fix)
+            conditions = render_conditions(row.problem)
+            if conditions and self._accepts_fix(row, row.problem.fix):
+                self._confirm_fix(row, row.problem.fix, conditions)
+            else:
+                self._apply_fix(row, row.problem.fix)
         elif row.action is RowAction.INSTRUCT and row.problem and row.problem.fix:
             self._offer_unapplied_edit(row, row.problem.fix)
         elif row.action is RowAction.QUESTION:
@@ -320,6 +341,16 @@ class ProblemsView(Vertical):
         elif row.action is not RowAction.NONE:
             action = "upgrade" if row.action is RowAction.UPGRADE else "explain"
             self.call_later(self.run_action, f"screen.{action}")
+
+    @in_background(exclusive=True, group="dialog")
+    async def _confirm_fix(self, row: ProblemRow, fix: ProblemFix, conditions: Content) -> None:
+        """The summary under the list may have had room for only the start of the conditions."""
+        from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
+
+        answers = [DialogChoice("fix", "m", "Make the change"), CANCEL]
+        title = row.fix if row.findings or (row.problem and row.problem.outages) else row.title
+        if await self.app.push_screen_wait(Ask(title, conditions, answers)) == "fix":
+            self._apply_fix(row, fix)
 
     @in_background(exclusive=True, group="dialog")
     async def _offer_unapplied_edit(self, row: ProblemRow, fix: ProblemFix) -> None:
@@ -343,12 +374,16 @@ class ProblemsView(Vertical):
         elif answer == "part" and part:
             self._apply_fix(row._replace(id=f"part:{row.id}"), part)
 
+    def _accepts_fix(self, row: ProblemRow, fix: ProblemFix) -> bool:
+        self._check_fix(row, fix)
+        return not self._find_obstacle(row)
+
     def _apply_fix(self, row: ProblemRow, fix: ProblemFix) -> None:
-        checked = self._check_fix(row, fix)
-        if checked.rejection:
-            self._draw_change(row, fix)
-            self._report(checked.rejection, is_warning=True)
+        if not self._accepts_fix(row, fix):
+            self._draw_rows()
+            self._report(self._find_obstacle(row), is_warning=True)
             return
+        checked = self._check_fix(row, fix)
         label = f"Fix: {row.title}"
         try:
             if fix.result is not None:
@@ -364,6 +399,13 @@ class ProblemsView(Vertical):
             self._report(f"The finding stays for node groups that cannot take the fix: {skipped}.")
         elif fix.repair and fix.repair.is_first_step:
             self._report("This is the first step. The finding stays until you have rolled it out.")
+
+    @property
+    def upgrade_target(self) -> str | None:
+        """The Kubernetes version that the highlighted row is priced for, if it has one."""
+        saving = row.problem.saving if (row := self.current) and row.problem else None
+        version = saving.candidate.values.get("kubernetes.version") if saving else None
+        return str(version) if version else None
 
     def action_question(self) -> None:
         """Open the question that decides the highlighted row."""

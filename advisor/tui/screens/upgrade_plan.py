@@ -2,27 +2,65 @@
 
 from __future__ import annotations
 
-from textual.content import Content
+from typing import TYPE_CHECKING
 
+from textual.app import ComposeResult
+from textual.containers import VerticalScroll
+from textual.content import Content
+from textual.widgets import Static
+
+from advisor.actions.upgrade.plan import UpgradeResult, plan_design_upgrade, plan_upgrade
+from advisor.availability import Parameters
 from advisor.errors import AdvisorError
-from advisor.evaluate import Evaluation
-from advisor.tui import WizardContext
+from advisor.report.layout.screen import Screen
+from advisor.report.upgrade import upgrade_text
 from advisor.tui.screens.dialogs import Reading
 
+if TYPE_CHECKING:
+    from advisor.tui import WizardContext
+    from advisor.tui.open_design import OpenDesign
 
-def build_upgrade_plan_dialog(evaluation: Evaluation, opening: WizardContext) -> Reading:
-    """Build a dialog with the ``k8s-advisor upgrade`` plan, or the reason there is none."""
-    from advisor.actions.upgrade.plan import (  # slow to import, and rarely needed
-        plan_design_upgrade,
-    )
-    from advisor.availability import Parameters
-    from advisor.report.upgrade import upgrade_text
 
-    parameters = opening.parameters or Parameters.bundled()
+class _PlanText(Static):
+    """The report wraps its own lines, so it is rendered again for each width."""
+
+    def __init__(self, result: UpgradeResult) -> None:
+        super().__init__()
+        self._result, self._width = result, 0
+
+    def on_resize(self) -> None:
+        if (width := self.size.width) != self._width:
+            self._width, screen = width, Screen(width, has_details=True)
+            lead = screen.wrap(f"The flags below belong to `{self._result.upgrade_command()}`.")
+            self.update(Content("\n".join((*lead, "", upgrade_text(self._result, screen)))))
+
+
+class UpgradePlanDialog(Reading):
+    """The plan of ``k8s-advisor upgrade``, with its details."""
+
+    def __init__(self, result: UpgradeResult) -> None:
+        super().__init__("Kubernetes upgrade plan", Content())
+        self._result = result
+
+    def compose_body(self) -> ComposeResult:
+        """Create the plan."""
+        yield VerticalScroll(_PlanText(self._result))
+
+
+def build_upgrade_plan_dialog(
+    work: OpenDesign, opening: WizardContext, target: str | None
+) -> Reading:
+    """Build a dialog with the plan up to version ``target``, or the reason there is none."""
     try:
-        result = plan_design_upgrade(evaluation, opening.catalog, parameters)
+        if work.cluster:
+            cluster = work.cluster.reading.cluster
+            result = plan_upgrade(cluster, to=target, root=cluster.options.root)
+        else:
+            parameters = opening.parameters or Parameters.bundled()
+            evaluation = work.session.evaluation
+            result = plan_design_upgrade(evaluation, opening.catalog, parameters, target)
     except AdvisorError as problem:
         return Reading(
             "Cannot plan a Kubernetes upgrade", Content(f"{problem.message}\n{problem.hint}")
         )
-    return Reading("Kubernetes upgrade plan", Content(upgrade_text(result)))
+    return UpgradePlanDialog(result)

@@ -69,6 +69,7 @@ class Footer(Widget):
     def on_mount(self) -> None:
         """Subscribe to changes in the screen's active bindings."""
         self.screen.bindings_updated_signal.subscribe(self, self._schedule_drawing)
+        self.app.screen_change_signal.subscribe(self, lambda _: self._draw())
 
     def on_resize(self) -> None:
         """Fit the key hints to the new width."""
@@ -81,7 +82,8 @@ class Footer(Widget):
     def _draw(self) -> None:
         if not self.is_attached:  # the screen was closed in the meantime
             return
-        bindings = self.screen.active_bindings.values()
+        # The footer shows through a dialog, which has keys of its own.
+        bindings = [*self.screen.active_bindings.values()] if self.screen.is_active else []
         active = [_apply_own_label(each) for each in bindings if has_key(each.binding)]
         main = self._find_main_action(active)
         button_width = self._draw_button(main)

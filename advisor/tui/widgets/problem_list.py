@@ -13,6 +13,8 @@ from textual.content import Content
 from textual.geometry import Size
 from textual.message import Message
 
+from advisor.actions.problem_order import ProblemKind
+from advisor.report.layout.text import format_count
 from advisor.tui.decision.table import TableLine
 from advisor.tui.problems.details import render_losses, render_summary
 from advisor.tui.problems.rows import ProblemRow
@@ -119,13 +121,23 @@ def _render_rule(
     """Render the line above the summary, which also counts the rows that are out of sight."""
     rules = dict.fromkeys(finding.rule for finding in row.problem.findings) if row.problem else ()
     title = row.fix if names_fix else ", ".join(rules)
-    savings = sum(other.symbol[0] == "$" for other in below)
-    more = f" ↓ {len(below)} more" if below else ""
-    more += f", {savings} to save money " if savings and not names_fix else " " * bool(below)
+    counts = _count_rows(below)
+    more = f" ↓ {', '.join(counts[:1] if names_fix else counts)} " if below else ""
     left = Content.assemble(("─ ", FRAME), (title, "bold"), " ") if title else Content()
     left = left.truncate(width - len(more) - 1, ellipsis=True)
     fill = "─" * (width - left.cell_length - len(more) - 1)
     return Content.assemble(left, (fill, FRAME), (more, FAINT), ("─", FRAME))
+
+
+def _count_rows(rows: Sequence[ProblemRow]) -> list[str]:
+    """Count problems as the tab does, and then savings. Other rows count only if they are alone."""
+    kinds = [row.problem.kind for row in rows if row.problem]
+    counts = {
+        "problem": sum(kind < ProblemKind.SAVING for kind in kinds),
+        "saving": kinds.count(ProblemKind.SAVING),
+    }
+    named = [format_count(count, noun) for noun, count in counts.items() if count]
+    return named or [f"{len(rows)} more"]
 
 
 def _render_summary(row: ProblemRow, width: int, height: int) -> list[Content]:
