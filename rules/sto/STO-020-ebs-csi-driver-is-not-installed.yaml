@@ -18,8 +18,9 @@ why: >-
   EKS creates. Clusters without stateful pods do not need it.
 remedy:
   eksctl: >-
-    Add `eks-pod-identity-agent` and `aws-ebs-csi-driver` to `addons`, and set
-    `useDefaultPodIdentityAssociations: true` on the driver.
+    Add `aws-ebs-csi-driver` to `addons`. With `iam.withOIDC: true`, eksctl creates its IAM role.
+    Otherwise, also add `eks-pod-identity-agent`, and set `useDefaultPodIdentityAssociations: true`
+    on the driver.
   cloudformation: >-
     Add an `AWS::EKS::Addon` for `aws-ebs-csi-driver` with a role that has
     `AmazonEBSCSIDriverPolicy`.

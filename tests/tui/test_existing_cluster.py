@@ -93,7 +93,8 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         await pilot.press("w")
         assert "Write this change" in await until(pilot, lambda text: "Cancel" in text)
         await pilot.press("a")
-        assert "pending changes" in await until(pilot, lambda text: "Written:" in text)
+        text = await until(pilot, lambda text: "Written:" in text and "cannot hold" in text)
+        assert "● changes that the files cannot hold" in text
 
 
 async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):

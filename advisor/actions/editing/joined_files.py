@@ -6,11 +6,18 @@ An export is merged into one file, so only the main file is edited.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rewrite import OriginalFile
-from advisor.actions.editing.verified_edit import VerifiedEdit, verify_texts
+from advisor.actions.editing.verified_edit import (
+    VerifiedEdit,
+    rename_replaced_node_groups,
+    verify_texts,
+)
 from advisor.formats.editing.concurrent_edits import ChangedValue, merge_concurrent_edits
+from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
+from advisor.formats.reader_context import slugify_name
 from advisor.formats.registry import get_reader
 from advisor.model.design import Design
 
@@ -33,7 +40,7 @@ def list_other_files_fields(files: ClusterFiles, changes: Sequence[ChangedValue]
     ]
 
 
-def write_main_file(files: ClusterFiles, design: Design) -> VerifiedEdit:
+def write_main_file(files: ClusterFiles, design: Design, *, renames_groups: bool) -> VerifiedEdit:
     """Edit the main file to match ``design``, and verify it with the others.
 
     Raises:
@@ -43,7 +50,17 @@ def write_main_file(files: ClusterFiles, design: Design) -> VerifiedEdit:
     main = _find_main_file(files)
     original = OriginalFile(files.texts[main], files.imported.source, files.catalog)
     wanted = merge_concurrent_edits(files.design, design, original.design).design
-    return verify_texts(files, {main: original.edit_to_match(wanted)})
+    text, replaced = original.edit_to_match(wanted), tuple[NodeGroupReplacement, ...]()
+    if renames_groups:
+        renamed, replaced = rename_replaced_node_groups(
+            files.imported.source, files.texts[main], text
+        )
+        taken = {group.name for group in files.design.nodes.pools}
+        if any(slugify_name(group.new) in taken for group in replaced):
+            replaced = ()  # another file has that name, so the steps ask the user for one
+        else:
+            text = renamed
+    return replace(verify_texts(files, {main: text}), replaced_groups=replaced)
 
 
 def _get_deciding_path(path: str) -> str:

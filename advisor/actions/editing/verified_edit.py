@@ -177,11 +177,11 @@ def write_design_as_edit(
             f"Changing {', '.join(causes)} would replace the cluster with an empty one.",
             hint="Make this change only in the template of a new cluster.",
         )
-    text, replaced = _rename_replaced_node_groups(source, file.text, text)
+    text, replaced = rename_replaced_node_groups(source, file.text, text)
     return replace(verify_texts(files, {file.name: text}), replaced_groups=replaced)
 
 
-def _rename_replaced_node_groups(
+def rename_replaced_node_groups(
     source: str, before: str, after: str
 ) -> tuple[str, tuple[NodeGroupReplacement, ...]]:
     """Rename the node groups that cannot change in place. Return the new text and those groups."""

@@ -220,7 +220,7 @@ def _edit_files(
         return write_changes(files, changes)
     try:
         if is_joined(files):
-            return write_main_file(files, wanted)
+            return write_main_file(files, wanted, renames_groups=not as_export)
         return write_design_as_edit(files, wanted, renames_groups=not as_export)
     except NotMergedError as error:
         pending = f"These changes stay pending: {_join_paths(list(changes))}."

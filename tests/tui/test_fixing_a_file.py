@@ -1,0 +1,125 @@
+"""Problems offers only what an eksctl file can take, and shows all of it at 80 columns."""
+
+from pathlib import Path
+
+import pytest
+from textual.dom import DOMNode
+
+from advisor import api
+from advisor.inputs import InputOptions
+from advisor.tui.app import AdvisorApp
+from advisor.tui.open_design import OpenDesign
+from advisor.tui.startup import prepare_wizard
+from tests.support.screen import settled, until, wait_for_problems
+from tests.tui.conftest import TODAY
+
+CLUSTER = """\
+apiVersion: eksctl.io/v1alpha5
+kind: ClusterConfig
+metadata: {name: payments, region: us-east-1, version: "1.33"}
+managedNodeGroups:
+  - name: apps
+    instanceType: m5.xlarge
+    ssh: {allow: true, publicKeyName: ops}
+"""
+
+
+@pytest.fixture
+def prepare(tmp_path, monkeypatch):
+    (tmp_path / "repo").mkdir()
+    monkeypatch.chdir(tmp_path / "repo")
+    Path("cluster.yaml").write_text(CLUSTER)
+    context = api.Context.create(at=TODAY, home=tmp_path / "home", environment="production")
+    return lambda reference: prepare_wizard(context, reference, InputOptions())
+
+
+def open_cluster(opening):
+    return OpenDesign.from_source(DOMNode(), opening, opening.source)
+
+
+async def select_rule(pilot, rule):
+    pilot.app.screen.views.problems.select(rule)
+    return await wait_for_problems(pilot)
+
+
+def join_lines(text):
+    return " ".join(text.replace("│", " ").split())
+
+
+@pytest.mark.slow
+async def test_each_row_does_what_it_offers(prepare):
+    app = AdvisorApp(prepare("."))
+    async with app.run_test(size=(80, 24)) as pilot:
+        text = await wait_for_problems(pilot)
+        rows = app.screen.views.problems.list.rows
+        problems = sum(row.symbol[0] in "✖!▲◆" for row in rows)
+        shown = sum(line[4] in "✖!▲◆" for line in text.splitlines()[5:9])
+        assert f"↓ {problems - shown} problems" in text
+
+        text = await select_rule(pilot, "SEC-003")
+        assert "No automatic fix: cluster.yaml" in text
+        assert "⏎ Explain" in text
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: "Esc: close" in text)
+        assert text.count("An attacker who") == 1
+        assert "Esc: close" in text
+        assert "w Write" not in text, "the key does nothing in a dialog"
+        await pilot.press("escape")
+        assert "w Write" in await settled(pilot)
+        assert app.work.is_saved
+
+        upgrade = next(row for row in rows if row.problem and row.problem.needs_upgrade)
+        await select_rule(pilot, upgrade.findings[0].rule)
+        target = upgrade.problem.saving.candidate.values["kubernetes.version"]
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: "Recommendation" in text)
+        assert f"Kubernetes 1.33 -> {target} " in text
+        plan = app.screen.query_one("VerticalScroll Static")
+        summary = plan.content.plain.partition("\nDetails\n")[0]
+        assert max(map(len, summary.splitlines())) <= plan.size.width
+        assert "See Details for the checks" in join_lines(summary)
+        assert "Add -v" not in summary
+
+
+@pytest.mark.slow
+async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
+    app = AdvisorApp(prepare("."))
+    async with app.run_test(size=(80, 24)) as pilot:
+        await wait_for_problems(pilot)
+        await select_rule(pilot, "SEC-007")
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: "Make the change" in text)
+        assert "Session Manager works, or the nodes need no shell access." in join_lines(text)
+        await pilot.press("escape")
+        await settled(pilot)
+        assert app.work.is_saved
+        await pilot.press("enter", "enter")
+        assert "pending changes" in await until(pilot, lambda text: "pending changes" in text)
+
+        app.work.apply({"security.secrets_encryption": True}, "Not in the file")
+        await pilot.press("w")
+        await until(pilot, lambda text: "Write this change" in text)
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: "files cannot hold" in text.splitlines()[0])
+        assert "● changes that the files cannot hold" in text
+    assert "allow: false" in Path("cluster.yaml").read_text()
+
+
+@pytest.mark.parametrize("reference", ["cluster.yaml", "."])
+def test_a_replaced_node_group_is_renamed_however_the_file_was_opened(prepare, reference):
+    work = open_cluster(prepare(reference))
+    work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
+    write_back = work.plan_write()
+    assert "+  - name: apps-2" in write_back.diff
+    assert not write_back.effects.rollout.notes
+
+
+def test_a_node_group_never_takes_a_name_from_another_file(prepare):
+    Path("cluster.yaml").write_text(CLUSTER + "vpc: {cidr: 10.20.0.0/16}\n")
+    other = CLUSTER.replace("apps", "apps-2").replace(', version: "1.33"', "")
+    Path("nodegroups.yaml").write_text(other)
+    work = open_cluster(prepare("."))
+    work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
+    write_back = work.plan_write()
+    assert "apps-2" not in write_back.diff
+    assert 'First rename node group "apps" to "apps-3"' in write_back.effects.rollout.notes[0]
