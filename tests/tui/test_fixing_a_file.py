@@ -74,8 +74,8 @@ async def test_each_row_does_what_it_offers(prepare):
         await pilot.press("enter")
         text = await until(pilot, lambda text: "Recommendation" in text)
         assert f"Kubernetes 1.33 -> {target} " in text
-        plan = app.screen.query_one("VerticalScroll Static")
-        summary = plan.content.plain.partition("\nDetails\n")[0]
+        plan = app.screen.query_one("VerticalScroll > *")
+        summary = plan.render().plain.partition("\nDetails\n")[0]
         assert max(map(len, summary.splitlines())) <= plan.size.width
         assert "See Details for the checks" in join_lines(summary)
         assert "Add -v" not in summary

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from textual.app import ComposeResult
 from textual.containers import VerticalScroll
 from textual.content import Content
-from textual.widgets import Static
+from textual.geometry import Size
+from textual.widget import Widget
 
 from advisor.actions.upgrade.plan import UpgradeResult, plan_design_upgrade, plan_upgrade
 from advisor.availability import Parameters
@@ -21,18 +22,28 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 
-class _PlanText(Static):
-    """The report wraps its own lines, so it is rendered again for each width."""
+class _PlanText(Widget):
+    """The report wraps its lines, so it is rendered again for each width."""
+
+    DEFAULT_CSS = "_PlanText { height: auto; padding: 0 1 0 0; }"
 
     def __init__(self, result: UpgradeResult) -> None:
         super().__init__()
-        self._result, self._width = result, 0
+        self._result = result
+        self._texts: dict[int, Content] = {}
 
-    def on_resize(self) -> None:
-        if (width := self.size.width) != self._width:
-            self._width, screen = width, Screen(width, has_details=True)
+    def _wrap_plan(self, width: int) -> Content:
+        if width not in self._texts:
+            screen = Screen(width, has_details=True)
             lead = screen.wrap(f"The flags below belong to `{self._result.upgrade_command()}`.")
-            self.update(Content("\n".join((*lead, "", upgrade_text(self._result, screen)))))
+            self._texts[width] = Content("\n".join((*lead, "", upgrade_text(self._result, screen))))
+        return self._texts[width]
+
+    def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
+        return self._wrap_plan(width).get_height({}, width)
+
+    def render(self) -> Content:
+        return self._wrap_plan(self.size.width)
 
 
 class UpgradePlanDialog(Reading):

@@ -82,7 +82,7 @@ class Footer(Widget):
     def _draw(self) -> None:
         if not self.is_attached:  # the screen was closed in the meantime
             return
-        # The footer shows through a dialog, which has keys of its own.
+        # The footer shows through a dialog, which takes all keys.
         bindings = [*self.screen.active_bindings.values()] if self.screen.is_active else []
         active = [_apply_own_label(each) for each in bindings if has_key(each.binding)]
         main = self._find_main_action(active)
