@@ -148,6 +148,9 @@ class Rule:
         """Return the most specific remediation for this tool and platform."""
         # kubeadm and kube-aws share a platform with Cluster API, but none of its resources.
         is_other_tool = platform is Platform.CAPA and tool != Platform.CAPA
+        # The remedies for CloudFormation name EKS resources, which a self-managed stack lacks.
+        if is_other_tool and tool == "cloudformation" and ANY in self.remedy:
+            return self.remedy[ANY]
         for key in (tool, ANY, platform) if is_other_tool else (tool, platform, ANY):
             if key in self.remedy:
                 return self.remedy[key]

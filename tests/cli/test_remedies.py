@@ -112,6 +112,13 @@ def test_every_remedy_that_names_the_cluster_resource_has_one_for_the_module(rul
     assert missing == []
 
 
+def test_a_self_managed_stack_is_not_told_to_edit_eks_resources(rules):
+    for rule in filter(lambda each: "any" in each.applies_to, rules.rules):
+        remedy = rule.remedy_for("cloudformation", Platform.CAPA)
+        assert not re.search("AWS::EKS|ResourcesVpcConfig|AmiType", remedy), rule.id
+    assert "ResourcesVpcConfig" in rules.rule("CP-033").remedy_for("cloudformation", Platform.EKS)
+
+
 @pytest.mark.parametrize("tool", ["kubeadm", "kube-aws"])
 def test_other_tools_are_not_told_to_edit_cluster_api_resources(rules, tool):
     for rule in ("CP-001", "CP-005", "NODE-013"):
