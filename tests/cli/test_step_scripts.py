@@ -24,9 +24,9 @@ pytestmark = pytest.mark.slow
 AT = ("--at", "2026-12-18")
 AL2 = EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 LIST = (
-    "4. Create node group web-al2023\n     eksctl create nodegroup --include web-al2023\n"
+    "4. Create node group web-al2023\n     eksctl create nodegroup --include web-al2023 ...\n"
     "5. Wait for Ready nodes that can take the pods\n"
-    "6. Drain and delete node group web\n     eksctl delete nodegroup --name web\n"
+    "6. Drain and delete node group web\n     eksctl delete nodegroup --name web ...\n"
 )
 
 

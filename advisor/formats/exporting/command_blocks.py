@@ -60,7 +60,7 @@ def format_steps(
 def _format_prose(line: str, wrap: Callable[[str], Iterable[str]]) -> Iterator[str]:
     yield from wrap(line)
     if isinstance(line, ListedStep) and line.command:
-        yield f"{_MAIN_COMMAND_INDENT}{line.command}"
+        yield f"{_MAIN_COMMAND_INDENT}{line.summary}"
 
 
 def _split_runs(steps: Iterable[str]) -> list[tuple[bool, list[str]]]:

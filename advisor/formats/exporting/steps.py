@@ -44,6 +44,13 @@ class ListedStep(str):
     """The number and title of a step, in a list of steps."""
 
     command: str = ""
+    is_abridged: bool = False
+    """Whether the step runs ``command`` with further arguments."""
+
+    @property
+    def summary(self) -> str:
+        """The main command, marked if it cannot be run as it stands."""
+        return f"{self.command} ..." if self.is_abridged else self.command
 
 
 class PlannedStep(NamedTuple):
@@ -139,11 +146,12 @@ def list_numbered_steps(steps: Sequence[PlannedStep]) -> Iterator[ListedStep]:
         title = printable(step.title, _MAX_LINE_LENGTH)
         listed = ListedStep(f"{number}. {title} ({hint})" if hint else f"{number}. {title}")
         listed.command = printable(step.command, _MAX_LINE_LENGTH)
+        listed.is_abridged = bool(step.command) and listed.command not in lines
         yield listed
 
 
 def summarize_steps(lines: Iterable[str], script: str = "") -> list[str]:
     """Return the notes, the numbered list, and the command that runs ``script``, a shell word."""
     notes, steps = outline_steps(lines)
-    how = "This script runs the steps with their checks and waits. Add --list to only print them:"
+    how = "This script runs the full commands, with checks and waits. Add --list to only list them:"
     return [*notes, *list_numbered_steps(steps), *([how, Command(script)] if script else [])]

@@ -26,7 +26,7 @@ def build_section(
 
 
 def _format_item(line: str) -> str:
-    main = line.command if isinstance(line, ListedStep) else ""
+    main = line.summary if isinstance(line, ListedStep) else ""
     return strip_control_characters(f"{line}: `{main}`" if main else line)
 
 

@@ -43,13 +43,13 @@ def iter_step_rows(
         row = PageRow(
             f"copy {name}",
             Content(title or f"{position + 1}. {command}"),
-            title=title.strip() or f"Step {position + 1}",
+            title=title or f"Step {position + 1}",
             about=_describe_block(block, title),
             action=("copy the commands", partial(copy, block.text, name)),
             source=partial(Source, "Commands", block.text, "shell"),
         )
         if any(isinstance(line, ListedStep) for line in block.prose):
-            yield from _iter_script_rows(block, row, title.strip() or _RUN_SCRIPT)
+            yield from _iter_script_rows(block, row, title or _RUN_SCRIPT)
         else:
             yield row
 
@@ -74,5 +74,5 @@ def _iter_script_rows(block: CommandBlock, row: PageRow, title: str) -> Iterator
             id=f"{row.id}: {step}",
             label=Content(f"  {step}"),
             title="A step of the script",
-            about=join_lines(step, Content.styled(step.command, MUTED)),
+            about=join_lines(step, Content.styled(step.summary, MUTED)),
         )

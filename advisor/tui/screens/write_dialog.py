@@ -132,6 +132,6 @@ def _render(blocks: Sequence[CommandBlock]) -> Iterator[Content]:
         for line in block.prose:
             yield Content(line) if isinstance(line, ListedStep) else Content.styled(line, MUTED)
             if isinstance(line, ListedStep) and line.command:
-                yield Content.styled(f"   {line.command}", MUTED)
+                yield Content.styled(f"   {line.summary}", MUTED)
         if block.text:
             yield Content(block.text)

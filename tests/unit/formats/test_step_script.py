@@ -148,7 +148,8 @@ def test_the_list_runs_nothing(write):
     done = run_without_terminal(write(["Stop if busy.", *REVIEW], "echo ran"), "--list")
     assert done.returncode == 0
     assert done.stdout.splitlines() == [
-        "Stop if busy.", "1. First", "     tool first", "2. Last (asks you)", "     tool last",
+        "Stop if busy.", "1. First", "     tool first ...",
+        "2. Last (asks you)", "     tool last ...",
     ]  # fmt: skip
 
 
@@ -193,6 +194,14 @@ def test_a_warning_stays_before_the_steps_that_are_inserted():
     lines = insert_first_steps([FIRST], ["Warning.", *OPTIONAL[1:]])
     assert lines == ["Warning.", *OPTIONAL]
     assert insert_first_steps([FIRST], [call("a"), "Review:"]) == [FIRST, call("a"), "Review:"]
+
+
+@pytest.mark.parametrize(
+    ("main", "shown"), [("tool run", "tool run ..."), ("tool run a", "tool run a"), ("", "")]
+)
+def test_an_abridged_command_is_marked(main, shown):
+    (step,) = summarize_steps(as_step(Step("Run", main), [Command("tool run a")]))
+    assert step.summary == shown
 
 
 def test_the_summary_has_one_entry_for_each_step():
