@@ -25,6 +25,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design, SetAside
 from advisor.model.node_zones import count_node_zones
+from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.recommend.answers import Answer
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
@@ -75,6 +76,8 @@ def restore_answers(design: Design, answer: Answer, context: DerivationContext) 
     entry = design.origin.set_aside.get(path)
     if entry is None or path == _VPC or answer.holds_in(design):
         return design
+    if answer.value == Tool.CAPA and entry.values.get("etcd.topology") == EtcdTopology.DEDICATED:
+        return design  # Cluster API accepts external etcd, but does not create it
     fields = list(filter(is_field, entry.values))
     others = list_given_fields(design) - {path, *entry.implied, *fields}
     design = _forget(design, path)

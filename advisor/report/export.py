@@ -12,6 +12,7 @@ from advisor.formats.exporting.folder import (
     COVERAGE,
     INSTALL,
     README,
+    list_approximations,
     list_manual_steps,
     summarize_files,
 )
@@ -95,9 +96,7 @@ def format_folder_export(
 ) -> list[str]:
     """Summarize a folder export. Its README and coverage report have the details."""
     steps = list_manual_steps(exported)
-    approximated = [
-        each for each in exported.coverage if each.state is State.APPROXIMATED and each not in steps
-    ]
+    approximated = list_approximations(exported)
     files = format_count(len(written.files) - len(written.kept), "file")
     contents = join_sentences(
         f"{README} lists {format_count(len(steps), 'manual step')}." * bool(steps),

@@ -43,7 +43,7 @@ def list_block_titles(blocks: Iterable[CommandBlock]) -> list[str]:
         if headings := [line for line in block.prose if isinstance(line, Heading)]:
             step, count = headings[-1], 0
         count += 1
-        titles.append(f"  Part {count}" if step and count > 1 else step)
+        titles.append(f"{step} (part {count})" if step and count > 1 else step)
     return titles
 
 

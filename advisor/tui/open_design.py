@@ -607,6 +607,16 @@ class OpenDesign:
         return self.session.is_saved
 
     @property
+    def needs_name(self) -> bool:
+        """Whether the cluster has a default name that is neither confirmed nor exported."""
+        from advisor.recommend.given import cluster_exists
+        from advisor.tui.placeholders import has_default_name  # not for the first paint
+
+        if self.is_name_confirmed or self.export_folder or cluster_exists(self.design):
+            return False
+        return has_default_name(self.design)
+
+    @property
     def can_save_under_own_name(self) -> bool:
         """Whether the user has named a new cluster, and a design can be saved under that name."""
         from advisor.tui.placeholders import has_default_name  # not for the first paint

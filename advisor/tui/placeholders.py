@@ -28,11 +28,13 @@ class Placeholder(NamedTuple):
 
 
 def list_placeholders(
-    evaluation: Evaluation, export: Export | None, catalog: Catalog
+    evaluation: Evaluation, export: Export | None, catalog: Catalog, *, needs_name: bool
 ) -> list[Placeholder]:
     """List the placeholders of a design and, if it could be generated, of its export."""
     unset = export.placeholders if export else ()
     reasons = dict(_find_example_values(evaluation))
+    if needs_name:
+        reasons["name"] = f'The cluster would be named "{evaluation.design.name}".'
     for each in unset:
         stand_in = f"The export uses {each.text} in its place."
         reasons.setdefault(each.field, stand_in if each.text else each.advice)
@@ -65,8 +67,6 @@ def has_default_name(design: Design) -> bool:
 def _find_example_values(evaluation: Evaluation) -> Iterator[tuple[str, str]]:
     """Yield the path and an explanation for each field that needs the user's value."""
     design = evaluation.design
-    if has_default_name(design):
-        yield "name", f'The cluster would be named "{design.name}".'
     for finding in find_placeholder_findings(evaluation):
         if finding.rule == "STO-016":  # one rule reports both buckets
             for path in list_example_bucket_paths(design):

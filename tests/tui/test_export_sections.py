@@ -89,7 +89,7 @@ SCRIPT = summarize_steps(
         pytest.param(["Nothing to run."], {}, id="no command"),
         pytest.param(
             [Heading("Step 1: Create"), Command("plan"), "Review it.", Command("apply")],
-            {"Step 1: Create": "plan", "  Part 2": "apply"},
+            {"Step 1: Create": "plan", "Step 1: Create (part 2)": "apply"},
             id="a README",
         ),
         pytest.param(

@@ -139,7 +139,7 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         await user.press("w", then="Name the cluster")
         await user.enter("kp")
         await user.wait_for("kp-kops")
-        text = await user.press("enter", then="Part 2")
+        text = await user.press("enter", then="add-ons (pa")
         assert "Step 3: Install the add-ons" in text
         assert "Copy block" not in text
         await user.press("s", then="kp  saved")

@@ -32,14 +32,14 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         user = await open_export(pilot)
         before = DESIGN.read_text()
         app.work.apply(NEW_TYPE, "Instance types")
-        await user.press("w", then="Export for terraform")
+        await user.press("w", then="Export for Terraform")
         await user.press("enter", then="Write this change to infra?")
         for line in ("Instance types (workers)", '"workers" are replaced', "/month, from $"):
             await user.wait_for(line)
         await user.wait_for("Changes:  Instance types (workers)  ", without="nodes.pools")
         await user.press("escape", without="Write this change")
         assert DESIGN.read_text() == before
-        await user.press("w", then="Export for terraform")
+        await user.press("w", then="Export for Terraform")
         await user.press("enter", then="Write this change to infra?")
         await user.press("enter", then="Files written")
         assert app.work.is_saved
@@ -56,7 +56,7 @@ async def test_an_edit_that_arrived_since_opening_is_named(wizard, folder):
         other = answer_preset("eks-standard", {"load_balancing.domain": "store.acme.test"})
         write_export_directory(api.export(api.load(other), "terraform").export, DESIGN.parent)
         edited = DESIGN.read_text()
-        await user.press("w", then="Export for terraform")
+        await user.press("w", then="Export for Terraform")
         await user.press("enter", then="store.acme.test -> apps.acme.test")
         await user.press("enter", without="would undo edits")
     assert DESIGN.read_text() == edited

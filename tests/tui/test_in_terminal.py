@@ -29,7 +29,7 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
         shown.press("w")
         shown.shows("Name the cluster")
         shown.press("Enter")
-        shown.shows("Export for cloudformation")
+        shown.shows("Export for CloudFormation")
         shown.press("Enter")
         shown.shows("Written:")
     folder = tmp_path / "eks-standard-cloudformation"

@@ -8,6 +8,7 @@ import pytest
 
 from advisor import presets
 from advisor.actions.export.addon_checklist import build_addon_checklist
+from advisor.actions.export.tool_choice import assess_target
 from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import ProblemKind, iter_problem_lists
@@ -227,3 +228,13 @@ def test_the_lean_design_is_the_last_row_and_says_what_it_gives_up():
     session = open_suggestion(lean)
     answer(session, "log-retention", 14)
     assert session.design.network == lean.evaluation.design.network
+
+
+@pytest.mark.slow
+def test_no_tool_is_said_to_need_the_external_etcd_that_kops_displaced():
+    session = open_suggestion(suggest("production", 10)[1]["Self-managed with kops"])
+    session.answer(get_question("etcd-topology"), "dedicated")
+    session.answer(get_question("tool"), "kops")
+    assert assess_target(session, "capa").obstacle is None
+    restores = 'Choosing kubeadm restores your earlier etcd topology, "External".'
+    assert assess_target(session, "kubeadm").obstacle.explanation == restores

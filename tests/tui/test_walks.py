@@ -143,7 +143,7 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.press("down enter", then="not saved")
         await user.run("app.save_as", then="Save the design")
         await user.enter("prod-ext", then="prod-ext  saved")
-        await user.press("escape 4", then="● CloudFormation")
+        await user.press("escape 4", then="CloudFormation ★")
         await user.choose("placeholders", then="CIDRs that may connect")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then="bucket that publishes")

@@ -112,12 +112,12 @@ def _compare_addon_releases(old: Mapping[str, str], new: Mapping[str, str]) -> I
 
 
 def _describe_placeholders(pods: Count) -> str:
-    change = f"the placeholder pods go from {pods.before} to {pods.after}"
+    change = f"the pods that reserve spare capacity go from {pods.before} to {pods.after}"
     if pods.after > pods.before:
         return f"{change}, which can add nodes"
     if pods.after < pods.before:
         return f"{change}, which can remove nodes"
-    return "the placeholder pods change in size, which can add or remove nodes"
+    return "the pods that reserve spare capacity change in size, which can add or remove nodes"
 
 
 def _join(parts: Iterable[Iterable[str]]) -> tuple[str, ...]:

@@ -31,6 +31,7 @@ from advisor.actions.export_history.earlier_export import (
     EarlierExport,
     read_earlier_state,
 )
+from advisor.actions.export_history.placeholders import was_never_created
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
 from advisor.catalog.snapshot import bundled
@@ -156,6 +157,10 @@ def _plan_update(
     is_first = earlier.record is None and not is_earlier_output(path, EXPORT)
     earlier_reasons = _read_new_cluster_reasons(path)
     adapted, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
+    if was_never_created(earlier, adapted.changes, catalog):
+        is_first = True
+        empty = replace(earlier, record=None)
+        adapted, effects = adapt_export(export, empty, catalog, earlier_reasons, is_first=True)
     export, record, changes = adapted
     fixed = [change.describe() for change in changes.fixed_fields]
     reasons = tuple(dict.fromkeys((*earlier_reasons, *fixed)))

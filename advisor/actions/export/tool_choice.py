@@ -26,6 +26,9 @@ from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.session import Session
 
 TOOL_QUESTION: Final = get_question("tool")
+LEARNING_STACK_WARNING: Final = (
+    "This CloudFormation stack is meant for learning; production is safer on kops or EKS."
+)
 
 _MERITS: Final = {
     Tool.KOPS: "kops creates the instances, replaces failed ones and backs up etcd.",
@@ -137,12 +140,21 @@ def _find_architecture_change(label: str, before: Design, after: Design) -> Obst
         if old != new or is_lost:
             title = lower_first_word(decision.title)
             answer = decisions.label(decision.path, old)
+            if old != new and _is_displaced_by_tool(before, decision.path):
+                restored = decisions.label(decision.path, new)
+                explanation = f'Choosing {label} restores your earlier {title}, "{restored}".'
+                return Obstacle(f"earlier {title}", explanation)
             wanted = f'"{decisions.label(decision.path, new)}"' if old != new else "another one"
             return Obstacle(
                 f"other {title}",
                 f'To use {label}, the {title} would have to change from "{answer}" to {wanted}.',
             )
     return None
+
+
+def _is_displaced_by_tool(design: Design, path: str) -> bool:
+    entry = design.origin.set_aside.get(TOOL_QUESTION.path)
+    return entry is not None and path in entry.values
 
 
 def describe_merit(tool: Tool, design: Design) -> str:
@@ -171,7 +183,7 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
     first, winner = next(iter(candidates)), best[0]
     reason = describe_merit(Tool(candidates[winner]), winner.evaluation.design)
     if is_self_managed_stack(winner.evaluation.design):
-        reason += " This stack is meant for learning; production is safer on kops or EKS."
+        reason += f" {LEARNING_STACK_WARNING}"
     if first is not winner:
         reason += f" {explain_choice(winner, first, failed[first], 'It')}"
     return ToolRecommendation(candidates[winner], reason)

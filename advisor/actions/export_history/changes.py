@@ -231,6 +231,11 @@ def _compare_field(before: Design, after: Design, path: str) -> FieldChange:
 
 def describe_difference(before: Design, after: Design, path: str) -> str:
     """Return one line for a result of ``list_different_fields``."""
+    return read_difference(before, after, path).describe()
+
+
+def read_difference(before: Design, after: Design, path: str) -> FieldChange:
+    """Return both values of a result of ``list_different_fields``."""
     values = []
     for design in (before, after):
         try:
@@ -238,7 +243,7 @@ def describe_difference(before: Design, after: Design, path: str) -> str:
         except NotFoundError:
             value = None
         values.append("present" if value and path.endswith("]") else value)
-    return FieldChange(path, *values).describe()
+    return FieldChange(path, *values)
 
 
 def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:

@@ -191,7 +191,7 @@ def _render_change_section(export: Export) -> Iterator[str]:
 
 def _render_listed_step(step: ListedStep) -> str:
     number, _, title = step.partition(" ")
-    command = step.command.replace("`", "'")
+    command = step.summary.replace("`", "'")
     return f"{number} {escape_literal(title)}" + (f": `{command}`" if command else "")
 
 
@@ -229,6 +229,13 @@ def list_manual_steps(export: Export) -> list[Coverage]:
         for each in merge_shared_steps(export.coverage)
         if each.state is State.NOT_EXPRESSIBLE or each.path in export.partly_manual
     ]
+
+
+def list_approximations(export: Export) -> list[Coverage]:
+    """Return the approximated fields that leave nothing to the user."""
+    steps = list_manual_steps(export)
+    approximated = (each for each in export.coverage if each.state is State.APPROXIMATED)
+    return [each for each in approximated if each not in steps]
 
 
 def _render_manual_steps(export: Export) -> Iterator[str]:

@@ -7,12 +7,19 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from advisor.actions.export.file_effects import FileEffects, describe_file_effects
-from advisor.actions.export_history.changes import ExportChanges, describe_new_cluster
+from advisor.actions.export_history.changes import (
+    ExportChanges,
+    FieldChange,
+    describe_new_cluster,
+    read_difference,
+)
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
 from advisor.formats.exporting.result import Detail, Heading
 from advisor.formats.exporting.step_script import quote_script_path
 from advisor.formats.exporting.steps import summarize_steps
+from advisor.model.derived_fields import is_derived
+from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
@@ -23,6 +30,7 @@ if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate
 
 _MAX_FIELDS: Final = 30
+_DESCRIPTION: Final = ("title", "story", "sources", "notes")
 
 
 def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = str) -> Iterator[str]:
@@ -33,7 +41,7 @@ def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = st
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
     changes = update.changes
-    if changes is None:
+    if changes is None or update.is_first:
         if not update.is_first:
             yield (
                 "The folder had no record of its design, so the changes are unknown. Compare the "
@@ -43,7 +51,8 @@ def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = st
             )
         return
     fixed = {change.path for change in changes.fixed_fields}
-    if fields := [change for change in changes.fields if change.path not in fixed]:
+    fields = [*list_changed_needs(update), *(c for c in changes.fields if c.path not in fixed)]
+    if fields:
         yield "Changed since the last export:"
         yield from (Detail(change.describe(name_field)) for change in fields[:_MAX_FIELDS])
         if len(fields) > _MAX_FIELDS:
@@ -51,6 +60,19 @@ def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = st
     if not changes.fixed_fields and (effects := list(_describe_effects(changes, update.effects))):
         yield "On a running cluster:"
         yield from map(Detail, effects)
+
+
+def list_changed_needs(update: FolderUpdate) -> list[FieldChange]:
+    """Return the changes that no file deploys, without descriptions and derived estimates."""
+    before, after = update.earlier_design, update.export.design
+    if before is None or after is None:
+        return []
+    return [
+        read_difference(before, after, path)
+        for path in list_different_fields(before, after)
+        if path.startswith(NOT_DEPLOYED)
+        and not (path.startswith(_DESCRIPTION) or is_derived(after, path))
+    ]
 
 
 def _describe_effects(changes: ExportChanges, effects: FileEffects) -> Iterator[str]:

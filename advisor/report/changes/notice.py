@@ -12,6 +12,7 @@ from advisor.cost import Bill
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
+from advisor.report.changes.export_changes import list_changed_needs
 from advisor.report.layout.amounts import format_dollars, format_signed_usd
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
 _MAX_SETTINGS: Final = 3
 _MAX_EFFECTS: Final = 3
 _OUTAGES: Final = (LossKind.DELETED_FIRST, LossKind.ACCESS, LossKind.API_DOWNTIME)
-_DESCRIPTION: Final = ("title", "story", "sources")
 _NEW_CLUSTER: Final = "this needs a new cluster"
 
 
@@ -70,9 +70,9 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
         cost = f"{format_total(evaluate(after).bill, format_dollars)}/month"
         return Notice(f"{files}; which settings is {unknown}", _join_effects(effects), cost, True)
     paths = [change.path for change in (*changes.fixed_fields, *changes.fields)]
-    paths += (p for p in list_different_fields(before, after) if p.startswith(NOT_DEPLOYED))
-    # The first edit of a preset also drops its description.
-    paths = [path for path in paths if not path.startswith(_DESCRIPTION)] or paths
+    paths += (change.path for change in list_changed_needs(update))
+    # Descriptions and estimates change along with other settings, so they count only alone.
+    paths = paths or [p for p in list_different_fields(before, after) if p.startswith(NOT_DEPLOYED)]
     paths.sort(key=lambda path: path not in after.origin.given)  # the rest follows from those
     own_change = f"no setting, but this version of k8s-advisor writes {files} differently"
     if not names:

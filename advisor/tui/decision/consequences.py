@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from advisor.decisions.conditions import is_self_managed_stack
+from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
-from advisor.model.vocabulary import EtcdTopology
+from advisor.model.vocabulary import EtcdTopology, Tool
+from advisor.recommend.given import MANAGED, TOOL
 from advisor.report.wording.scenarios import name_failure
 from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
@@ -23,7 +25,7 @@ if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
-_LEARNING_STACK: Final = "▲ Exports a CloudFormation stack meant for learning"
+_LEARNING_STACK: Final = "a CloudFormation stack meant for learning"
 
 
 def list_consequences(
@@ -52,7 +54,7 @@ def list_consequences(
         *map(_render_scenario_change, compress(worse, is_grave)),
         *(_render_finding(each) for each in row.caused_problems if each.severity is Severity.ERROR),
         *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),
-        *[Content.styled(_LEARNING_STACK, WARNING)] * leads_to_learning_stack(row),
+        *([_render_learning_stack(row)] if leads_to_learning_stack(row) else []),
         *(_render_finding(finding) for finding in row.caused_problems if finding not in advice),
         *([Content(price_note)] if price_note else []),
         *(
@@ -86,7 +88,7 @@ def describe_switch(row: OptionRow | None) -> str:
     # A tool that is still to be chosen matters only if it changes the architecture.
     moves_etcd = before.etcd.topology != after.etcd.topology and row.path != "etcd.topology"
     matters = is_imported(before) or has_given_tool(before) or moves_etcd
-    return f"needs {row.option.switches_to}" if matters else ""
+    return f"needs {row.option.switches_to}" if matters or leads_to_learning_stack(row) else ""
 
 
 def gives_up_external_etcd(row: OptionRow) -> bool:
@@ -101,6 +103,14 @@ def leads_to_learning_stack(row: OptionRow) -> bool:
     """Return whether an option leaves only the CloudFormation stack that runs kubeadm."""
     after = row.design or row.baseline.design
     return is_self_managed_stack(after) and not is_self_managed_stack(row.baseline.design)
+
+
+def _render_learning_stack(row: OptionRow) -> Content:
+    before = row.baseline.design.provisioner.tool
+    if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
+        return Content.styled(f"▲ Exports {_LEARNING_STACK}", WARNING)
+    text = f"▲ {name_tool(before)} cannot build it: exports {_LEARNING_STACK}"
+    return Content.styled(text, WARNING)
 
 
 def list_failure_causes(row: OptionRow) -> list[Content]:

@@ -17,20 +17,19 @@ from advisor.actions.export.addon_checklist import (
     build_addon_checklist,
 )
 from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption
+from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
-from advisor.formats.coverage import State
 from advisor.formats.exporting.folder import README
 from advisor.formats.writing import targets
 from advisor.recommend.answers import get_question
-from advisor.recommend.given import cluster_exists
 from advisor.report.layout.text import format_count
 from advisor.report.wording.departures import describe_departure_cost, title_departure
 from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.command_steps import copy_block
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
-from advisor.tui.placeholders import Placeholder, has_default_name, list_placeholders
+from advisor.tui.placeholders import Placeholder, list_placeholders
 from advisor.tui.questions import build_question
 from advisor.tui.screens import export_rows as rows
 from advisor.tui.screens import export_sections as sections
@@ -71,6 +70,7 @@ class _Review:
     export: ExportPreview
     placeholders: list[Placeholder]
     addons: AddonChecklist
+    needs_name: bool
     comparisons: Comparisons = field(default_factory=Comparisons)
     addon_effects: AddonEffects | None = None
     """None until the add-ons are shown."""
@@ -132,6 +132,7 @@ class ExportView(RowPage):
         if (
             review.evaluation is not self._work.evaluation
             or review.target != self._work.export_target
+            or review.needs_name != self._work.needs_name
         ):
             self._renew_review()
         self._draw()
@@ -149,13 +150,16 @@ class ExportView(RowPage):
         export = build_export_preview(work, work.export_target)
         files = export.ready.export if export.ready else None
         # An edit of the user's own files writes no example values.
-        placeholders = (
-            [] if export.is_edit else list_placeholders(work.session.evaluation, files, catalog)
-        )
+        placeholders = []
+        if not export.is_edit:
+            evaluation = work.session.evaluation
+            placeholders = list_placeholders(evaluation, files, catalog, needs_name=work.needs_name)
         if not export.can_write:  # another tool is the way on
             self._open_folds.add(sections.TOOL)
         addons = build_addon_checklist(work.design, catalog)
-        return _Review(work.evaluation, work.export_target, export, placeholders, addons)
+        return _Review(
+            work.evaluation, work.export_target, export, placeholders, addons, work.needs_name
+        )
 
     # --- comparisons -----------------------------------------------------------------------------
 
@@ -324,7 +328,9 @@ class ExportView(RowPage):
             f" of write {number}" * bool(rollouts[1:]): steps
             for number, steps in enumerate(rollouts, 1)
         }
-        if outcome is not None and outcome.steps not in rollouts:
+        if outcome is not None and outcome.cases:
+            writes |= {f" for {name}": steps for name, steps in outcome.cases}
+        elif outcome is not None and outcome.steps not in rollouts:
             writes[" of the export" * bool(rollouts)] = outcome.steps
         listed, copy = [], partial(copy_block, self.app)
         for suffix, steps in writes.items():
@@ -382,6 +388,8 @@ class ExportView(RowPage):
         for title, notes in review.export.notes.items():
             label = Content.assemble(("▲ ", WARNING), title)
             yield rows.build_text_row(title, label, notes[0], notes)
+        if ready and ready.export.design and is_self_managed_stack(ready.export.design):
+            yield rows.build_learning_stack_row()
         if review.placeholders:
             row = rows.build_placeholder_row(review.placeholders)
             yield (
@@ -393,8 +401,7 @@ class ExportView(RowPage):
             show = partial(self.post_message, ViewChosen("problems"))
             yield problems._replace(action=("go to Problems", show))
         if not review.export.is_edit:
-            yield from rows.iter_note_rows(ready, State.NOT_EXPRESSIBLE)
-            yield from rows.iter_note_rows(ready, State.APPROXIMATED)
+            yield from rows.iter_note_rows(ready.export) if ready else ()
             design = review.evaluation.design
             if section := build_irreversible_section(
                 design, lambda path: self.post_message(JumpWanted(path))
@@ -525,6 +532,7 @@ class ExportView(RowPage):
         await fill_placeholders(
             self.app, self._work, self._opening.catalog, self._placeholder_paths
         )
+        self.show()  # confirming the name is no edit
 
     @in_background(exclusive=True, group="dialog")
     async def action_accept_all(self) -> None:
@@ -548,7 +556,7 @@ class ExportView(RowPage):
     async def _ask_for_name(self) -> bool:
         """Ask for the cluster's name if it has none yet. Return False if the user cancels."""
         design = self._work.design
-        if self._work.is_name_confirmed or cluster_exists(design) or not has_default_name(design):
+        if not self._work.needs_name:
             return True
         question = build_question(get_question("name"), design, self._opening.catalog, None, None)
         question = replace(question, title="Name the cluster")

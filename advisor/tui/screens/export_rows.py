@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.actions.export.design import ExportResult
+from advisor.actions.export.tool_choice import LEARNING_STACK_WARNING
 from advisor.actions.problems import Problem, ProblemKind
 from advisor.decisions.field_titles import name_field
-from advisor.formats.coverage import Coverage, State, merge_shared_steps
+from advisor.formats.coverage import Coverage
+from advisor.formats.exporting.folder import list_approximations, list_manual_steps
 from advisor.recommend.recommender import list_architecture_questions
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import format_count, join_words
@@ -41,7 +42,7 @@ if TYPE_CHECKING:
     from advisor.actions.export.addon_checklist import AddonPrice, OptionalAddon
     from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
     from advisor.evaluate import Evaluation
-    from advisor.formats.writing import ExportFile
+    from advisor.formats.writing import Export, ExportFile
     from advisor.recommend import Departure, OptionRow
     from advisor.tui.placeholders import Placeholder
 
@@ -51,18 +52,6 @@ _LANGUAGES: Final = {
     ".json": "json", ".md": "markdown", ".sh": "bash", ".tf": "terraform", ".tfvars": "terraform",
     ".yaml": "yaml", ".yml": "yaml",
 }  # fmt: skip
-_NOTE_KINDS: Final = {
-    State.NOT_EXPRESSIBLE: (
-        "☐ ",
-        "manual step",
-        "The files cannot do these. The README lists them.",
-    ),
-    State.APPROXIMATED: (
-        "≈ ",
-        "approximated setting",
-        "The files come as close as the tool allows.",
-    ),
-}
 
 
 def join_lines(*lines: Content | str) -> Content:
@@ -227,19 +216,32 @@ def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]
     return PageRow(row_id, label, title=label.plain[2:], about=Content(about), source=source)
 
 
-def iter_note_rows(ready: ExportResult | None, state: State) -> Iterator[PageRow]:
-    """Yield the row of the settings that the files leave to the user, or only approximate."""
-    symbol, noun, about = _NOTE_KINDS[state]
-    coverage = ready.export.coverage if ready else ()
-    if notes := _list_notes([entry for entry in coverage if entry.state is state]):
-        label = Content.assemble((symbol, MUTED), format_count(len(notes), noun))
-        yield build_text_row(noun, label, about, notes)
+def build_learning_stack_row() -> PageRow:
+    """Build the warning for a self-managed control plane that CloudFormation creates."""
+    title = "Not meant for production"
+    label = Content.assemble(("▲ ", WARNING), title)
+    return PageRow("learning-stack", label, title=title, about=Content(LEARNING_STACK_WARNING))
+
+
+def iter_note_rows(export: Export) -> Iterator[PageRow]:
+    """Yield the rows of the settings that the files leave to the user, or only approximate."""
+    if steps := list_manual_steps(export):
+        about = "The files cannot do these. The README lists them."
+        yield _build_note_row("☐ ", "manual step", about, steps)
+    if settings := list_approximations(export):
+        about = "The files come as close as the tool allows."
+        yield _build_note_row("≈ ", "approximated setting", about, settings)
+
+
+def _build_note_row(symbol: str, noun: str, about: str, entries: Sequence[Coverage]) -> PageRow:
+    label = Content.assemble((symbol, MUTED), format_count(len(entries), noun))
+    return build_text_row(noun, label, about, _list_notes(entries))
 
 
 def _list_notes(entries: Sequence[Coverage]) -> list[str]:
     """Return each note once, after the titles of the settings that it is about."""
     titles: dict[str, list[str]] = {}
-    for entry in merge_shared_steps(entries):
+    for entry in entries:
         group = entry.path.partition("[")[2].partition("]")[0]
         title = name_field(entry.path)
         is_named = group and title != entry.path

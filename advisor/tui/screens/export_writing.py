@@ -21,10 +21,13 @@ from advisor.actions.export.file import (
     reject_outdated_names,
     write_export_file,
 )
+from advisor.actions.export.tool_choice import describe_target
+from advisor.actions.export_history.placeholders import had_placeholders
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
 from advisor.formats.exporting.result import Command
 from advisor.inputs.overlap import list_input_files
+from advisor.recommend.given import cluster_exists
 from advisor.report.changes.export_changes import describe_changes, list_apply_steps
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
@@ -46,8 +49,11 @@ if TYPE_CHECKING:
     from textual.app import App
 
     from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.folder import FolderUpdate
     from advisor.actions.export.request import ExportRequest
+    from advisor.catalog import Catalog
     from advisor.formats.writing import Export
+    from advisor.model.design import Design
     from advisor.report.record.contents import DecisionRecord
     from advisor.store.designs import DesignStore, SavedDesignFile
     from advisor.tui.open_design import OpenDesign
@@ -66,6 +72,8 @@ class WriteOutcome(NamedTuple):
     guide: str = ""
     """The file that explains the commands."""
     headline: str = "Files written"
+    cases: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    """If the cluster may or may not exist, the name and steps of each case, the likelier first."""
 
 
 async def write_export(
@@ -89,7 +97,7 @@ async def write_export(
         return WriteOutcome(f"Sent to your browser: {name}", headline=DOWNLOADED)
     path = await _prompt_for_output_path(
         app,
-        f"Export for {export.target}",
+        f"Export for {describe_target(export.target).label}",
         f"Enter a file name such as cluster{ending}, or a folder to write all files and a README.",
         work.export_folder or (f"{suggested}{ending}" if export.is_single_file else suggested),
         source,
@@ -105,7 +113,7 @@ async def write_export_to(
     """Write the export to a file or a folder. Return None if nothing was written."""
     folder, request = is_directory_output(str(path)), work.build_export_request()
     notes: list[str] = []
-    steps: tuple[str, ...] = ()
+    update: FolderUpdate | None = None
     try:
         if write_back := plan_export_write_back(request, export.target, path):
             if write_back.source.is_copy:
@@ -116,7 +124,7 @@ async def write_export_to(
         if folder:
             if (update := await write_folder(app, export, path, work)) is None:
                 return None
-            export, steps = update.export, list_apply_steps(update, path)
+            export = update.export
             notes += describe_changes(update, name_setting)
             notes += describe_existing_files(path, update.written)
         else:
@@ -125,11 +133,26 @@ async def write_export_to(
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
     commands = () if is_deployed else _list_next_commands(export, path, folder=folder)
-    if steps:
-        notes.append(f"These steps change a running cluster. To create one, follow {README}.")
-        commands = steps
+    cases = _list_cases(update, path, commands, work.design, request.catalog) if update else ()
+    if cases:
+        name, steps = cases[0]
+        commands = (f"For {name}:", *steps)
     guide = str(path / README) if folder else path.name
-    return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide)
+    return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide, cases=cases)
+
+
+def _list_cases(
+    update: FolderUpdate, path: Path, creation: tuple[str, ...], design: Design, catalog: Catalog
+) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    """Only the user knows whether the earlier export was deployed, so both cases have steps."""
+    if not (steps := list_apply_steps(update, path)):
+        return ()
+    running, new = ("a running cluster", steps), ("a new cluster", creation)
+    if cluster_exists(design) or not creation:
+        return (running,)
+    if had_placeholders(update.export.target, update.earlier_design, catalog):
+        return new, running
+    return running, new
 
 
 async def _edit_same_cluster(

@@ -90,9 +90,10 @@ async def _accepts_changes(
     offer = [describe_kept_nodes(kept), ""] if kept else []
     text = Content("\n").join((render_notice(notice), *map(Content, ("", *offer, *details))))
     is_new_cluster = bool(preview.changes and preview.changes.fixed_fields)
-    title = f"Write this change to {path}?"
+    name = "the current folder" if path == Path() else path
+    title = f"Write this change to {name}?"
     if is_new_cluster:
-        title = f"The export in {path} would need a new cluster."
+        title = f"The export in {name} would need a new cluster."
     choices = (CANCEL, _REPLACE) if is_new_cluster else (_WRITE, CANCEL)
     answer = await app.push_screen_wait(Ask(title, text, (_KEEP, *choices) if kept else choices))
     if kept and answer == _KEEP.id:

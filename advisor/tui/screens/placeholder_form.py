@@ -90,6 +90,8 @@ class PlaceholderForm(FormDialog[bool]):
             reason = describe_rejection(problem).removeprefix(f"{self._paths[row]}: ")
             self.show_note(f"✖ {question.title}: {reason}", ERROR)
             return False
+        if self._paths[row] == "name":
+            self._work.is_name_confirmed = True
         self._work.apply(changes, question.title)
         self.labels[row].update(Content.assemble((f"{DONE} ", SUCCESS), question.title))
         return True

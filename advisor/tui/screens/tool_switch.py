@@ -5,7 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.actions.export.tool_choice import TOOL_QUESTION, assess_target, describe_target
+from advisor.actions.export.tool_choice import (
+    LEARNING_STACK_WARNING,
+    TOOL_QUESTION,
+    assess_target,
+    describe_target,
+)
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.model.vocabulary import Tool
@@ -59,4 +64,4 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
 def _warn_of_learning_stack(design: Design) -> str:
     if not is_self_managed_stack(design):
         return ""
-    return " That stack is meant for learning; production is safer on kops or EKS."
+    return f" {LEARNING_STACK_WARNING}"

@@ -17,11 +17,11 @@ from advisor.errors import AdvisorError
 from advisor.formats.exporting.result import Command, Export
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
-from advisor.model.derived_fields import update_origin
+from advisor.model.derived_fields import record_estimates, update_origin
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import convert_to_folder_design, list_different_fields
 from advisor.recommend.answers import get_question
-from advisor.report.changes.export_changes import list_apply_steps
+from advisor.report.changes.export_changes import describe_changes, list_apply_steps
 from advisor.report.changes.node_offers import format_derivation
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.screen import Screen
@@ -48,6 +48,15 @@ def build_update(after=BASE, before=BASE, **values):
 
 def notice(**values):
     return build_folder_notice(build_update(**values), get_context().evaluate)
+
+
+def test_the_notice_counts_the_settings_that_are_listed_below_it():
+    estimate = "workload.egress_gb_month"
+    after = paths.replace(BASE, {"workload.pods": 600, estimate: 9000, "title": "Shop"})
+    values = {"after": record_estimates(after, [estimate]), "changes": ExportChanges((NAT,))}
+    _, *listed = describe_changes(build_update(**values))
+    assert listed == [f"workload.pods: {BASE.workload.pods} -> 600", NAT.describe()]
+    assert set(notice(**values).changes.split(", ")) == {"Size in pods", "NAT gateways"}
 
 
 def test_a_first_or_repeated_export_has_no_notice():

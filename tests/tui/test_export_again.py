@@ -1,0 +1,81 @@
+"""The Export page agrees with the README, and keeps the way to a new cluster on a later write."""
+
+from pathlib import Path
+
+import pytest
+
+from advisor import presets
+from advisor.actions.export.folder import preview_export_directory, write_export_directory
+from advisor.catalog import bundled
+from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.writing import export
+from advisor.model import paths
+from advisor.model.derived_fields import update_origin
+from advisor.tui.screens.export_rows import iter_note_rows
+from advisor.tui.screens.export_writing import _list_cases
+from tests.support.exported_folders import answer_preset
+from tests.tui.test_export_page import WIDE, open_export
+from tests.unit.actions.test_export_notice import APPLY, NAT, Export, ExportChanges, build_update
+
+NEW, RUNNING = "a new cluster", "a running cluster"
+UNFILLED, FILLED = presets.load("eks-standard"), answer_preset("eks-standard")
+
+
+@pytest.mark.parametrize(
+    ("before", "design", "changes", "cases"),
+    [
+        pytest.param(UNFILLED, FILLED, (NAT,), [NEW, RUNNING], id="had placeholders"),
+        pytest.param(FILLED, FILLED, (NAT,), [RUNNING, NEW], id="could be deployed"),
+        pytest.param(UNFILLED, update_origin(FILLED, exists=True), (NAT,), [RUNNING], id="exists"),
+        pytest.param(FILLED, FILLED, (), [], id="no change"),
+    ],
+)
+def test_the_likelier_steps_come_first(before, design, changes, cases):
+    exported = Export("eksctl", "", (), change_steps=APPLY)
+    update = build_update(before=before, export=exported, changes=ExportChanges(changes))
+    found = _list_cases(update, Path(), ("create",), design, bundled())
+    assert [name for name, _ in found] == cases
+
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize("is_replaced_by_hand", [False, True])
+def test_filling_in_the_state_store_needs_no_new_cluster(tmp_path, is_replaced_by_hand):
+    first = export("kops", presets.load("ha-kops"), bundled())
+    write_export_directory(first, tmp_path)
+    if is_replaced_by_hand:
+        main = tmp_path / first.file
+        main.write_text(main.read_text().replace("example-com-kops-state", "acme-old"))
+    filled = export("kops", answer_preset("ha-kops"), bundled())
+    update = preview_export_directory(filled, tmp_path, bundled(), overwrite=True)
+    assert bool(update.new_cluster_reasons) == is_replaced_by_hand
+
+
+def test_the_page_counts_the_manual_steps_of_the_readme():
+    design = paths.replace(FILLED, {"control_plane.zonal_shift": True})
+    exported = export("cloudformation", design, bundled())
+    assert exported.partly_manual
+    section = list_files_with_readme(exported)[-1].text.split("## Manual steps")[1].split("##")[0]
+    count = section.count("\n- ")
+    assert next(iter_note_rows(exported)).label.plain == f"☐ {count} manual steps"
+
+
+@pytest.mark.slow
+async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
+    wizard, tmp_path, monkeypatch
+):
+    monkeypatch.chdir(tmp_path)
+    app = wizard("eks-standard")
+    async with app.run_test(size=WIDE) as pilot:
+        user = await open_export(pilot)
+        await user.wait_for("Fill in 5 placeholders")
+        await user.press("w", then="Name the cluster")
+        await user.press("enter", then="Export for")
+        await user.press("enter", then="Files written")
+        await user.wait_for("Fill in 4 placeholders")
+        app.work.replace(answer_preset("eks-standard"), "Fill in")
+        await user.press("w", then="Export for")
+        await user.press("enter", then="Write this change")
+        text = await user.press("enter", then="Next steps for a running cluster")
+        assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
+        assert "Step 2: Create the cluster" in text
+        assert "to fill in" not in text
