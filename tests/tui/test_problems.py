@@ -244,12 +244,12 @@ async def test_a_broken_rule_can_be_neither_fixed_nor_waived(
 ) -> None:
     (tmp_path / "rules" / "testing" / "ETCD-901-problem.yaml").write_text("id: ETCD-901")
     broken = RuleBook.load([tmp_path / "rules"], build_rule_environment(catalog))
-    app = wizard()
-    app.opening = replace(
-        app.opening,
+    context = replace(
+        wizard().opening,
         evaluator=lambda each: evaluate(each, catalog, broken, TODAY),
         offer=lambda session, finding: propose_fix(session, broken, finding),
     )
+    app = AdvisorApp(context)
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot, "ADV-000")
         assert "a rule file is invalid" in app.screen.views.problems.current.problem.no_fix_reason
