@@ -70,7 +70,9 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
 
 
 @pytest.mark.slow
-async def test_one_nat_gateway_reads_the_same_everywhere(app):
+async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
+    notify = app.notify  # a toast must not expire before a busy machine has painted it
+    monkeypatch.setattr(app, "notify", lambda text, **rest: notify(text, **rest | {"timeout": 600}))
     async with app.run_test(size=(80, 24), notifications=True) as pilot:
         user = Walker(pilot)
         await user.wait_for("What do you need?")

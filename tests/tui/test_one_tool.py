@@ -72,7 +72,8 @@ async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_und
 async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool):
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
-        await user.wait_for("Choose a design to export for kops")
+        await user.wait_for("New design for kops")
+        await user.press("escape", then="Choose a design to export for kops")
         app.post_message(StartChosen(StartItem(StartItemKind.PRESET, "eks-standard", "")))
         await user.wait_for("control plane would have to be self-managed")
         await user.press(key, without="Switch to kops?")

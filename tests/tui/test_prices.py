@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -42,7 +41,7 @@ def app(wizard: Wizard, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Advi
         rules = RuleBook.load((), build_rule_environment(catalog))
         return catalog, lambda design: evaluate(design, catalog, rules, TODAY)
 
-    found.opening = replace(found.opening, reload=reload)
+    found.opening.reload = reload
     return found
 
 
