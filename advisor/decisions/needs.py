@@ -49,7 +49,7 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "The GPUs run further pods. A GPU that is sold with 24 GB has 22.3 GiB."
+_GPU_WHY: Final = "GPU pods come on top of the size. A GPU that is sold with 24 GB has 22.3 GiB."
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
     "Scratch space for further pods, or for all if you enter their number. They select their nodes "
@@ -417,7 +417,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         Number(1, 720, "hours", whole=True),
         "Hours that the longest job runs. A node that is being replaced waits one hour longer.",
         FormField(
-            Row("Longest job", "Before a node is replaced, its jobs get this time plus one hour."),
+            Row("Longest job", "A node waits this long, plus an hour, for its jobs to finish."),
             placeholder="not set",
         ),
         metavar="HOURS",

@@ -72,7 +72,7 @@ NETWORK: Final = FormNeed(
     FormField(
         Row(
             "Network",
-            "Private API: only applications face the internet. Private: applications are "
+            "Private API: the Kubernetes API is internal. Private: applications are "
             "internal too. Isolated: also no internet egress.",
         ),
         {
@@ -90,7 +90,7 @@ RUNS: Final = FormNeed(
         Row(
             "Runs here",
             "Jobs that must finish, databases and GPU inference must not be evicted to save "
-            "cost. Manifests answer this. Space ticks a box.",
+            "cost. Manifests tick these for you. Space ticks a box.",
         ),
         {
             "Services": WorkloadKind.SERVICES,

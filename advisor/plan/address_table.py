@@ -139,8 +139,8 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
     return (
-        f"With these instance types and spare nodes, about {capacity.pods:,} pods fit on {nodes} "
-        f"(planned: up to {most:,}). {first}"
+        f"The CIDRs hold {nodes} (planned: up to {most:,}), or about {capacity.pods:,} pods at the "
+        f"planned pods per node. {first}"
     )
 
 

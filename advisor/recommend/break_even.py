@@ -9,6 +9,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.node_platforms import uses_karpenter
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.resources import ResourceRole
+from advisor.recommend.cost_change import compute_cost_change
 from advisor.recommend.demand import Demand, classify_demand
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import get_threshold
@@ -25,7 +26,7 @@ def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
     percent = compute_break_even_percent(evaluation)
     if demand is not Demand.VARYING or percent is None:
         return choice
-    sentence = f"Those nodes pay for themselves if Karpenter saves {percent}% of the worker hours."
+    sentence = f"Those nodes add {percent}% to the cost of the workers."
     if design.workload.cpu_requests_vcpus >= SYSTEM_GROUP_FROM_VCPUS:
         sentence = f"{sentence} Node groups of this size need system nodes too."
     return choice._replace(detail=sentence)
@@ -33,6 +34,26 @@ def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
 
 def compute_break_even_percent(evaluation: Evaluation) -> int | None:
     """Return the system nodes' cost in percent of the workers'; None if either has no cost."""
+    system_usd, workers_usd = _sum_node_costs(evaluation)
+    if not (system_usd and workers_usd):
+        return None
+    return math.ceil(100 * system_usd / workers_usd)
+
+
+def compute_needed_saving_percent(karpenter: Evaluation, node_groups: Evaluation) -> int | None:
+    """Return the share of its workers' cost that Karpenter must save to cost no more in total.
+
+    None if it costs no more already, or if that is unknown.
+    """
+    _, workers_usd = _sum_node_costs(karpenter)
+    gap_usd = compute_cost_change(node_groups, karpenter).usd
+    if not workers_usd or gap_usd is None or gap_usd <= 0:
+        return None
+    return math.ceil(100 * gap_usd / workers_usd)
+
+
+def _sum_node_costs(evaluation: Evaluation) -> tuple[Decimal, Decimal]:
+    """Return the cost of the system nodes and of the workers. Both are 0 if a price is missing."""
     design = evaluation.design
     system = {pool.name for pool in design.nodes.pools if is_reserved_for_addons(pool, design)}
     system_usd = workers_usd = Decimal(0)
@@ -40,11 +61,9 @@ def compute_break_even_percent(evaluation: Evaluation) -> int | None:
         if line.role is not ResourceRole.WORKERS:
             continue
         if line.amount is None:
-            return None
+            return Decimal(0), Decimal(0)
         if line.group in system:
             system_usd += line.amount
         else:
             workers_usd += line.amount
-    if not (system_usd and workers_usd):
-        return None
-    return math.ceil(100 * system_usd / workers_usd)
+    return system_usd, workers_usd

@@ -79,7 +79,9 @@ _ONE_GATEWAY: Final = Adjustment(
     {"nat": "single"}, accepted_rules=frozenset({"NET-021"}), summary="shares one NAT gateway"
 )
 _PUBLIC_NODES: Final = Adjustment(
-    {"node-subnets": "public"}, accepted_rules=frozenset({"SEC-004"}), summary="has public nodes"
+    {"node-subnets": "public"},
+    accepted_rules=frozenset({"SEC-004"}),
+    summary="uses public nodes instead of NAT",
 )
 _SELF_MANAGED: Final = Adjustment(
     {"control-plane": False}, summary="runs a self-managed control plane"
@@ -93,7 +95,7 @@ _SMALL_CONTROL_PLANE: Final = Adjustment(
 
 
 def join_concessions(summaries: Sequence[str]) -> str:
-    """Return the summaries as one predicate, as in "uses Spot Instances and has public nodes"."""
+    """Return the summaries as one predicate, as in "uses Spot and shares one NAT gateway"."""
     *others, last = summaries
     return f"{', '.join(others)} and {last}" if others else last
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from advisor.actions.new_design import Suggestion, Suggestions
+from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.open_needs import OpenNeedKind
 from advisor.plan.pod_subnets import get_added_pod_cidr
+from advisor.recommend.break_even import compute_needed_saving_percent
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.platform_names import label_platform
 from advisor.report.layout.amounts import format_dollars
@@ -76,7 +78,7 @@ def describe_address_fit(suggestions: Suggestions) -> str:
 def describe_larger_nodes(suggestions: Suggestions) -> str:
     """Say that the VPC decided the node size of the first design; empty if it did not."""
     if name := suggestions.type_without_addresses:
-        return f"To fit the subnets, nodes are larger than {name} and can cost more."
+        return f"To fit these subnets, the first design needs larger nodes than {name}."
     return ""
 
 
@@ -89,7 +91,11 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
     if suggestion.relaxed:
         return f"It meets every requirement except {label_requirements(suggestion.relaxed)}."
     if suggestion is first:
-        return f"{suggestion.proposal.reason} {suggestions.proposals.trade_off}".rstrip()
+        return join_sentences(
+            suggestion.proposal.reason,
+            _describe_break_even(suggestions),
+            suggestions.proposals.trade_off,
+        )
     before, after = first.evaluation, suggestion.evaluation
     cost = describe_cost_change(before, after, rounded=True)
     if suggestion.proposal is suggestions.proposals.lean:
@@ -105,6 +111,23 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
         _compare_with_eks(suggestion, suggestions),
         *explain_scenario_differences(before, after),
     )
+
+
+def _describe_break_even(suggestions: Suggestions) -> str:
+    """Say what a recommended Karpenter must save to match the node groups in the list."""
+    first, *others = (each.evaluation for each in suggestions.designs)
+    if not uses_karpenter(first.design):
+        return ""
+    wanted = (first.design.control_plane.managed, uses_spot(first.design))
+    for other in others:
+        design = other.design
+        has_node_groups = not (uses_karpenter(design) or uses_auto_mode(design))
+        if has_node_groups and (design.control_plane.managed, uses_spot(design)) == wanted:
+            percent = compute_needed_saving_percent(first, other)
+            if percent is None:
+                return ""
+            return f"To cost no more than node groups, it must save {percent}% of its worker cost."
+    return ""
 
 
 def _compare_with_eks(suggestion: Suggestion, suggestions: Suggestions) -> str:

@@ -12,9 +12,9 @@ message: >-
   The private API endpoint is disabled, so traffic from {named("node group",
   design.nodes.pools.filter(p, !p.public_ip).map(p, p.name))} to the API server leaves the VPC.
 why: >-
-  Node-to-API traffic then goes through the NAT gateway, costs $0.045/GB and stops if the gateway
-  fails. If the allowlist of the public endpoint omits the NAT gateway IPs, every node is locked
-  out.
+  Without the private endpoint, node-to-API traffic goes through the NAT gateway, costs $0.045/GB
+  and stops if the gateway fails. If the allowlist of the public endpoint omits the NAT gateway IPs,
+  every node is locked out.
 remedy:
   eksctl: >-
     Set `vpc.clusterEndpoints.privateAccess: true`. There is no extra charge.

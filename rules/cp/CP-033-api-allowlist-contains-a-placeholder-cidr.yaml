@@ -27,7 +27,7 @@ remedy:
     Replace the placeholder in the module's `endpoint_public_access_cidrs` with your office and CI
     CIDRs.
   cloudformation: >-
-    Replace the placeholder with your office and CI CIDRs. If the cluster is on EKS, set
+    Replace the placeholder with your office and CI CIDRs in
     `ResourcesVpcConfig.PublicAccessCidrs` (design: `control_plane.endpoint.public_cidrs`).
   any: >-
     Replace the placeholder with your office and CI CIDRs (design:

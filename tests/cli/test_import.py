@@ -361,10 +361,11 @@ def test_hostile_names_do_not_reach_the_terminal(run: Run, tmp_path: Path) -> No
 def test_json_of_kops_get_is_evaluated_as_its_yaml_is(run: Run, tmp_path: Path) -> None:
     trees = list(yaml.safe_load_all(CLUSTER))
     (tmp_path / "cluster.yaml").write_text(CLUSTER)
-    judged = [json.loads(run("check", "cluster.yaml", "--format", "json").out)]
+    options = ("--format", "json", "--tool-version", "1.36")  # JSON has no header that names it
+    judged = [json.loads(run("check", "cluster.yaml", *options).out)]
     for form in (json.dumps(trees), f"[\n{','.join(map(json.dumps, trees))}]", yaml.dump(trees)):
         (tmp_path / "cluster.json").write_text(form)
-        judged.append(json.loads(run("check", "cluster.json", "--format", "json").out))
+        judged.append(json.loads(run("check", "cluster.json", *options).out))
     rules = [sorted(each["rule"] for each in one["findings"]) for one in judged]
     assert [sorted([*rules[0], "KOPS-005"])] * 3 == rules[1:]
 

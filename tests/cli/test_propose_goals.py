@@ -67,7 +67,10 @@ def test_a_small_development_budget_says_what_it_gives_up(run):
     result = run("propose", *arguments, "--budget", "168")
     text = " ".join(result.out.split())
     assert result.code == 0
-    assert "it has public nodes and runs one small self-managed control plane node" in text
+    assert (
+        "it uses public nodes instead of NAT and runs one small self-managed control plane node"
+        in text
+    )
     assert "Backups are copied" not in text
 
 

@@ -193,8 +193,8 @@ def test_external_etcd_says_that_its_stack_is_for_learning(catalog, open_session
     row = " ".join(line.text.plain.strip() for line in lines if line.option == 1)
     assert "External" in row
     assert "More instances to operate" in row
-    assert "(needs CloudFormation)" in row
-    warning = "kops cannot build it: exports a CloudFormation stack meant for learning"
+    assert "(leaves kops)" in row
+    warning = "kops cannot build this. The export becomes a CloudFormation stack meant for learning"
     assert any(warning in line.text.plain for line in lines)
 
 

@@ -35,7 +35,7 @@ async def ask_for_external_etcd(pilot):
         await user.press("enter", without="Searching")
     await user.wait_for("Availability Zones")
     pilot.app.screen.open_question("etcd-topology")
-    await user.wait_for("(needs CloudFormation)")
+    await user.wait_for("(leaves kops)")
     await user.press("down enter", then=DIALOG)
     return user
 
@@ -48,7 +48,7 @@ def describe(design):
 async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
-        await user.press("enter", then="(needs CloudFormation)", without=DIALOG)
+        await user.press("enter", then="(leaves kops)", without=DIALOG)
         assert describe(app.work.design) == ("kops", "stacked")
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 

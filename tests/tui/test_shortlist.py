@@ -196,13 +196,30 @@ def test_the_first_screen_says_how_the_design_fits_the_cidr(pods, cidr, notice):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("pods", "has_karpenter"), [(100, False), (200, True)])
+def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pods, has_karpenter):
+    answers = build_answers(
+        Environment.PRODUCTION, pods, None, "eu-central-1", NetworkAccess.PUBLIC
+    )
+    suggestions = suggest_designs(answers, get_context().judgement)
+    text = explain_suggestion(suggestions.designs[0], suggestions)
+    found = re.search(r"must save (\d+)% of its worker cost", text)
+    assert bool(found) is has_karpenter
+    if found:
+        karpenter, groups = (each.evaluation.bill for each in suggestions.designs[:2])
+        workers = sum(line.amount for line in karpenter.lines if line.group == "workers")
+        share = 100 * (karpenter.total - groups.total) / workers
+        assert share <= int(found[1]) < share + 1
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("cidr", "is_small"), [("10.20.0.0/16", False), ("10.20.0.0/23", True)])
 def test_the_first_screen_says_if_the_cidr_decides_the_node_size(cidr, is_small):
     answers = build_answers(
         Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC, vpc_cidr=cidr
     )
     notice = describe_larger_nodes(suggest_designs(answers, get_context().judgement))
-    assert ("nodes are larger than m6a.2xlarge" in notice) is is_small
+    assert ("needs larger nodes than m6a.2xlarge" in notice) is is_small
 
 
 @pytest.mark.slow

@@ -90,7 +90,7 @@ def choose_etcd_topology(design: Design, most_nodes: int) -> Iterator[Choice]:
         reason = f"With up to {most_nodes:,} nodes, etcd needs its CPU and memory to itself."
         yield prefer("dedicated", "external-etcd-when-large", reason, rival="stacked")
     else:
-        reason = f"With up to {most_nodes:,} nodes, etcd needs no dedicated instances."
+        reason = f"This cluster grows to {most_nodes:,} nodes, which stacked etcd can serve."
         yield prefer("stacked", "stacked-etcd", reason, rival="dedicated")
 
 

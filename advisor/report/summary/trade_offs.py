@@ -67,19 +67,20 @@ def describe_scenario_differences(before: Evaluation, after: Evaluation) -> list
 
 def explain_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
     """Return the same as ``describe_scenario_differences``, in whole sentences."""
-    sentences: list[str] = []
-    for comparison, changes in _group_differences(before, after).items():
-        degree = "less" if comparison == "worse" else "more"
-        events: dict[str, list[str]] = {"It": [], "Its Kubernetes API": []}
-        for change in changes:
-            subject = "Its Kubernetes API" if qualify_change(change) else "It"
-            events[subject].append(name_event(change.scenario.id))
-        sentences += (
-            f"{subject} is {degree} resilient to {join_words(names)}."
-            for subject, names in events.items()
-            if names
-        )
-    return sentences
+    groups = _group_differences(before, after).values()
+    return [_explain_scenario_change(change) for changes in groups for change in changes]
+
+
+def _explain_scenario_change(change: ScenarioChange) -> str:
+    event = name_event(change.scenario.id)
+    event = event[0].upper() + event[1:]
+    subject, old, new = "it", change.before.outcome, change.after.outcome
+    if qualify_change(change):
+        subject = "its Kubernetes API"
+        old, new = change.before.api.outcome, change.after.api.outcome
+    if old is new:
+        return f"{event} affects it {'more' if change.worse else 'less'}."
+    return f"{event} leaves {subject} {new} instead of {old}."
 
 
 def _group_differences(before: Evaluation, after: Evaluation) -> dict[str, list[ScenarioChange]]:

@@ -85,6 +85,8 @@ def describe_switch(row: OptionRow | None) -> str:
     before, after = row.baseline.design, row.design
     if before.control_plane.managed != after.control_plane.managed:
         return "needs EKS" if after.control_plane.managed else "leaves EKS"
+    if row.path == "etcd.topology" and leads_to_learning_stack(row):
+        return f"leaves {name_tool(before.provisioner.tool)}"  # kubeadm can build it too
     # A tool that is still to be chosen matters only if it changes the architecture.
     moves_etcd = before.etcd.topology != after.etcd.topology and row.path != "etcd.topology"
     matters = is_imported(before) or has_given_tool(before) or moves_etcd
@@ -109,7 +111,7 @@ def _render_learning_stack(row: OptionRow) -> Content:
     before = row.baseline.design.provisioner.tool
     if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
         return Content.styled(f"▲ Exports {_LEARNING_STACK}", WARNING)
-    text = f"▲ {name_tool(before)} cannot build it: exports {_LEARNING_STACK}"
+    text = f"▲ {name_tool(before)} cannot build this. The export becomes {_LEARNING_STACK}"
     return Content.styled(text, WARNING)
 
 

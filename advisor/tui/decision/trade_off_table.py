@@ -17,6 +17,7 @@ from advisor.tui.decision.consequences import (
 from advisor.tui.decision.table import ASSUMED, GAP, Column, OptionTable
 from advisor.tui.questions import QuestionChoice
 from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
+from advisor.tui.wrapping import cut_text
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
@@ -80,6 +81,12 @@ class TradeOffTable(OptionTable):
             symbol, style = SEVERITY_SYMBOLS[severity]
             return [Content.styled(f"{symbol} {choice.written.drawback}", style)]
         return [Content(choice.written.drawback)]
+
+    def _abbreviate(self, position: int) -> Content:
+        """The summary of an option names its merit, which must not stand under "Drawback"."""
+        if self._question.choices[position].written is None:
+            return super()._abbreviate(position)
+        return cut_text(self._list_notes(position)[0], max(1, self._notes_width))
 
     def _limit_row_height(self, position: int, usual: int) -> int:
         return 1 if self._question.choices[position].written else usual

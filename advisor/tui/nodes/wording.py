@@ -18,7 +18,8 @@ from advisor.scheduling.cluster import RESOURCE_NAMES, Resources
 from advisor.sizing.node_split import NodeSplit, PodBasis
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
+    from advisor.cost.charges import Charge
+from advisor.evaluate import Evaluation
 
 _RESOURCES: Final = dict(zip(Resources._fields, RESOURCE_NAMES, strict=True))
 _KINDS: Final = {
@@ -50,7 +51,14 @@ def list_group_cells(group: NodePool, evaluation: Evaluation, *, is_wide: bool) 
     elif group.min == group.max and most != "?":
         limits = "fixed"
     kind = decisions.label("nodes.pools[].kind", group.kind.value)
-    amounts = [line.amount for line in evaluation.bill.lines if line.group == group.name]
+    # As in the picture, GuardDuty and the copy in another Region are no cost of the group.
+    amounts = [
+        line.amount
+        for line in evaluation.bill.lines
+        if line.group == group.name
+        and line.charge is not Charge.RUNTIME_MONITORING
+        and not line.region
+    ]
     is_priced = None not in amounts and "?" not in (count, types)
     return [
         nodes,

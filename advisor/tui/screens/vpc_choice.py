@@ -93,7 +93,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
         "account": lambda: VpcLookup(region, catalog),
     }
     title = "Use your CIDR or an existing VPC" if typed else "Read an existing VPC"
-    text = "The design takes the VPC's Region, CIDRs and egress. You confirm the subnets next."
+    text = "An existing VPC sets the Region, CIDRs and route to the internet. You pick its subnets."
     while source := await app.push_screen_wait(Ask(title, text, sources)):
         if source in dialogs:
             if vpcs := await app.push_screen_wait(dialogs[source]()):

@@ -72,7 +72,11 @@ def test_heavy_egress(mode, outbound, expected):
     assert has_heavy_egress(eks({NAT: mode, "workload.outbound_gb_month": outbound})) is expected
 
 
-TWO, ONE_GATEWAY, PUBLIC = "has 2 AZs instead of 3", "shares one NAT gateway", "has public nodes"
+TWO, ONE_GATEWAY, PUBLIC = (
+    "has 2 AZs instead of 3",
+    "shares one NAT gateway",
+    "uses public nodes instead of NAT",
+)
 SELF_MANAGED = "runs a self-managed control plane"
 SMALL = "runs one small self-managed control plane node"
 

@@ -4,7 +4,11 @@ from decimal import Decimal
 
 from advisor.cost.charges import Charge
 from advisor.recommend.answers import get_question
-from advisor.recommend.break_even import add_break_even, compute_break_even_percent
+from advisor.recommend.break_even import (
+    add_break_even,
+    compute_break_even_percent,
+    compute_needed_saving_percent,
+)
 from advisor.recommend.cost_change import (
     CostChange,
     compute_cost_change,
@@ -486,7 +490,21 @@ def test_break_even_percent(lines, percent):
     assert compute_break_even_percent(sketch(500, eks(WITH_SYSTEM), lines=lines)) == percent
 
 
-PAYS = "Why. Those nodes pay for themselves if Karpenter saves 4% of the worker hours."
+@named_cases(
+    "total, lines, percent",
+    {
+        "8.5% of the workers": (1085, [node_line(40, "system"), node_line(1000)], 9),
+        "the same total": (1000, [node_line(1000)], None),
+        "cheaper already": (900, [node_line(800)], None),
+        "no workers": (1085, [node_line(40, "system")], None),
+    },
+)
+def test_saving_that_matches_node_groups(total, lines, percent):
+    karpenter = sketch(total, eks(WITH_SYSTEM), lines=lines)
+    assert compute_needed_saving_percent(karpenter, sketch(1000)) == percent
+
+
+PAYS = "Why. Those nodes add 4% to the cost of the workers."
 
 
 @named_cases(

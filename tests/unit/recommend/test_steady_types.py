@@ -103,9 +103,9 @@ def test_the_pods_that_decide_the_type_are_the_same_after_every_add_on_answer(to
 @pytest.mark.parametrize(
     ("pods", "sentences"),
     [
-        (200, "pay for themselves if Karpenter saves 8% of the worker hours."),
-        (600, "saves 3% of the worker hours. Node groups of this size need system nodes too."),
+        (200, "add 8% to the cost of the workers."),
+        (600, "3% to the cost of the workers. Node groups of this size need system nodes too."),
     ],
 )
-def test_the_reason_for_karpenter_gives_the_break_even(pods, sentences):
+def test_the_reason_for_karpenter_prices_its_system_nodes(pods, sentences):
     assert derive(pods).choices["autoscaler"].detail.endswith(sentences)

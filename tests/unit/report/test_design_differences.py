@@ -73,9 +73,13 @@ def test_a_difference_beside_whole_totals_is_theirs(before, after, exact, rounde
 
 def test_failures_that_differ_are_explained_in_sentences():
     fragile = sketch(zone="down", node="degraded")
-    events = "losing one node and an AZ outage"
-    assert explain_scenario_differences(sketch(), fragile) == [f"It is less resilient to {events}."]
-    assert explain_scenario_differences(fragile, sketch()) == [f"It is more resilient to {events}."]
+    assert explain_scenario_differences(sketch(), fragile) == [
+        "Losing one node leaves it degraded instead of unaffected.",
+        "An AZ outage leaves it down instead of unaffected.",
+    ]
+    assert explain_scenario_differences(fragile, sketch())[1] == (
+        "An AZ outage leaves it unaffected instead of down."
+    )
 
 
 @pytest.mark.parametrize(
@@ -102,5 +106,5 @@ def test_a_gain_for_the_api_is_not_shown_as_the_outcome_of_the_workloads():
 
 def test_a_failure_that_differs_only_for_the_api_names_it():
     before, after = sketch(zone=("down", "unaffected")), sketch(zone=("down", "down"))
-    sentence = "Its Kubernetes API is less resilient to an AZ outage."
+    sentence = "An AZ outage leaves its Kubernetes API down instead of unaffected."
     assert explain_scenario_differences(before, after) == [sentence]

@@ -245,7 +245,7 @@ class _ExportedNodeGroup(NamedTuple):
                 "nodes from the built-in general-purpose NodePool"
             )
             return approximated(f"{self.at}: spec.limits.nodes", note)
-        return self._assess_by_form(self.words.maximum, ": spec.limits.nodes")
+        return self._assess_by_form(self.words.maximum, ": spec.limits")
 
     def zones(self) -> Verdict:
         return INFORMS if self.built_in else self._assess_by_form(self.words.zones, _REQUIREMENTS)
