@@ -11,10 +11,12 @@ from advisor.sizing.node_split import Shares
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.node_groups import build_node_group_selector, get_selected_node_group
 from advisor.tui.nodes.question import build_nodes_question, iter_type_previews
+from advisor.tui.nodes.wording import list_group_cells
 from advisor.tui.screens.node_group_form import NodeGroupForm
 from advisor.tui.widgets.node_bars import render_bar
 from advisor.tui.widgets.nodes_layout import NodesLayout
 from tests.support.screen import settled
+from tests.unit.recommend.sessions import get_context
 
 SMALL = (80, 24)
 WORKERS = {"name": "workers", "kind": "managed-node-group", "instance_types": ["m6i.xlarge"]}
@@ -219,3 +221,15 @@ async def test_a_group_is_duplicated_and_removed_but_not_the_last(wizard):
         assert "● workers-2" in await open_nodes(pilot, "home", "down", "space", "d", "enter")
         assert "x remove" not in await open_nodes(pilot, "x", "x")
         assert app.work.design.nodes == before
+
+
+def test_a_group_costs_what_the_picture_shows_without_guardduty():
+    design = presets.load("eks-standard")
+    watched, plain = (
+        get_context().evaluate(paths.replace(design, {"security.runtime_monitoring": is_on}))
+        for is_on in (True, False)
+    )
+    assert watched.bill.total > plain.bill.total
+    group = design.nodes.pools[0]
+    cells = [list_group_cells(group, each, is_wide=True) for each in (watched, plain)]
+    assert cells[0] == cells[1]

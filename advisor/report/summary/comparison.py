@@ -38,7 +38,7 @@ from advisor.report.wording.totals import (
     describe_compared_totals,
 )
 
-_MAX_ROWS: Final = 15
+_MAX_ROWS: Final = 16
 """With the verdict, its explanation and the notes, this many rows fit on a screen of 40 lines."""
 _MAX_PROBLEMS: Final = 3
 _IRREVERSIBLE_LEGEND: Final = "! = irreversible on a running cluster."

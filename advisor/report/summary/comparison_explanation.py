@@ -16,6 +16,7 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change, describe_outcome
 from advisor.report.wording.cost_causes import describe_cause
+from advisor.report.wording.outages import name_event
 from advisor.report.wording.scenarios import name_failure
 from advisor.scenarios import Outcome, ScenarioResult
 
@@ -108,8 +109,7 @@ def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
     if len(results) == 1:
         (result,) = results
         subject = "API" if result.api.outcome is Outcome.UNKNOWN else "workloads"
-        title = name_failure(result.scenario)
-        effect = f'the effect of "{title}"'
+        effect = f"the effect of {name_event(result.scenario.id)}"
         if result.api.outcome is not result.workloads.outcome:
             effect += f" on the {subject}"
         yield f"For both, {effect} is unknown."
@@ -145,7 +145,7 @@ def _name_scenarios(results: Sequence[ScenarioResult]) -> str:
     worst = sorted(results, key=lambda result: -result.outcome.rank)[:_MAX_NAMED_SCENARIOS]
     titles = join_words([f'"{name_failure(result.scenario)}"' for result in worst])
     if len(results) == 1:
-        return f"the failure scenario {titles}"
+        return titles
     return f"{count}, including {titles}" if len(results) > len(worst) else f"{count}: {titles}"
 
 

@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Final
 
 from advisor import decisions
+from advisor.cost.charges import Charge
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
@@ -18,8 +19,7 @@ from advisor.scheduling.cluster import RESOURCE_NAMES, Resources
 from advisor.sizing.node_split import NodeSplit, PodBasis
 
 if TYPE_CHECKING:
-    from advisor.cost.charges import Charge
-from advisor.evaluate import Evaluation
+    from advisor.evaluate import Evaluation
 
 _RESOURCES: Final = dict(zip(Resources._fields, RESOURCE_NAMES, strict=True))
 _KINDS: Final = {

@@ -491,16 +491,16 @@ def test_break_even_percent(lines, percent):
 
 
 @named_cases(
-    "total, lines, percent",
+    "other_usd, lines, percent",
     {
-        "8.5% of the workers": (1085, [node_line(40, "system"), node_line(1000)], 9),
-        "the same total": (1000, [node_line(1000)], None),
-        "cheaper already": (900, [node_line(800)], None),
+        "8.5% of the workers": (45, [node_line(40, "system"), node_line(1000)], 9),
+        "the same total": (0, [node_line(1000)], None),
+        "cheaper already": (100, [node_line(800)], None),
         "no workers": (1085, [node_line(40, "system")], None),
     },
 )
-def test_saving_that_matches_node_groups(total, lines, percent):
-    karpenter = sketch(total, eks(WITH_SYSTEM), lines=lines)
+def test_saving_that_matches_node_groups(other_usd, lines, percent):
+    karpenter = sketch(other_usd, eks(WITH_SYSTEM), lines=lines)
     assert compute_needed_saving_percent(karpenter, sketch(1000)) == percent
 
 

@@ -374,7 +374,7 @@ NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
         "each is worse in one scenario": (
             {"preset": "eks-standard"},
             KOPS,
-            'design, a: It does worse in the failure scenario "VPC DNS outage" (workloads and API',
+            'design, a: It does worse in "VPC DNS outage" (workloads and API',
             "risks more",
         ),
         "the costlier design is down": (
@@ -464,4 +464,4 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     design = api.propose(get_context(), pods=60).recommended
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert 'For both, the effect of "STS down" on the workloads is unknown.' in text.risks
+    assert "For both, the effect of an STS outage on the workloads is unknown." in text.risks
