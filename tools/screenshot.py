@@ -128,7 +128,7 @@ _ANIMATION_START = ScreenshotSpec(None, size=(120, 38))
 _ANIMATION_PIXELS_PER_COLUMN = 10
 ANIMATION: tuple[tuple[tuple[str, ...], float], ...] = (
     ((), 2.5),
-    (("enter", *"150"), 3),
+    (("enter", *"200"), 3),
     (("enter",) * 5, 3.5),
     (("up",), 3),
     (("down", "z"), 3),
