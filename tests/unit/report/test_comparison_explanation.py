@@ -9,14 +9,18 @@ from advisor import api, presets
 from advisor.compare import split_compared_costs
 from advisor.compare.causes import Change, ChargeAmount, ChargeQuantity, Reserve, SpareNodes
 from advisor.compare.explanation import explain_differences
+from advisor.compare.instance_causes import _grow_to_requirements
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
+from advisor.compare.risks import _find_lower_level, _may_be_worse
 from advisor.cost.charges import Charge
 from advisor.model import paths
 from advisor.recommend import choose_design
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.wording.cost_causes import describe_cause
+from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
+from tests.unit.recommend.records import sketch
 
 POOL = "nodes.pools[0]"
 TWO_AZS = {"placement.zones": ["eu-central-1a", "eu-central-1b"]}
@@ -465,3 +469,30 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
     assert "For both, the effect of an STS outage on the workloads is unknown." in text.risks
+
+
+@named_cases(
+    "before, after, is_undecided",
+    {
+        "the other survives": ("unaffected", "unknown", True),
+        "the other is down, and nothing is worse": ("down", "unknown", False),
+        "it survives": ("unknown", "unaffected", False),
+    },
+)
+def test_an_unknown_outcome_may_be_worse_only_if_there_is_room(before, after, is_undecided):
+    results = (sketch(zone=each).scenarios[ScenarioId.ZONE] for each in (before, after))
+    assert _may_be_worse(ScenarioChange(*results)) is is_undecided
+
+
+def test_less_spare_capacity_is_a_risk_only_if_both_must_survive_an_az_outage():
+    assert _find_lower_level(build(WAITS), build({})) == "wait"
+    assert _find_lower_level(build(WAITS), build(NO_AZ_GOAL)) is None
+
+
+def test_a_shortfall_is_computed_only_for_a_single_node_group():
+    one = build({}).design
+    (pool,) = one.nodes.pools
+    groups = [pool, pool.model_copy(update={"name": "more"})]
+    two = paths.replace(one, {"nodes.pools": [each.model_dump(mode="json") for each in groups]})
+    assert _grow_to_requirements(build({}), 6) is not None
+    assert _grow_to_requirements(get_context().evaluate(two), 6) is None
