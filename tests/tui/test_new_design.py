@@ -7,8 +7,9 @@ import pytest
 from textual.widgets import Input
 
 from advisor.actions import new_design
+from advisor.decisions.offers import name_tool
 from advisor.evaluate import evaluate
-from advisor.model.vocabulary import ZoneLossCapacity
+from advisor.model.vocabulary import Tool, ZoneLossCapacity
 from advisor.rules import RuleBook
 from advisor.tui.widgets import recommendations
 from tests.support.open_needs import write_unmodeled_workload
@@ -141,7 +142,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
             await user.press("enter")
         await user.wait_for("Before you deploy", without="placeholder")
 
-        await user.press("w", then=f"Export for {target}")
+        await user.press("w", then=f"Export for {name_tool(Tool(target))}")
         await user.press("enter", then="Written")
         assert command in user.export.current_row.source().text
         design = app.work.design
