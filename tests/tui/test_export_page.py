@@ -148,7 +148,7 @@ async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
 async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
     async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.press("escape slash", then="Find")
+        await user.press("escape slash", then="Search actions")
         await user.type("Preview the exported files")
         await user.press("enter", then="README.md")
         assert user.export.current_row.id == "files"
