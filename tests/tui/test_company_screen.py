@@ -101,7 +101,7 @@ async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
 )
 async def test_defaults_that_cannot_be_saved_say_why(start, read_only, message):
     async with start(read_only=read_only) as user:
-        await user.press("slash", then="Find")
+        await user.press("slash", then="Search actions")
         await user.type("Save as defaults")
         await user.press("enter")
         await settled(user.pilot)
