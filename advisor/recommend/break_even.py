@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from decimal import Decimal
+from typing import NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.model.node_platforms import uses_karpenter
@@ -23,7 +24,7 @@ def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
     if not uses_karpenter(design) or choice.criterion is not Criterion.PREFERENCE:
         return choice
     demand = classify_demand(design, get_threshold("karpenter_from_vcpus"))
-    percent = compute_break_even_percent(evaluation)
+    percent = compute_system_node_percent(evaluation)
     if demand is not Demand.VARYING or percent is None:
         return choice
     sentence = f"Those nodes add {percent}% to the cost of the workers."
@@ -32,12 +33,12 @@ def add_break_even(choice: Choice, evaluation: Evaluation) -> Choice:
     return choice._replace(detail=sentence)
 
 
-def compute_break_even_percent(evaluation: Evaluation) -> int | None:
+def compute_system_node_percent(evaluation: Evaluation) -> int | None:
     """Return the system nodes' cost in percent of the workers'; None if either has no cost."""
-    system_usd, workers_usd = _sum_node_costs(evaluation)
-    if not (system_usd and workers_usd):
+    costs = _split_node_cost(evaluation)
+    if costs is None or not (costs.system_usd and costs.workers_usd):
         return None
-    return math.ceil(100 * system_usd / workers_usd)
+    return math.ceil(100 * costs.system_usd / costs.workers_usd)
 
 
 def compute_needed_saving_percent(karpenter: Evaluation, node_groups: Evaluation) -> int | None:
@@ -45,15 +46,20 @@ def compute_needed_saving_percent(karpenter: Evaluation, node_groups: Evaluation
 
     None if it costs no more already, or if that is unknown.
     """
-    _, workers_usd = _sum_node_costs(karpenter)
+    costs = _split_node_cost(karpenter)
     gap_usd = compute_cost_change(node_groups, karpenter).usd
-    if not workers_usd or gap_usd is None or gap_usd <= 0:
+    if costs is None or not costs.workers_usd or gap_usd is None or gap_usd <= 0:
         return None
-    return math.ceil(100 * gap_usd / workers_usd)
+    return math.ceil(100 * gap_usd / costs.workers_usd)
 
 
-def _sum_node_costs(evaluation: Evaluation) -> tuple[Decimal, Decimal]:
-    """Return the cost of the system nodes and of the workers. Both are 0 if a price is missing."""
+class _NodeCosts(NamedTuple):
+    system_usd: Decimal
+    workers_usd: Decimal
+
+
+def _split_node_cost(evaluation: Evaluation) -> _NodeCosts | None:
+    """Return the cost of the system nodes and of the workers; None if a price is missing."""
     design = evaluation.design
     system = {pool.name for pool in design.nodes.pools if is_reserved_for_addons(pool, design)}
     system_usd = workers_usd = Decimal(0)
@@ -61,9 +67,9 @@ def _sum_node_costs(evaluation: Evaluation) -> tuple[Decimal, Decimal]:
         if line.role is not ResourceRole.WORKERS:
             continue
         if line.amount is None:
-            return Decimal(0), Decimal(0)
+            return None
         if line.group in system:
             system_usd += line.amount
         else:
             workers_usd += line.amount
-    return system_usd, workers_usd
+    return _NodeCosts(system_usd, workers_usd)

@@ -6,8 +6,8 @@ from advisor.cost.charges import Charge
 from advisor.recommend.answers import get_question
 from advisor.recommend.break_even import (
     add_break_even,
-    compute_break_even_percent,
     compute_needed_saving_percent,
+    compute_system_node_percent,
 )
 from advisor.recommend.cost_change import (
     CostChange,
@@ -486,8 +486,8 @@ WITH_SYSTEM = {"autoscaling.engine": "karpenter"} | groups(
         "a missing price": ([node_line(40, "system"), node_line(1000), node_line(None)], None),
     },
 )
-def test_break_even_percent(lines, percent):
-    assert compute_break_even_percent(sketch(500, eks(WITH_SYSTEM), lines=lines)) == percent
+def test_system_node_percent(lines, percent):
+    assert compute_system_node_percent(sketch(500, eks(WITH_SYSTEM), lines=lines)) == percent
 
 
 @named_cases(
