@@ -149,7 +149,7 @@ class AdvisorApp(StartingApp):
             sys.stderr.write(f"{steps}\n")
         if self.crash is not None:
             if self.work is not None:
-                self.work.close_keeping_recovery()
+                self.work.storage.close_keeping_recovery()
             raise self.crash
         if result.exit_code != ExitCode.OK or (target := self.opening.export_target) is None:
             return result
@@ -238,7 +238,7 @@ class AdvisorApp(StartingApp):
         """Preserve unsaved work and exit at once, because Textual's threads would hang."""
         try:
             if self.work is not None:
-                self.work.close_keeping_recovery()
+                self.work.storage.close_keeping_recovery()
         finally:
             os._exit(ExitCode.INTERRUPTED)
 
@@ -246,7 +246,7 @@ class AdvisorApp(StartingApp):
         """Quit immediately, keeping unsaved work for recovery."""
         kept = "No unsaved changes." if self.work is not None else None
         if self.work is not None:
-            self.work.close_keeping_recovery()
+            self.work.storage.close_keeping_recovery()
             if not self.work.is_saved:
                 kept = "Your unsaved changes were kept. Start k8s-advisor to recover them."
         self.exit(WizardResult(ExitCode.INTERRUPTED), message=kept)
@@ -254,7 +254,7 @@ class AdvisorApp(StartingApp):
     def on_unmount(self) -> None:
         """Also keep the edits of keys that were still queued at an interrupt."""
         if self.work is not None and self.return_value == WizardResult(ExitCode.INTERRUPTED):
-            self.work.close_keeping_recovery()
+            self.work.storage.close_keeping_recovery()
 
     async def action_quit(self) -> None:
         """Quit after prompting about unsaved changes."""
@@ -267,7 +267,7 @@ class AdvisorApp(StartingApp):
 
         if await files.confirm_close(self, self.work):
             if self.work is not None:
-                self.work.close_keeping_recovery()
+                self.work.storage.close_keeping_recovery()
             self.exit(WizardResult())
 
     # --- the open design ------------------------------------------------------------------------
@@ -278,7 +278,7 @@ class AdvisorApp(StartingApp):
 
         self.work = work
         work.announce_defaults()
-        self._rollouts.append((work.design.name, work.rollouts))
+        self._rollouts.append((work.design.name, work.original.rollouts))
         work.changed.subscribe(self, self._schedule_autosave)
         self.push_screen(self._prepare_screen(DesignScreen(work, self.opening, view, question)))
 
@@ -298,7 +298,7 @@ class AdvisorApp(StartingApp):
         if self.work is None:
             return
         try:
-            self.work.write_recovery_file()
+            self.work.storage.write_recovery_file()
         except AdvisorError as problem:
             self.notify(
                 f"{problem.message} Press s to save your work.", severity="error", markup=False
@@ -367,7 +367,7 @@ class AdvisorApp(StartingApp):
         if self.work is not None:
             if not await files.confirm_close(self, self.work):
                 return False
-            self.work.close_keeping_recovery()
+            self.work.storage.close_keeping_recovery()
             self.work, self._input_notes = None, ()
             await self.pop_screen()
         return True

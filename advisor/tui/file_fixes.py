@@ -35,7 +35,7 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
 
     For a design, a fix that the files cannot hold stays available, because it can be exported.
     """
-    if work.files is None:
+    if work.original.files is None:
         return CheckedFix(caveat="This changes only the design." * is_imported(work.design))
     from advisor.actions.editing.file_edits import format_file_edits, list_file_edits
     from advisor.actions.fix.verified_fixes import explain_unconfirmed_fix
@@ -44,15 +44,15 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         describe_unwritten_change,
     )
 
-    cluster, source = work.cluster, work.files.input
+    cluster, source = work.cluster, work.original.files.input
     name = name_input(source.files[0].name if len(source.files) == 1 else source.name)
     caveat = f"This changes the design, but not {name}"
     if cluster:
         caveat = f"The problem stays, because {name} cannot take this fix"
     try:
-        now = work.preview_write_back(work.design)
+        now = work.original.preview_write_back(work.design)
         fixed = apply_changes(work.design, work.translate_changes(fix.values))
-        then = work.preview_write_back(fixed)
+        then = work.original.preview_write_back(fixed)
         assert now is not None, "the design has files"
         assert then is not None, "the design has files"
         # The answers that no file holds, such as the environment, decide which rules apply.

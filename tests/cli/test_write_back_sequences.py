@@ -153,7 +153,7 @@ class Team:
         work.apply({"nodes.pools[web].max": size}, "Change")
         self.extend_files()
         expected = self.syntax.set(self.file.read_text(), "web", "max", size)
-        work.save_write_back(work.plan_write())
+        work.original.save_write_back(work.original.plan_write())
         assert self.file.read_text() == expected
         self.check_wizard(work)
 

@@ -78,7 +78,7 @@ def open_in_wizard(reference):
 
 
 def write_open_design(work):
-    work.save_write_back(work.plan_write())
+    work.original.save_write_back(work.original.plan_write())
 
 
 def write_by_wizard(tool, reference, file, changes, edit_outside):
@@ -92,7 +92,7 @@ def write_by_wizard(tool, reference, file, changes, edit_outside):
 def write_by_reopened_wizard(tool, reference, file, changes, edit_outside):
     work = open_in_wizard(reference)
     work.apply(changes, "Change")
-    work.save("saved", overwrite=True)
+    work.storage.save("saved", overwrite=True)
     edit_outside()
     write_open_design(open_in_wizard("saved"))
     return True

@@ -122,7 +122,7 @@ async def test_the_defaults_are_shown_and_follow_the_environment_until_saving(st
         assert (user.design.account.id, user.design.identity.roles) == (DEV, ())
         work.undo()
         assert (user.design.account.id, len(user.design.identity.roles)) == (None, 1)
-        work.save("shop")
+        work.storage.save("shop")
         work.answer(environment, "development")
         assert (user.design.account.id, len(user.design.identity.roles)) == (None, 1)
 

@@ -75,7 +75,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         assert re.search(rf"{in_tab} open problems +▲{in_tab}", text)
         assert app.work.design.nodes.pools[0].name != "web", "eksctl replaces the group"
         app.work.apply({"nodes.pools[0].max": 9}, "More nodes")
-        diff = app.work.preview_write_back(app.work.design).diff
+        diff = app.work.original.preview_write_back(app.work.design).diff
         assert re.findall(r"^[+-] +(.*)", diff, re.MULTILINE) == ["maxSize: 6", "maxSize: 9"]
     assert (
         "    availabilityZones: [eu-west-1a, eu-west-1b, eu-west-1c]"
@@ -153,14 +153,14 @@ def test_recovered_edits_meet_the_files_as_they_are_now(prepare):
     work = OpenDesign.from_source(owner, opening, opening.source)
     work.set_environment("production")
     work.apply({"nodes.pools[web].max": 9}, "More nodes")
-    work.close_keeping_recovery()
+    work.storage.close_keeping_recovery()
     (recovery,) = opening.recoveries.pending()
     Path("shop.yaml").unlink()
     assert OpenDesign.from_recovery(owner, opening, recovery).design.nodes.pools[0].max == 9
     Path("shop.yaml").write_text(ONE_AZ.replace("m6i.large", "m6i.4xlarge"))
     work = OpenDesign.from_recovery(owner, opening, recovery)
     shown = work.evaluation.bill.total
-    work.save_write_back(work.plan_write())
+    work.original.save_write_back(work.original.plan_write())
     assert shown == prepare().source.cluster.evaluation.bill.total
     assert (work.is_saved, opening.recoveries.pending()) == (True, [])
 
@@ -169,15 +169,15 @@ def test_recovered_edits_meet_the_files_as_they_are_now(prepare):
 def test_undoing_the_write_of_a_saved_cluster_keeps_an_outside_edit(prepare, is_reopened):
     opening, owner = prepare(), type("Owner", (), {})()
     work = OpenDesign.from_source(owner, opening, opening.source)
-    work.save("mine")
+    work.storage.save("mine")
     if is_reopened:
         work = OpenDesign.from_source(owner, opening, opening.load("mine"))
     work.apply({"nodes.pools[web].max": 9}, "More nodes")
     Path("shop.yaml").write_text(theirs := ONE_AZ.replace("m6i.large", "m6i.4xlarge"))
-    work.save_write_back(work.plan_write())
+    work.original.save_write_back(work.original.plan_write())
     assert work.is_saved
     work.undo()
-    work.save_write_back(work.plan_write())
+    work.original.save_write_back(work.original.plan_write())
     assert Path("shop.yaml").read_text() == theirs
 
 

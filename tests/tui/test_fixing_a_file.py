@@ -109,7 +109,7 @@ async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
 def test_a_replaced_node_group_is_renamed_however_the_file_was_opened(prepare, reference):
     work = open_cluster(prepare(reference))
     work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
-    write_back = work.plan_write()
+    write_back = work.original.plan_write()
     assert "+  - name: apps-2" in write_back.diff
     assert not write_back.effects.rollout.notes
 
@@ -120,6 +120,6 @@ def test_a_node_group_never_takes_a_name_from_another_file(prepare):
     Path("nodegroups.yaml").write_text(other)
     work = open_cluster(prepare("."))
     work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
-    write_back = work.plan_write()
+    write_back = work.original.plan_write()
     assert "apps-2" not in write_back.diff
     assert 'First rename node group "apps" to "apps-3"' in write_back.effects.rollout.notes[0]

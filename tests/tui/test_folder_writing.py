@@ -44,7 +44,7 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         await user.press("enter", then="Files written")
         assert app.work.is_saved
         app.work.apply({"title": "Shop"}, "Title")
-        app.work.save(app.work.origin)  # the export's write of the file is no conflict
+        app.work.storage.save(app.work.origin)  # the export's write of the file is no conflict
     assert "m7i.2xlarge" in DESIGN.read_text()
     assert "m7i.2xlarge" in Path("infra/nodes.tf").read_text()
 

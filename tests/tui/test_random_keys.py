@@ -167,7 +167,7 @@ async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, 
             await _type(pilot, iter(move.split()), typed)
             await pilot.pause()
             if app.work is not None:
-                app.work.discard_changes()
+                app.work.storage.discard_changes()
                 app.work.session.mark_saved()
                 await _type(pilot, iter(("escape", "o")), typed)
     assert app.crash is None, typed[-20:]

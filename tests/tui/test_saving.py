@@ -312,7 +312,7 @@ def test_a_hangup_ends_the_process_even_if_the_work_cannot_be_kept(wizard, monke
         raise ValueError("cannot save")
 
     app, codes = wizard(None), []
-    app.work = SimpleNamespace(close_keeping_recovery=fail)
+    app.work = SimpleNamespace(storage=SimpleNamespace(close_keeping_recovery=fail))
     monkeypatch.setattr("os._exit", codes.append)
     with pytest.raises(ValueError, match="cannot save"):
         app._exit_on_hangup()

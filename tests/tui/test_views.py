@@ -138,7 +138,7 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
         app.work.apply({"nodes.pools[workers].max": 15}, "More nodes")
         await pilot.press("4")
         assert "+    maxSize: 5" in await until(pilot, lambda text: "maxSize: 5" in text)
-        app.work.close_keeping_recovery()
+        app.work.storage.close_keeping_recovery()
         (left,) = RecoveryStore(store.root).pending()
         assert load_original_file(left.design(), None, store.folder).text is not None
 

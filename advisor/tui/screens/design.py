@@ -146,7 +146,7 @@ class DesignScreen(WizardScreen[None]):
 
             self._watch = FileWatch(self, self.work, self.work.cluster)
             self._watch.request_preview()
-        if self.work.imported is not None and not self.work.origin:
+        if self.work.original.imported is not None and not self.work.origin:
             self.action_view(_PROBLEMS)
             needs_environment = self._opening.needs_environment
             if needs_environment and needs_environment(self.work.design):
@@ -169,7 +169,11 @@ class DesignScreen(WizardScreen[None]):
     def _resume(self) -> None:
         """Open the question and the tab at which the design was left."""
         work, store = self.work, self._opening.store
-        record = read_record(store, POSITION_RECORD, work.position_key) if work.is_resumed else {}
+        record = (
+            read_record(store, POSITION_RECORD, work.storage.position_key)
+            if work.storage.is_resumed
+            else {}
+        )
         self._draw(self.look.restore_position(record) or None)
         if record:  # the user has not chosen to type here, so the keys stay commands
             self.set_focus(self._pane)
@@ -183,7 +187,10 @@ class DesignScreen(WizardScreen[None]):
         work, question = self.work, self._pane.current
         if self._opening.read_only or (work.is_saved and not work.origin):
             return
-        position = work.position_key, self.look.describe_position(question.key if question else "")
+        position = (
+            work.storage.position_key,
+            self.look.describe_position(question.key if question else ""),
+        )
         if position != self._position:
             self._position = position
             write_record(self._opening.store, POSITION_RECORD, *position)
@@ -303,7 +310,9 @@ class DesignScreen(WizardScreen[None]):
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
         name = self.work.origin or qualify_name(design, "(name unknown)")
-        self.query_one(TitleBar).show(name, self.work.save_status, about, self.work.alert)
+        self.query_one(TitleBar).show(
+            name, self.work.storage.save_status, about, self.work.storage.alert
+        )
         counts = render_problem_counts(self._decide.marks)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):
@@ -373,7 +382,7 @@ class DesignScreen(WizardScreen[None]):
 
     def action_write(self) -> None:
         """Go to Export. For an existing cluster, also ask whether to apply the changes."""
-        is_ready = self.look.view == _EXPORT or self.work.source is not None
+        is_ready = self.look.view == _EXPORT or self.work.original.source is not None
         self.action_view(_EXPORT)
         if is_ready:
             self.call_after_refresh(self.app.run_action, "write", self.query_one(f"#{_EXPORT}"))

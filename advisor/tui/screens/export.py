@@ -323,7 +323,7 @@ class ExportView(RowPage):
 
     def _list_step_rows(self) -> list[PageRow]:
         """The steps of an edit stay, because those of the next edit start from their result."""
-        outcome, rollouts = self._review.outcome, self._work.rollouts
+        outcome, rollouts = self._review.outcome, self._work.original.rollouts
         writes = {
             f" of write {number}" * bool(rollouts[1:]): steps
             for number, steps in enumerate(rollouts, 1)

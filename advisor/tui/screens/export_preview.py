@@ -47,7 +47,7 @@ class ExportPreview(NamedTuple):
 
 def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     """Export the design for ``target``, as an edit if it was imported from that format."""
-    design, session, source = work.design, work.session, work.source
+    design, session, source = work.design, work.session, work.original.source
     is_edit = source is not None and source.format == target
     if source is not None and is_edit and source.text is None:  # no export is merged into it
         return _preview_edits(work, None)
@@ -55,7 +55,9 @@ def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     generate = partial(export_and_check_design, target, catalog=catalog, evaluator=session.evaluate)
     try:
         if design.origin.tool == target:
-            ready = export_imported_design(target, design, work.imported_text(), catalog, generate)
+            ready = export_imported_design(
+                target, design, work.original.imported_text(), catalog, generate
+            )
         else:
             ready = generate(design)
     except AdvisorError as problem:
@@ -81,12 +83,12 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
         describe_unwritten_change,
     )
 
-    name = name_input(work.files.input.name) if work.files else "your files"
+    name = name_input(work.original.files.input.name) if work.original.files else "your files"
     about, diff = "Only the changed lines are written. You confirm them first.", ""
     effects: Sequence[str] = ready.risks if ready else ()
     unwritten = []
     try:
-        if (planned := work.preview_write_back(work.design)) is None:
+        if (planned := work.original.preview_write_back(work.design)) is None:
             about = "You are asked where the cluster's files are."
         else:
             prefix = "On a running cluster: "

@@ -99,7 +99,8 @@ async def write_export(
         app,
         f"Export for {describe_target(export.target).label}",
         f"Enter a file name such as cluster{ending}, or a folder to write all files and a README.",
-        work.export_folder or (f"{suggested}{ending}" if export.is_single_file else suggested),
+        work.storage.export_folder
+        or (f"{suggested}{ending}" if export.is_single_file else suggested),
         source,
     )
     if path is None:
@@ -111,7 +112,7 @@ async def write_export_to(
     app: App[Any], export: Export, path: Path, work: OpenDesign, *, is_deployed: bool
 ) -> WriteOutcome | None:
     """Write the export to a file or a folder. Return None if nothing was written."""
-    folder, request = is_directory_output(str(path)), work.build_export_request()
+    folder, request = is_directory_output(str(path)), work.original.build_export_request()
     notes: list[str] = []
     update: FolderUpdate | None = None
     try:
@@ -177,7 +178,7 @@ async def _edit_same_cluster(
         ):
             return None
         saved = (
-            work.save_write_back(write_back)
+            work.original.save_write_back(write_back)
             if updates_design
             else save_file_edits(write_back.edits, store)
         )
@@ -216,14 +217,14 @@ async def write_report(
 
     text = html(record) if page == "html" else markdown(record)
     suggested = f"{work.design.name}.{'html' if page == 'html' else 'md'}"
-    store = work.build_export_request().store
+    store = work.original.build_export_request().store
     return await write_page(app, "report", text, suggested, store, list_design_files(work))
 
 
 def list_design_files(work: OpenDesign) -> tuple[Path | str, ...]:
     """Return the design's own file and the files that it was read from."""
-    inputs = list_input_files(work.files.input) if work.files else ()
-    return tuple(filter(None, (work.build_export_request().design_file, *inputs)))
+    inputs = list_input_files(work.original.files.input) if work.original.files else ()
+    return tuple(filter(None, (work.original.build_export_request().design_file, *inputs)))
 
 
 async def write_page(

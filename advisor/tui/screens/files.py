@@ -32,8 +32,8 @@ async def ask_for_file(app: App[Any], load: Callable[[str], LoadedDesign]) -> Lo
 
 async def save(app: App[Any], work: OpenDesign) -> bool:
     """Save to the design's existing location or under its name, or else prompt for one."""
-    if work.origin or work.can_save_under_own_name:
-        return await _save_to(app, work, work.suggested_name())
+    if work.origin or work.storage.can_save_under_own_name:
+        return await _save_to(app, work, work.storage.suggested_name())
     return await save_as(app, work)
 
 
@@ -41,14 +41,14 @@ async def save_as(app: App[Any], work: OpenDesign, title: str = "Save the design
     """Ask for a name or a path, and save there."""
     naming = (
         "The cluster is named after the design, so that each design deploys separately."
-        if work.is_named_after_file
+        if work.storage.is_named_after_file
         else f'The imported cluster keeps its name, "{work.design.name}".'
     )
     reference = await app.push_screen_wait(
         AskLine(
             title,
             f"Enter a name (lowercase letters, digits and hyphens) or a .yaml file path. {naming}",
-            work.suggested_name(),
+            work.storage.suggested_name(),
             _validate_name_or_path,
         )
     )
@@ -72,7 +72,7 @@ async def confirm_close(app: App[Any], work: OpenDesign | None) -> bool:
     if answer == "save":
         return await save(app, work)
     if answer == "discard":
-        work.discard_changes()
+        work.storage.discard_changes()
         return True
     return False
 
@@ -90,7 +90,7 @@ async def _save_to(
         send_to_browser(app, f"{work.design.name}.yaml", write_design(work.design).encode())
         return True
     try:
-        saved = work.save(reference, overwrite=overwrite)
+        saved = work.storage.save(reference, overwrite=overwrite)
     except NameTaken as problem:
         return await _resolve_name_conflict(app, work, reference, problem)
     except ConflictError as conflict:

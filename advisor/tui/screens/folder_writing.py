@@ -41,9 +41,9 @@ async def write_folder(
     app: App[Any], export: Export, path: Path, work: OpenDesign
 ) -> FolderUpdate | None:
     """Return what was written; None if nothing was. Raises ``AdvisorError``."""
-    request = work.build_export_request()
+    request = work.original.build_export_request()
     place = DesignPlace(request.design_file, request.store)
-    if place.is_in(path) and work.has_changed_on_disk():
+    if place.is_in(path) and work.storage.has_changed_on_disk():
         place = DesignPlace(known=work.opened)
     overwrite = False
     try:
@@ -60,7 +60,7 @@ async def write_folder(
     update = update_export_directory(
         export, path, request.catalog, overwrite=overwrite, place=place
     )
-    work.note_folder_export(path, update.design_data)
+    work.storage.note_folder_export(path, update.design_data)
     return update
 
 

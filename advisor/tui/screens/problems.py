@@ -139,7 +139,7 @@ class ProblemsView(Vertical):
     def _prepare_search(
         self, evaluation: Evaluation
     ) -> Callable[[], Iterator[tuple[Evaluation, Sequence[Problem]]]]:
-        opening, files, cluster = self._opening, self._work.files, self._work.cluster
+        opening, files, cluster = self._opening, self._work.original.files, self._work.cluster
         if cluster and cluster.preview.write_back:
             files = cluster.preview.write_back.edit.after
         # The wizard's own session is not thread-safe.
@@ -241,7 +241,7 @@ class ProblemsView(Vertical):
         if self.enter_label != self._shown_label:
             self._shown_label = self.enter_label
             self.refresh_bindings()
-        if fix and self._work.files and row.id not in self._checked:
+        if fix and self._work.original.files and row.id not in self._checked:
             self._timer = call_after(self, _DIFF_SECONDS, self._check_current_fix)
 
     def _draw_picture(self, row: ProblemRow, fix: ProblemFix | None) -> None:
@@ -262,7 +262,7 @@ class ProblemsView(Vertical):
             self.picture.suggest_failure(is_wanted=row.id == f"outage:{ScenarioId.ZONE}")
 
     def _draw_change(self, row: ProblemRow, fix: ProblemFix | None) -> None:
-        checked, files = self._checked.get(row.id) if fix else None, self._work.files
+        checked, files = self._checked.get(row.id) if fix else None, self._work.original.files
         title = "Changes" if fix else "How to fix it" if row.problem else "Rules"
         parts = [render_change(row)]
         if row.problem and (obstacle := self._find_obstacle(row)):

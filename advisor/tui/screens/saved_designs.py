@@ -58,7 +58,7 @@ async def duplicate_open(app: App[Any], designs: SavedDesigns, work: OpenDesign)
     if not await ensure_original(app, work):
         return None
     original = work.origin or work.design.name
-    text = _describe_copy(is_imported=not work.is_named_after_file)
+    text = _describe_copy(is_imported=not work.storage.is_named_after_file)
     if not work.is_saved:
         text += " Your unsaved changes go into the copy only."
     text += " For a smaller staging or development cluster, cancel and search for staging with /."
@@ -66,7 +66,7 @@ async def duplicate_open(app: App[Any], designs: SavedDesigns, work: OpenDesign)
     def save_copy(name: str) -> None:
         designs.require_free_name(name)
         is_listed = bool(work.origin) or work.made_from == "preset"
-        designs.register_copy(original if is_listed else None, work.save(name))
+        designs.register_copy(original if is_listed else None, work.storage.save(name))
 
     return await _ask_for_copy(app, designs, original, text, save_copy)
 

@@ -47,7 +47,7 @@ async def write_to_source(
 
     ``ready`` is the export that may be written elsewhere instead, if the format merges exports.
     """
-    source = work.source
+    source = work.original.source
     assert source is not None, "the design was imported"
     try:
         if app.is_web:
@@ -67,7 +67,7 @@ async def write_to_source(
 
 
 def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
-    write_back = work.preview_write_back(work.design)
+    write_back = work.original.preview_write_back(work.design)
     if write_back is None or not write_back.edits:
         return WriteOutcome("There are no changes to write.", headline=UNCHANGED)
     name = f"{work.design.name}.patch"
@@ -98,7 +98,7 @@ async def _ask_for_source(app: App[Any], work: OpenDesign, *, may_be_new: bool) 
 
 def _defines_cluster(work: OpenDesign, source: DesignSource) -> bool:
     try:
-        work.read_files(source)
+        work.original.read_files(source)
     except AdvisorError:
         return False
     return True
@@ -113,7 +113,9 @@ async def _confirm_and_write(
 ) -> WriteOutcome | None:
     """Ask again for as long as the files change while the user reads the question."""
     # Those commands read the files, and the next ones start from their result.
-    notice = "Run the commands of your last write before you write again." * bool(work.rollouts)
+    notice = "Run the commands of your last write before you write again." * bool(
+        work.original.rollouts
+    )
     while write_back := await _plan_write(app, work, source):
         answer = await app.push_screen_wait(
             WriteDialog(write_back, notice, offers_export=offers_export)
@@ -127,12 +129,12 @@ async def _confirm_and_write(
             break
         notes = tuple(list_write_warnings(write_back))
         try:
-            saved = work.save_write_back(write_back)
+            saved = work.original.save_write_back(write_back)
         except FilesChangedError as error:
             notice = f"{error.message} This is the new diff."
         else:
             names = ", ".join(str(file.path.absolute()) for file in saved)
-            steps = work.rollouts[-1] if write_back.effects.rollout.commands else ()
+            steps = work.original.rollouts[-1] if write_back.effects.rollout.commands else ()
             return WriteOutcome(f"✓ Written: {names}", notes, steps)
     return None
 
@@ -146,7 +148,7 @@ async def _plan_write(app: App[Any], work: OpenDesign, source: DesignSource) -> 
     )
     while True:
         try:
-            return work.plan_write(source)
+            return work.original.plan_write(source)
         except ConflictingEditsError as conflict:
             if (cluster := work.cluster) is None or not (paths := cluster.conflicts):
                 raise
