@@ -26,6 +26,8 @@ class ExplainedPart(NamedTuple):
     label: str
     usd: Decimal
     causes: tuple[Cause, ...]
+    dollars: int
+    """``usd`` as the table shows it."""
 
 
 class Explanation(NamedTuple):
@@ -62,14 +64,14 @@ def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
 
 
 def _is_cheaper(design: Evaluation, rival: Evaluation) -> bool:
-    usd = compute_cost_change(rival, design).usd
+    usd = compute_cost_change(rival, design).shown_usd
     return usd is not None and usd < 0
 
 
 def _explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[ExplainedPart, ...]:
     if not first.bill.omits_same_items(other.bill):
         return ()
-    parts = [part for part in split_compared_costs((first, other)) if part.spread]
+    parts = [part for part in split_compared_costs((first, other)) if part.spread and part.differs]
     large = [part for part in parts if part.spread >= _MIN_SHARE_OF_LARGEST * parts[0].spread]
     # The largest part can go against the total, and alone would then explain the opposite.
     is_costlier = other.bill.total > first.bill.total
@@ -81,6 +83,7 @@ def _explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[Ex
             part.label,
             part.amounts[1] - part.amounts[0],
             tuple(find_part_causes(part, first, other)),
+            part.dollars[1] - part.dollars[0],
         )
         for part in shown
     )

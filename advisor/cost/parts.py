@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
 from advisor.cost.charges import Category, Charge
 from advisor.cost.estimate import Bill
 from advisor.cost.lines import Line
+from advisor.cost.rounding import round_parts
 from advisor.model.design import Design
 from advisor.plan.node_groups import is_reserved_for_addons
 
@@ -30,6 +31,8 @@ class CostPart(NamedTuple):
     lines: tuple[tuple[Line, ...], ...]
     is_partial: tuple[bool, ...]
     """Whether the amount is known to lack something."""
+    dollars: tuple[int, ...]
+    """The amount as it is shown: the parts of a design add up to its total in whole dollars."""
 
     @property
     def amounts(self) -> tuple[Decimal, ...]:
@@ -44,8 +47,9 @@ class CostPart(NamedTuple):
 
     @property
     def differs(self) -> bool:
-        """Whether the amounts differ, or only some of them are complete."""
-        return bool(self.spread) or len(set(self.is_partial)) > 1
+        """Whether the amounts differ in whole dollars, or only some of them are complete."""
+        is_visible = bool(self.spread) and len(set(self.dollars)) > 1
+        return is_visible or len(set(self.is_partial)) > 1
 
 
 def sum_lines(lines: Iterable[Line]) -> Decimal:
@@ -65,6 +69,7 @@ def split_costs(
         _group_lines(design, bill, separates_regions)
         for design, bill in zip(designs, bills, strict=True)
     ]
+    rounded = [_round_groups(groups) for groups in grouped]
     parts = []
     for label in (*map(str, Category), SYSTEM_NODES, OTHER_REGIONS, *_FEES.values()):
         lines = tuple(tuple(groups.get(label, ())) for groups in grouped)
@@ -73,7 +78,8 @@ def split_costs(
             for bill, own in zip(bills, lines, strict=True)
         )
         if any(lines) or any(is_partial):
-            parts.append(CostPart(label, lines, is_partial))
+            dollars = tuple(each.get(label, 0) for each in rounded)
+            parts.append(CostPart(label, lines, is_partial, dollars))
     return sorted(parts, key=lambda part: (not part.differs, -part.spread))
 
 
@@ -84,7 +90,12 @@ def merge_cost_parts(label: str, parts: Sequence[CostPart]) -> CostPart:
         label,
         tuple(tuple(line for lines in each for line in lines) for each in by_design),
         tuple(map(any, zip(*(part.is_partial for part in parts), strict=True))),
+        tuple(map(sum, zip(*(part.dollars for part in parts), strict=True))),
     )
+
+
+def _round_groups(groups: Mapping[str, Sequence[Line]]) -> dict[str, int]:
+    return dict(zip(groups, round_parts(list(map(sum_lines, groups.values()))), strict=True))
 
 
 def _group_lines(design: Design, bill: Bill, separates_regions: bool) -> dict[str, list[Line]]:

@@ -226,7 +226,9 @@ def _iter_changed_answers(
             choice.criterion,
             choice.source,
         )
-        yield Departure(question, None, label_answer(question, old), advice, row.change_usd)
+        yield Departure(
+            question, None, label_answer(question, old), advice, row.cost_change.shown_usd
+        )
 
 
 def _iter_changed_etcd_size(
@@ -241,7 +243,7 @@ def _iter_changed_etcd_size(
     resized = paths.replace(before, {path: paths.get(after, path) for path in changed})
     change = compute_cost_change(context.evaluate(before), context.evaluate(resized))
     advice = Recommendation(after.etcd.quota_gib, new, reason, "", Criterion.REQUIREMENTS)
-    yield Departure(_ETCD_SIZE_QUESTION, None, old, advice, change.usd)
+    yield Departure(_ETCD_SIZE_QUESTION, None, old, advice, change.shown_usd)
 
 
 def _describe_etcd_size(design: Design) -> str:

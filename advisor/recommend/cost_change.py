@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 
 from advisor.cost.estimate import USAGE_CHARGES
 from advisor.cost.excluded_charges import describe_team_charge, list_unpriced_choices
+from advisor.cost.rounding import format_dollar_change, subtract_rounded
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
@@ -53,12 +54,17 @@ class CostChange(NamedTuple):
             return None
         return self.priced_usd
 
+    @property
+    def shown_usd(self) -> Decimal | None:
+        """``usd`` in whole dollars."""
+        return None if self.usd is None else Decimal(self.whole_dollars)
+
     def describe(self, unit: str = "") -> str:
         """Return text such as ``-$189`` or ``+$12 + usage``; empty if nothing changes."""
         if not self.omits_same_gaps:
             return "unknown"
         dollars = 0 if self.usd is None else self.whole_dollars
-        amount = f"{'+' if dollars > 0 else '-'}{format_dollars(abs(dollars))}{unit}"
+        amount = format_dollar_change(dollars) + unit
         if self.added:
             return f"{amount} + usage" if dollars > 0 else "usage charges"
         if self.removed:
@@ -93,7 +99,7 @@ def compute_cost_change(before: Evaluation, after: Evaluation) -> CostChange:
         tuple(added),
         tuple(name for name in old if name not in new),
         before.bill.omits_same_gaps(after.bill),
-        between_totals=round(after.bill.total) - round(before.bill.total),
+        between_totals=subtract_rounded(after.bill.total, before.bill.total),
     )
 
 

@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from advisor import decisions
+from advisor.cost.rounding import format_dollar_change
 from advisor.decisions import Decision, Option
 from advisor.decisions.field_titles import name_field
 from advisor.evaluate import Evaluation
@@ -107,7 +108,7 @@ class OptionRow:
         nodes = total.whole_dollars - own.whole_dollars
         has_prerequisite = self.with_prerequisite or recommended.with_prerequisite
         if nodes and own.omits_same_gaps and not has_prerequisite:
-            price = f"{price or '$0'} for the option and {_format_change(nodes)} for the nodes"
+            price = _describe_split(price or "$0", nodes)
         return f"Choose {self.name}{f' ({price})' if price else ''} if {condition}."
 
     def _compare_cost(self, base: Evaluation) -> CostChange:
@@ -133,7 +134,7 @@ class OptionRow:
         if round(change.nodes_usd):
             own = self._compare_cost(self.baseline).whole_dollars
             nodes = change.whole_dollars - own  # so that the rounded parts add up
-            return f"{_format_change(own)} for the option and {_format_change(nodes)} for the nodes"
+            return _describe_split(format_dollar_change(own), nodes)
         if self.with_prerequisite is not None:
             later = compute_cost_change(self.baseline, self.with_prerequisite).describe("/month")
             return later and f"{later} once it has {self.needs}"
@@ -232,8 +233,8 @@ class OptionRow:
         return self.option.needs or find_outside_need(before, after)
 
 
-def _format_change(dollars: int) -> str:
-    return CostChange(Decimal(dollars), (), ()).describe() or "$0"
+def _describe_split(own: str, node_dollars: int) -> str:
+    return f"{own} for the option and {format_dollar_change(node_dollars)} for the nodes"
 
 
 def list_new_findings(before: Evaluation, after: Evaluation) -> tuple[Finding, ...]:

@@ -75,8 +75,6 @@ class Candidate:
     scope: Scope = field(default_factory=Scope)
     is_unnamed: bool = False
     """Whether ``name`` only describes it, as "the current design" does, and so takes a capital."""
-    shows_cents: bool = False
-    """Whether its total is shown with cents, so that a difference is rounded only once."""
 
     @property
     def total(self) -> Decimal:

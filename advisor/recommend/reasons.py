@@ -50,7 +50,8 @@ def explain_choice(
         merit = f"{subject} {_describe_merit(winner, failed or {})}"
         if test is None:
             return f"{merit}. So does {rival.name}, which would {cost}."
-        saving = format_dollars(_subtract_totals(rival, winner))
+        change = compute_cost_change(winner.evaluation, rival.evaluation)
+        saving = format_dollars(change.whole_dollars)
         return f"{merit}. It costs {saving}/month less than {rival.name}."
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
@@ -79,8 +80,7 @@ def explain_choice(
 
 
 def _saves(one: Candidate, other: Candidate) -> bool:
-    is_known = compute_cost_change(other.evaluation, one.evaluation).usd is not None
-    return is_known and _subtract_totals(one, other) < 0
+    return (compute_cost_change(other.evaluation, one.evaluation).shown_usd or 0) < 0
 
 
 def _lead_with_preference(
@@ -98,17 +98,10 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
     change = compute_cost_change(base.evaluation, other.evaluation)
     if change.usd is None:
         return "add unpriced charges" if change.added else "end unpriced charges"
-    dollars = _subtract_totals(other, base)
+    dollars = change.whole_dollars
     if dollars < 0:
         return f"save {format_dollars(-dollars)}/month"
     return f"cost {format_dollars(dollars)}/month more" if dollars else _SAME_COST
-
-
-def _subtract_totals(one: Candidate, other: Candidate) -> int:
-    """Return the difference in whole dollars, as the table beside the sentence gives it."""
-    if one.shows_cents:
-        return round(one.total - other.total)
-    return round(one.total) - round(other.total)
 
 
 def _describe_merit(winner: Candidate, failed: Mapping[Candidate, Test]) -> str:

@@ -494,7 +494,8 @@ class Recommender:
         )
         if recommendation is None or row is None or current is None or row is current:
             return None
-        return Departure(decision, pool, current.option.label, recommendation, row.change_usd)
+        usd = row.cost_change.shown_usd
+        return Departure(decision, pool, current.option.label, recommendation, usd)
 
 
 def list_architecture_questions(design: Design) -> list[tuple[Decision, str | None]]:

@@ -58,7 +58,7 @@ def recommend_choice(
 def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
     """A control plane that costs more can have the lower total, because other parts change too."""
     before, after = winner.evaluation, row.evaluation
-    change = round(row.compare_cost_with(winner).usd or 0)
+    change = row.compare_cost_with(winner).shown_usd or 0
     if before is None or after is None or change >= 0:
         return ""
     parts = split_costs((before.design, after.design), (before.bill, after.bill))

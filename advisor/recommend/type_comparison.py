@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
 from typing import NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import LARGEST_VCPUS
+from advisor.cost.rounding import subtract_rounded
 from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
@@ -96,7 +96,7 @@ def find_drawback(
     if missing and not count_missing_addresses(other.design, catalog):
         addresses = f"{missing:,} IP address{'es' * (missing != 1)}"
         return Drawback("Too few IPs", f"At maximum size, the subnets would lack {addresses}.")
-    extra = row.evaluation.bill.total - best_row.evaluation.bill.total
+    extra = subtract_rounded(row.evaluation.bill.total, best_row.evaluation.bill.total)
     if own.usd <= other.usd and (
         found := _find_size_drawback(own, other, catalog)
         or _find_hardware_drawback(own, other, catalog)
@@ -119,7 +119,7 @@ def find_drawback(
     )
 
 
-def _explain_steady_type(best: TypeOption, saving: Decimal) -> Drawback:
+def _explain_steady_type(best: TypeOption, saving: int) -> Drawback:
     return Drawback(
         "Only at this size",
         f"It saves {format_dollars(saving)}/month by rounding. {best.node.instance.name} stays a "

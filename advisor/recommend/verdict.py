@@ -102,7 +102,7 @@ def _build_candidates(evaluations: Sequence[Evaluation], names: Sequence[str]) -
         goals = evaluation.design.goals.model_copy(update={"needs_control_plane_access": False})
         if level is not highest:
             evaluation = replace(evaluation, scenarios=evaluation.scenarios.at_level(highest))
-        candidates.append(Candidate(name, evaluation, scope=Scope(goals), shows_cents=True))
+        candidates.append(Candidate(name, evaluation, scope=Scope(goals)))
     return candidates
 
 

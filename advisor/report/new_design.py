@@ -97,7 +97,7 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
             suggestions.proposals.trade_off,
         )
     before, after = first.evaluation, suggestion.evaluation
-    cost = describe_cost_change(before, after, rounded=True)
+    cost = describe_cost_change(before, after)
     if suggestion.proposal is suggestions.proposals.lean:
         return join_sentences(
             describe_lean_losses(after.design, before.design),
@@ -139,7 +139,7 @@ def _compare_with_eks(suggestion: Suggestion, suggestions: Suggestions) -> str:
     for other in suggestions.designs:
         eks = other.evaluation.design
         if eks.control_plane.managed and (eks.autoscaling.engine, uses_spot(eks)) == nodes:
-            cost = describe_cost_change(other.evaluation, suggestion.evaluation, rounded=True)
+            cost = describe_cost_change(other.evaluation, suggestion.evaluation)
             return "" if other is first else f"Against {label_platform(eks)}, it {cost}."
     return ""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor import decisions
 from advisor.actions.problems import Problem, ProblemFix
+from advisor.cost.rounding import format_dollar_change
 from advisor.decisions.field_titles import generalize_path, name_field
 from advisor.model.text import printable
 from advisor.report.layout.amounts import format_dollars
@@ -117,7 +117,7 @@ def format_field_value(path: str, value: Any) -> str:
 def format_price(problem: Problem) -> str:
     """Return what the fix adds to the monthly cost, such as ``+$82``; "" if there is no fix."""
     if problem.saving is not None and not (problem.fix and problem.fix.result):
-        return _format_change(-problem.saving.monthly_usd)
+        return format_dollar_change(-problem.saving.whole_dollars)
     if (fix := problem.fix or problem.manual_fix) is None:
         return ""
     effect = fix.effect
@@ -126,13 +126,8 @@ def format_price(problem: Problem) -> str:
     change = effect.cost_change
     if change.usd is None:
         return "by usage" if change.omits_same_gaps else "unknown"
-    amount = _format_change(change.usd)
+    amount = format_dollar_change(change.whole_dollars)
     return f"≥ {amount}" if change.added else amount
-
-
-def _format_change(usd: Decimal) -> str:
-    dollars = round(usd)
-    return f"{'+' if dollars > 0 else '-'}${abs(dollars):,}" if dollars else "$0"
 
 
 def describe_causes(problem: Problem) -> Iterator[str]:
@@ -149,7 +144,7 @@ def describe_causes(problem: Problem) -> Iterator[str]:
     if problem.outages and not problem.findings and problem.outages[0].is_accepted:
         yield "Your requirements accept this."
     if problem.saving is not None:
-        yield f"The change saves {format_dollars(problem.saving.monthly_usd)}/month."
+        yield f"The change saves ${problem.saving.whole_dollars:,}/month."
         if conditions := " ".join(problem.saving.confirm):
             yield f"Confirm first: {printable(conditions, _MAX_TEXT_LENGTH)}"
 

@@ -9,6 +9,7 @@ from enum import IntEnum, StrEnum
 from typing import Final, NamedTuple
 
 from advisor.changes import Assessment, Change, Loss
+from advisor.cost.rounding import subtract_rounded
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes
 
@@ -114,6 +115,12 @@ class Saving:
     def evaluation(self) -> Evaluation:
         """The cluster after the change."""
         return self.assessment.after
+
+    @property
+    def whole_dollars(self) -> int:
+        """``monthly_usd`` as the fall of the total in whole dollars."""
+        total = self.assessment.before.bill.total
+        return subtract_rounded(total, total - self.monthly_usd)
 
     @property
     def losses(self) -> tuple[Loss, ...]:

@@ -14,6 +14,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.changes import Change, Loss, assess
+from advisor.cost.rounding import subtract_rounded
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
@@ -51,6 +52,8 @@ class OutageMitigation:
     """Whether the failure is then survived, apart from the workloads that no nodes protect."""
     losses: tuple[Loss, ...] = ()
     """What the change gives up or risks, most serious first."""
+    whole_dollars: int = 0
+    """``usd`` as the difference of the totals in whole dollars."""
 
     @property
     def rank(self) -> tuple[bool, bool, Decimal]:
@@ -65,7 +68,13 @@ def assess_mitigation(
     assessment = assess(before, after, catalog)
     is_priced = after.bill.omits_same_items(before.bill)
     return OutageMitigation(
-        change.title, change.values, (), assessment.added_usd, is_priced, losses=assessment.losses
+        change.title,
+        change.values,
+        (),
+        assessment.added_usd,
+        is_priced,
+        losses=assessment.losses,
+        whole_dollars=subtract_rounded(after.bill.total, before.bill.total),
     )
 
 

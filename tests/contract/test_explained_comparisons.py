@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from advisor import api, presets
+from advisor.cost.rounding import format_dollar_change
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.document import write_design
-from advisor.report.layout.amounts import format_signed_usd
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_table import COST, ComparisonTable
 from advisor.tui.screens.compare import CompareScreen
@@ -68,7 +68,9 @@ def test_the_causes_agree_with_the_table_and_the_totals(seed):
             assert found.usd in (None, total)
             for part, cause in zip(found.parts, text.causes, strict=True):
                 assert cause.reason
-                assert f"({format_signed_usd(part.usd)})" in rows[part.label][found.position].text
+                change = f"({format_dollar_change(part.dollars)})"
+                assert change in rows[part.label][found.position].text
+                assert change in cause.heading
                 explained += 1
             if found.usd:
                 assert found.parts[0].usd * total > 0

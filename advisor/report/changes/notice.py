@@ -9,11 +9,12 @@ from advisor.actions.export.file_effects import FileEffects, describe_file_effec
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes import Loss, LossKind
 from advisor.cost import Bill
+from advisor.cost.rounding import format_dollar_change, subtract_rounded
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.report.changes.export_changes import list_changed_needs
-from advisor.report.layout.amounts import format_dollars, format_signed_usd
+from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.report.wording.fields import name_setting
@@ -147,6 +148,7 @@ def describe_cost_change(before: Bill, after: Bill) -> str:
     old, new = format_total(before, format_dollars), format_total(after, format_dollars)
     if reason := explain_unknown_difference(before, after):
         return f"{new}/month; the difference is unknown, because {reason}"
-    if after.total == before.total:
+    dollars = subtract_rounded(after.total, before.total)
+    if not dollars:
         return f"the same, {new}/month"
-    return f"{format_signed_usd(after.total - before.total)}/month, from {old} to {new}"
+    return f"{format_dollar_change(dollars)}/month, from {old} to {new}"

@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from advisor.availability import describe_minutes
 from advisor.changes import describe_losses
+from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps
@@ -18,7 +19,6 @@ from advisor.report.failures.rescheduling import (
     name_workloads,
     rescheduling_data,
 )
-from advisor.report.layout.amounts import format_signed_usd
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Row, Screen, Style
 from advisor.report.wording import downtime
@@ -114,7 +114,7 @@ def _format_failed_components(found: FailureSimulation, screen: Screen) -> list[
 
 
 def format_mitigation(help_: OutageMitigation) -> str:
-    """Describe a mitigation and its cost: ``...: keeps the API available, +$66.00/month``."""
+    """Describe a mitigation and its cost: ``...: keeps the API available, +$66/month``."""
     keeps = " and ".join(_IMPACT_LABELS[answer] for answer in help_.keeps)
     benefit = f"keeps the {keeps} available"
     if help_.outcome is Outcome.UNKNOWN:
@@ -123,7 +123,9 @@ def format_mitigation(help_: OutageMitigation) -> str:
         benefit = f"helps the {keeps}, but the result is still {help_.outcome}"
     if help_.workloads:
         benefit = f"runs the Pending pods of {name_workloads(help_.workloads)}"
-    cost = f"{format_signed_usd(help_.usd)}/month" if help_.usd_known else "cost unknown"
+    cost = (
+        f"{format_dollar_change(help_.whole_dollars)}/month" if help_.usd_known else "cost unknown"
+    )
     caution = f". Caution: {describe_losses(help_.losses)}" if help_.losses else ""
     return f"{help_.title}: {benefit}, {cost}{caution}"
 

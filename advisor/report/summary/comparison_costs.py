@@ -1,8 +1,4 @@
-"""The cost rows of a comparison: the parts that differ, and the totals that they add up to.
-
-The amounts keep their cents. In whole dollars, the parts, the totals and the saving in the verdict
-could not all agree.
-"""
+"""The cost rows of a comparison: the parts that differ, and the totals that they add up to."""
 
 from __future__ import annotations
 
@@ -10,10 +6,10 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Final
 
-from advisor.compare import compute_known_differences
 from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.lines import Line
 from advisor.cost.parts import CostPart, merge_cost_parts, sum_lines
+from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
@@ -21,7 +17,6 @@ from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, TableRow
 from advisor.report.wording.totals import (
-    FormatUsd,
     describe_total,
     format_total,
     name_commitments,
@@ -48,11 +43,12 @@ def build_part_rows(
 
 
 def _build_part_row(part: CostPart, comparable: Sequence[bool]) -> TableRow:
-    amounts, cells = part.amounts, []
-    for usd, is_partial, is_comparable in zip(amounts, part.is_partial, comparable, strict=True):
-        text = f"at least {format_usd(usd)}" if is_partial else format_usd(usd)
-        change = usd - amounts[0] if is_comparable else None
-        cells.append(_build_cell(text, change, format_usd))
+    cells = []
+    for usd, is_partial, is_comparable in zip(
+        part.dollars, part.is_partial, comparable, strict=True
+    ):
+        change = usd - part.dollars[0] if is_comparable else 0
+        cells.append(_build_cell(f"{'at least ' * is_partial}${usd:,}", change))
     return TableRow(part.label, tuple(cells), _describe_differing_items(part))
 
 
@@ -80,26 +76,24 @@ def _sum_by_description(lines: Sequence[Line]) -> dict[str, Decimal | None]:
     }
 
 
-def build_cost_row(
-    evaluations: Sequence[Evaluation], label: str = "Monthly cost", usd: FormatUsd = format_dollars
-) -> TableRow:
+def build_cost_row(evaluations: Sequence[Evaluation], label: str = "Monthly cost") -> TableRow:
     """Return the totals, each with its difference from the first if that is known."""
     first, cells = evaluations[0], []
-    for evaluation, change in zip(evaluations, compute_known_differences(evaluations), strict=True):
-        total = format_total(evaluation.bill, usd)
-        is_priced = first.bill.omits_same_items(evaluation.bill)
-        if is_priced and compute_cost_change(first, evaluation).added:
-            total += " + usage"
-        cells.append(_build_cell(total, change, usd))
+    for evaluation in evaluations:
+        total = format_total(evaluation.bill, format_dollars)
+        if not first.bill.omits_same_items(evaluation.bill):
+            cells.append(Cell(total))
+            continue
+        change = compute_cost_change(first, evaluation)
+        total += " + usage" * bool(change.added)
+        cells.append(_build_cell(total, int(change.shown_usd or 0)))
     notes = [" ".join(describe_total(evaluation.bill)) for evaluation in evaluations]
     details = tuple(note or "-" for note in notes) if any(notes) else ()
     return TableRow(label, tuple(cells), details, is_total=True)
 
 
-def _build_cell(amount: str, change: Decimal | None, usd: FormatUsd) -> Cell:
-    if not change:
-        return Cell(amount)
-    return Cell(f"{amount} ({'+' if change > 0 else ''}{usd(change)})")
+def _build_cell(amount: str, change: int) -> Cell:
+    return Cell(f"{amount} ({format_dollar_change(change)})" if change else amount)
 
 
 def build_caveat_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:

@@ -7,11 +7,11 @@ from typing import Any, Final, NamedTuple
 
 from advisor.compare.explanation import ExplainedPart, Explanation, explain_differences
 from advisor.compare.risks import Risks
+from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.recommend import Verdict
-from advisor.report.layout.amounts import format_signed_usd
 from advisor.report.layout.text import format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change, describe_outcome
@@ -32,7 +32,7 @@ class CauseText(NamedTuple):
     """Why one part of the cost differs."""
 
     heading: str
-    """The part and its difference, as in the table: ``Worker nodes (+$1,541.57)``."""
+    """The part and its difference, as in the table: ``Worker nodes (+$1,542)``."""
     reason: str
 
     def __str__(self) -> str:
@@ -63,7 +63,7 @@ def describe_explanations(
     texts = []
     for each in explain_differences(evaluations):
         first, name = names[0], names[each.position]
-        if has_amount and each.usd:
+        if has_amount and each.usd and each.parts:
             lead = f"Why {name} costs {'more' if each.usd > 0 else 'less'} than {first}:"
         else:
             change = describe_cost_change(evaluations[0], evaluations[each.position])
@@ -75,7 +75,7 @@ def describe_explanations(
 
 def _describe_part(part: ExplainedPart, baseline: str) -> CauseText:
     reason = " ".join(describe_cause(cause, baseline) for cause in part.causes)
-    return CauseText(f"{part.label} ({format_signed_usd(part.usd)})", reason)
+    return CauseText(f"{part.label} ({format_dollar_change(part.dollars)})", reason)
 
 
 def _describe_risks(explanation: Explanation, names: Sequence[str]) -> str:

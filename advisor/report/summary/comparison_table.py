@@ -7,7 +7,6 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from advisor.compare import Comparison, split_compared_costs, sum_environments
-from advisor.report.layout.amounts import format_usd
 from advisor.report.summary.comparison_costs import (
     build_caveat_rows,
     build_cost_row,
@@ -64,7 +63,7 @@ class ComparisonTable:
         self._risks = [*scenarios, *build_finding_count_rows(evaluations)]
         self._parts = split_compared_costs(evaluations)
         self._totals = [
-            build_cost_row(evaluations, "Total", format_usd),
+            build_cost_row(evaluations, "Total"),
             *build_caveat_rows(evaluations),
         ]
         combined = sum_environments(evaluations)

@@ -9,7 +9,6 @@ from typing import Final
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.outages import name_event
 from advisor.report.wording.scenarios import name_failure, qualify_change
@@ -92,23 +91,16 @@ def _group_differences(before: Evaluation, after: Evaluation) -> dict[str, list[
     return {comparison: group for comparison, group in groups.items() if group}
 
 
-def describe_cost_change(before: Evaluation, after: Evaluation, *, rounded: bool = False) -> str:
-    """Return a phrase such as ``costs $240/month less (-10%)``.
-
-    Args:
-        rounded: Whether it stands beside totals in whole dollars, and must be their difference.
-    """
+def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
+    """Return a phrase such as ``costs $240/month less (-10%)``."""
     if reason := explain_unknown_difference(before.bill, after.bill):
         return f"has an unknown cost difference ({reason})"
     change = compute_cost_change(before, after)
-    usd = change.priced_usd
-    if rounded:
-        usd = Decimal(change.whole_dollars)
+    usd = change.whole_dollars
     has_share = before.bill.total and not before.bill.is_lower_bound
     share = usd / before.bill.total if has_share else Decimal(0)
     percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
-    dollars = f"${abs(usd):,}" if rounded else format_dollars(abs(usd))
-    amount = f"{dollars}/month {'more' if usd > 0 else 'less'}{percent}"
+    amount = f"${abs(usd):,}/month {'more' if usd > 0 else 'less'}{percent}"
     text = f"costs {amount}" if usd else "costs the same"
     if change.usd is None:  # charges without a price could reverse the sign
         text += f" before usage charges for {join_words((*change.added, *change.removed))}"

@@ -9,6 +9,7 @@ from typing import Final
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.whatif import FailureResult, ScenarioFix
 from advisor.changes import summarize_losses
+from advisor.cost.rounding import format_dollar_change
 from advisor.inputs import STDIN
 from advisor.model.design import Design
 from advisor.model.text import printable
@@ -23,7 +24,6 @@ from advisor.report.failures.whatif import (
     format_weak_points,
     suggest_missing_input,
 )
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import format_list, join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.layout.text import format_count, join_words, lowercase_first
@@ -304,7 +304,7 @@ def _format_fix(
             if (manifest_fix := next(manifest_fixes, ""))
             else Cell("none", Style.DIM)
         )
-    price = f"{'+' * (fix.usd >= 0)}{format_dollars(fix.usd)}" if fix.usd else "free"
+    price = format_dollar_change(fix.whole_dollars) if fix.usd else "free"
     text = f"{printable(fix.title, 300)}, {price if fix.usd_known else 'not priced'}"
     if fix.losses:
         text += f", {summarize_losses(fix.losses)}"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from advisor.cost.rounding import format_dollar_change
 from advisor.recommend import Departure
 
 
@@ -29,4 +30,4 @@ def _describe_change(usd: Decimal | None) -> str:
         return "cost unknown"
     if not round(usd):
         return "same cost"
-    return f"{'+' if usd > 0 else '-'}${abs(usd):,.0f}/month"
+    return f"{format_dollar_change(round(usd))}/month"

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from advisor.cost.rounding import format_dollar_change
 from advisor.report.layout.text import format_count
 from advisor.report.wording.downtime import API_LABEL, SMALLEST_SHOWN, format_change
 from advisor.report.wording.scenarios import describe_change
@@ -15,7 +16,7 @@ from advisor.scenarios import ScenarioChange
 from advisor.session import ChangeEffect, compute_effect
 
 if TYPE_CHECKING:
-    from advisor.recommend import OptionRow
+from advisor.recommend import OptionRow
 
 _MOST_NAMED: Final = 2
 
@@ -90,7 +91,7 @@ def _describe_cost(effect: ChangeEffect) -> Iterator[str]:
     if text := cost.describe("/month"):
         yield f"{text} for {cost.added[0]}" if cost.added else text
     if not cost.added and (dollars := round(effect.usd_at_maximum)):
-        yield f"{'+' if dollars > 0 else '-'}${abs(dollars):,}/month at maximum"
+        yield f"{format_dollar_change(dollars)}/month at maximum"
 
 
 def _describe_scenarios(changes: Sequence[ScenarioChange]) -> Iterator[str]:

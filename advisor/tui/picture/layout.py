@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from decimal import Decimal
 from enum import Enum, auto
 from typing import Final
 
@@ -119,8 +118,8 @@ class _Layout:
 
     def __init__(self, picture: Picture, width: int) -> None:
         self._picture, self._width = picture, width
-        changes = [row.change_usd for row in picture.rows]
-        widest_change = len(f"{round(sum(map(abs, changes), Decimal(0))):+,}")
+        changes = [row.change_dollars for row in picture.rows]
+        widest_change = len(f"{sum(map(abs, changes)):+,}")
         has_changes = width >= _WIDTH_WITH_CHANGES
         self._change_width = max(_CHANGE_WIDTH, widest_change) if has_changes else 0
         total = format_cost(picture.rows, is_partial=picture.architecture.is_lower_bound)
@@ -184,7 +183,7 @@ class _Layout:
             if fact and len(label) + len(fact) + 2 <= self._label_width:
                 label += Content.styled(f" {fact}", FAINT if is_removed else MUTED)
         cost = "" if is_removed or part.cost is None else format_cost([row])
-        line = self._align(label, middle) + self._draw_cost(row.change_usd, cost)
+        line = self._align(label, middle) + self._draw_cost(row.change_dollars, cost)
         return mark_target(line, part.key)
 
     def _explain_mark(self) -> Content:
@@ -226,13 +225,11 @@ class _Layout:
         yield (self._align(Content("Total"), note) + total).stylize("bold")
 
     def _draw_sum(self, rows: Sequence[Row], *, is_partial: bool = False) -> Content:
-        change = sum((row.change_usd for row in rows), Decimal(0))
-        usd = sum((row.usd for row in rows), Decimal(0))
-        between_totals = Decimal(round(usd) - round(usd - change))  # as in the option table
-        return self._draw_cost(between_totals, format_cost(rows, is_partial=is_partial))
+        change = sum(row.change_dollars for row in rows)
+        return self._draw_cost(change, format_cost(rows, is_partial=is_partial))
 
-    def _draw_cost(self, change_usd: Decimal, cost: str) -> Content:
-        change = f"{round(change_usd):+,}" if round(change_usd) and self._change_width else ""
+    def _draw_cost(self, dollars: int, cost: str) -> Content:
+        change = f"{dollars:+,}" if dollars and self._change_width else ""
         return Content.assemble(
             (change.rjust(self._change_width), CHANGED), cost.rjust(self._cost_width)
         )
@@ -248,7 +245,7 @@ class _Layout:
 
 def format_cost(rows: Sequence[Row], *, is_partial: bool = False) -> str:
     """Return the cost of ``rows`` in whole dollars, marked if it is assumed or incomplete."""
-    usd = round(sum((row.usd for row in rows), Decimal(0)))
+    usd = sum(row.dollars for row in rows)
     costs = [row.part.cost for row in rows if row.change is not Change.REMOVED]
     if not is_partial and all(cost is None or cost.complete for cost in costs):
         is_assumed = any(cost and cost.is_assumed for cost in costs)

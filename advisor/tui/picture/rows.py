@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
+from advisor.cost.rounding import round_parts, subtract_rounded
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Architecture, Area, Member, Part
@@ -69,6 +70,10 @@ class Row(NamedTuple):
     """By AZ. Empty for a part that spans its AZs, such as a load balancer."""
     usd: Decimal
     change_usd: Decimal
+    dollars: int = 0
+    """``usd`` as it is shown: the rows add up to the total in whole dollars."""
+    change_dollars: int = 0
+    """Likewise, the rows' changes add up to the difference of the two totals."""
 
     @property
     def is_zonal(self) -> bool:
@@ -114,7 +119,15 @@ def build_picture(architecture: Architecture, baseline: Architecture | None = No
         (name, _classify_presence(name in architecture.software, name in baseline.software))
         for name in dict.fromkeys((*architecture.software, *baseline.software))
     )
-    return Picture(architecture, columns, tuple(rows), software)
+    return Picture(architecture, columns, _round_rows(rows), software)
+
+
+def _round_rows(rows: Sequence[Row]) -> tuple[Row, ...]:
+    amounts, changes = [row.usd for row in rows], [row.change_usd for row in rows]
+    total = sum(amounts, Decimal(0))
+    change = subtract_rounded(total, total - sum(changes))
+    rounded = zip(rows, round_parts(amounts), round_parts(changes, change), strict=True)
+    return tuple(row._replace(dollars=usd, change_dollars=more) for row, usd, more in rounded)
 
 
 def _index_parts(architecture: Architecture) -> dict[str, Part]:

@@ -170,7 +170,7 @@ def list_changes(before, after, choices=(), run=None, concessions=(), **stated):
         evaluate=lambda d: sketch(1000, d, lines=[node_line(300)])
     )
     derivation = Derivation(after, evaluation, chosen, concessions, evaluation)
-    row = SimpleNamespace(change_usd=-70)
+    row = SimpleNamespace(cost_change=SimpleNamespace(shown_usd=-70))
     return list_net_changes(before, derivation, run or AnswerContext(), lambda *_: row, context)
 
 

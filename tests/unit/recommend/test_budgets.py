@@ -110,7 +110,7 @@ def test_problems_lists_what_reaches_the_budget_first_and_each_fix_does():
     for problem in offers:
         total = wizard.evaluate(problem.fix.result).bill.total
         assert total <= 500
-        assert format_price(problem) == f"-${wizard.evaluation.bill.total - total:,.0f}"
+        assert format_price(problem) == f"-${round(wizard.evaluation.bill.total) - round(total):,}"
 
 
 @pytest.mark.slow

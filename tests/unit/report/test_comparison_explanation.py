@@ -460,7 +460,7 @@ def test_the_picture_and_the_table_agree_on_the_cost_of_the_nodes():
 
 def test_the_verdict_rounds_the_difference_that_the_table_shows():
     first, other = build(EKS), build(KOPS)
-    difference = other.bill.total - first.bill.total
+    difference = round(other.bill.total) - round(first.bill.total)
     assert f"${difference:,.0f}/month more" in choose_design([first, other], "ab").reason
 
 

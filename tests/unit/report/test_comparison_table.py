@@ -126,9 +126,9 @@ def test_the_amounts_and_their_differences_add_up(compared, names, max_rows):
     for position, evaluation in enumerate(comparison.evaluations):
         amounts, changes = zip(*(read_amounts(cells[position]) for cells in parts), strict=True)
         total, change = read_amounts(rows["Total"][position])
-        assert sum(amounts) == total == evaluation.bill.total
+        assert sum(amounts) == total == round(evaluation.bill.total)
         if first.omits_same_items(evaluation.bill):
-            assert sum(changes) == total - first.total
+            assert sum(changes) == total - round(first.total)
             assert change in (0, sum(changes))
         else:
             assert not any((*changes, change))

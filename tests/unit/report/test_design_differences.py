@@ -58,17 +58,16 @@ def test_the_backends_are_named_only_if_the_design_provides_them():
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "exact", "rounded"),
+    ("before", "after", "difference"),
     [
-        ("250.10", "250.09", "$0.01/month less", "the same"),
-        ("1107.60", "1296.30", "$189/month more (+17%)", "$188/month more (+17%)"),
-        ("1623.40", "1631.08", "$7.68/month more", "$8/month more"),
+        ("250.10", "250.09", "the same"),
+        ("1107.60", "1296.30", "$188/month more (+17%)"),
+        ("1623.40", "1631.08", "$8/month more"),
     ],
 )
-def test_a_difference_beside_whole_totals_is_theirs(before, after, exact, rounded):
+def test_a_difference_is_that_of_the_whole_totals(before, after, difference):
     old, new = sketch(Decimal(before)), sketch(Decimal(after))
-    assert describe_cost_change(old, new) == f"costs {exact}"
-    assert describe_cost_change(old, new, rounded=True) == f"costs {rounded}"
+    assert describe_cost_change(old, new) == f"costs {difference}"
 
 
 def test_failures_that_differ_are_explained_in_sentences():
