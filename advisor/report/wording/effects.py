@@ -16,7 +16,7 @@ from advisor.scenarios import ScenarioChange
 from advisor.session import ChangeEffect, compute_effect
 
 if TYPE_CHECKING:
-from advisor.recommend import OptionRow
+    from advisor.recommend import OptionRow
 
 _MOST_NAMED: Final = 2
 
