@@ -206,7 +206,9 @@ preferences:
   - id: node-platform
     when: "!is_imported"
     prefer: design.autoscaling.engine == recommended_autoscaler
-    reason: its node platform suits the size and the demand of the workload
+    reason: >-
+      {recommended_autoscaler == 'karpenter' ? 'Karpenter can remove idle nodes as the demand varies'
+      : 'node groups are enough for this workload'}
     source:
       ref: "EKS Best Practices Guide, Karpenter"
       url: https://docs.aws.amazon.com/eks/latest/best-practices/karpenter.html

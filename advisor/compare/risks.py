@@ -35,8 +35,8 @@ class Risks(NamedTuple):
     """Clauses that say what it lacks, or what it exposes to the internet."""
     problems: tuple[str, ...]
     """The rules that report an error or a warning only for this design."""
-    more_components: int
-    """How many more self-managed components it has."""
+    own_components: tuple[str, ...]
+    """The self-managed components that only it has, if it has more of them."""
 
 
 def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
@@ -52,7 +52,7 @@ def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
         has_commitment=bool(design.bill.commitments) and not rival.bill.commitments,
         lost_capabilities=describe_removed_capabilities(rival.design, design.design),
         problems=tuple(sorted(_list_problems(design) - {f.rule for f in rival.findings.fired})),
-        more_components=max(0, len(design.own_work) - len(rival.own_work)),
+        own_components=_list_own_components(design, rival),
     )
 
 
@@ -63,6 +63,13 @@ def list_own_outages(design: Evaluation, rival: Evaluation) -> tuple[ScenarioRes
         for own, other in zip(design.scenarios, rival.scenarios, strict=True)
         if own.outcome is Outcome.DOWN and other.outcome not in (Outcome.DOWN, Outcome.UNKNOWN)
     )
+
+
+def _list_own_components(design: Evaluation, rival: Evaluation) -> tuple[str, ...]:
+    if len(design.own_work) <= len(rival.own_work):
+        return ()
+    shared = {component.name for component in rival.own_work}
+    return tuple(each.label for each in design.own_work if each.name not in shared)
 
 
 def _list_outcomes(change: ScenarioChange) -> list[Change[Outcome]]:

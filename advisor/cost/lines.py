@@ -86,6 +86,11 @@ class Line(NamedTuple):
     is_spot: bool = False
 
     @property
+    def separate_service(self) -> str:
+        """The service that charges for each node, but that no view counts as a cost of nodes."""
+        return "GuardDuty" if self.charge is Charge.RUNTIME_MONITORING else ""
+
+    @property
     def formula(self) -> str:
         """The calculation as text, such as ``3 x 730 h x $0.048``."""
         price = format_unit_price(self.unit_price.usd) if self.unit_price else "unknown price"

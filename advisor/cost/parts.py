@@ -18,7 +18,6 @@ OTHER_REGIONS: Final = "Other Regions"
 _FEES: Final = {
     Charge.AUTO_MODE_HOURS: "EKS Auto Mode fee",
     Charge.EKS_EXTENDED_HOURS: "EKS extended support",
-    Charge.RUNTIME_MONITORING: "GuardDuty",
     Charge.NODE_FEE: "Per-node agent fees",
 }
 _NOTHING: Final = Decimal("0.00")
@@ -71,7 +70,7 @@ def split_costs(
     ]
     rounded = [_round_groups(groups) for groups in grouped]
     parts = []
-    for label in (*map(str, Category), SYSTEM_NODES, OTHER_REGIONS, *_FEES.values()):
+    for label in dict.fromkeys((*map(str, Category), *(key for each in grouped for key in each))):
         lines = tuple(tuple(groups.get(label, ())) for groups in grouped)
         is_partial = tuple(
             bill.is_category_partial(label) or any(line.amount is None for line in own)
@@ -107,6 +106,7 @@ def _group_lines(design: Design, bill: Bill, separates_regions: bool) -> dict[st
     for line in bill.lines:
         is_system = line.category is Category.NODES and line.group in system
         label = _FEES.get(line.charge, SYSTEM_NODES if is_system else str(line.category))
+        label = line.separate_service or label
         if separates_regions and line.region:
             label = OTHER_REGIONS
         groups.setdefault(label, []).append(line)

@@ -10,7 +10,7 @@ from advisor.decisions import Decision, Option
 from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design
 from advisor.plan.node_groups import follows_pods
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.required_sizes import is_workload_assumed, must_hold_peak, must_keep_spare_nodes
 from advisor.sizing.counts import resize_node_groups
 
 
@@ -65,6 +65,8 @@ def explain_node_count(decision: Decision, design: Design, pool: str, catalog: C
     peak = f"the peak of {workload.cpu_requests_vcpus * workload.peak_factor:,g} vCPUs"
     if decision.id == "pool-max":
         return f"The group can scale out to {peak}."
-    if design.goals.survive_zone_loss:
-        return f"It serves {peak} with one AZ down, without launching nodes."
-    return f"The cluster serves the usual requests of {workload.cpu_requests_vcpus:,g} vCPUs."
+    usual = f"the usual requests of {workload.cpu_requests_vcpus:,g} vCPUs"
+    load = peak if must_hold_peak(design) else usual
+    if must_keep_spare_nodes(design):
+        return f"The cluster serves {load} with one AZ down, without launching nodes."
+    return f"The cluster serves {load}."

@@ -21,11 +21,13 @@ from advisor.recommend.ordering import (
     Candidate,
     Criterion,
     Scope,
+    Test,
     choose,
     find_best,
     find_runner_up,
 )
-from advisor.recommend.reasons import explain_choice
+from advisor.recommend.reasons import describe_cost, explain_choice
+from advisor.scenarios import ScenarioId
 
 _REQUIREMENTS: Final = {
     "environment": "environments",
@@ -39,6 +41,7 @@ _REQUIREMENTS: Final = {
     "compliance": "regulated baselines",
 }
 """The goals that designs must share. The verdict names the others as reasons for a rival."""
+_THREE_ZONES: Final = "three-zones-for-an-outage"
 _LOWER_LEVELS: Final = {
     ZoneLossCapacity.NORMAL: "the normal load is enough after an AZ outage",
     ZoneLossCapacity.WAIT: "pods may wait for new nodes after an AZ outage",
@@ -87,10 +90,26 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
         return Verdict(None, reason, Criterion.COST)
     conditions = [text for other in rivals if (text := _describe_other_need(winner, other))]
     reason, follow_up = (
-        " ".join([explain_choice(winner, rival, test, subject, says_better=True), *conditions])
+        " ".join([_explain_win(winner, rival, test, subject), *conditions])
         for subject in (winner.name, "It")
     )
     return Verdict(candidates.index(winner), reason, test.criterion, follow_up=follow_up)
+
+
+def _explain_win(winner: Candidate, rival: Candidate, test: Test, subject: str) -> str:
+    """A third AZ is preferred even where two survive an outage, which the table then shows."""
+    pair = (winner.evaluation, rival.evaluation)
+    if (
+        test.preference is not None
+        and test.preference.id == _THREE_ZONES
+        and [each.plan.facts["zone_count"] for each in pair] == [3, 2]
+        and all(each.scenarios[ScenarioId.ZONE].survived for each in pair)
+    ):
+        return (
+            f"Both designs survive an AZ outage, but {winner.name} loses a third of its nodes "
+            f"instead of half. Choosing {rival.name} would {describe_cost(winner, rival)}."
+        )
+    return explain_choice(winner, rival, test, subject, says_better=True)
 
 
 def _build_candidates(evaluations: Sequence[Evaluation], names: Sequence[str]) -> list[Candidate]:

@@ -53,7 +53,7 @@ def test_markdown_by_the_name_of_the_file(run: Run, tmp_path: Path) -> None:
     assert done.code == 0, done.err
     page = (tmp_path / "record.md").read_text(encoding="utf-8")
     found = re.findall(r"^## (.*)$", page, re.MULTILINE)
-    assert found == ["Compared with dev", *SECTIONS]
+    assert found == ["Comparison", *SECTIONS]
     assert "```mermaid\nflowchart TB\n" in page
     assert "| Control plane type (irreversible) | Amazon EKS | " in page
     assert re.search(r"\| Control plane type \| Self-managed \| .* \| \+\$\d+/month", page)

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final
 
-from advisor.cost.charges import Charge
 from advisor.cost.lines import Line
 from advisor.evaluate import Evaluation
 from advisor.plan.resources import BalancerSize, EndpointSize, Resource, ResourceKind, ResourceRole
@@ -75,8 +74,7 @@ def group_resources(
     lines: defaultdict[str, list[Line]] = defaultdict(list)
     for line in evaluation.bill.lines:
         identity = (line.resource, line.kind, line.role)
-        if line.charge is Charge.RUNTIME_MONITORING and not line.region:
-            # It is charged per node, but no estimate counts it as a cost of the nodes.
+        if line.separate_service and not line.region:
             resources.setdefault(GUARDDUTY, [])
             lines[GUARDDUTY].append(line)
         # An unpriced line can stand for resources that may not exist, and are not drawn.

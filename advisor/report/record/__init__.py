@@ -6,11 +6,23 @@ escape all text, so a design cannot inject markup.
 
 from __future__ import annotations
 
-from advisor.report.record.contents import RecordContext, build_decision_record
+from advisor.report.record.contents import (
+    RecordContext,
+    build_comparison_record,
+    build_decision_record,
+)
 from advisor.report.record.html import html
 from advisor.report.record.markdown import markdown
 
-__all__ = ["Bench", "RecordContext", "build_decision_record", "decision_record", "html", "markdown"]
+__all__ = [
+    "Bench",
+    "RecordContext",
+    "build_comparison_record",
+    "build_decision_record",
+    "decision_record",
+    "html",
+    "markdown",
+]
 
 
 # Former names, kept for compatibility.

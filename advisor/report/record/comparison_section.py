@@ -24,17 +24,16 @@ def build_comparison(
     is_baseline: bool,
 ) -> Iterator[Block]:
     """Yield the verdict, its explanation, the differences and the risks of the change."""
-    if names[0] == names[1]:
-        names = ("after", "before") if is_baseline else ("before", "after")
     gaps = describe_compared_gaps(names[:1], [against.design])  # the summary has the subject's
     pair = (against, subject)
     if is_baseline:
         pair, names = (subject, against), (names[1], names[0])
     comparison = compare(pair, rules)
     verdict, table = choose_design(pair, names), ComparisonTable(comparison)
-    notes = filter(None, (table.combined_cost, *table.similarities))
+    explanations = describe_explanations(pair, names, verdict)
+    notes = filter(None, (table.combined_cost, *table.list_similarities(explanations)))
     yield Paragraph(" ".join((describe_verdict(verdict, names), *notes)))
-    for text in describe_explanations(pair, names, verdict):
+    for text in explanations:
         yield Paragraph(text.lead)
         if text.causes:
             yield ListBlock(tuple(map(str, text.causes)))

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from typing import Final
 
 from advisor.actions.problem_order import rank_problems
 from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.plan import address_table
+from advisor.recommend import choose_design
 from advisor.report.architecture import build_architecture
 from advisor.report.document import (
     Block,
@@ -44,7 +46,7 @@ from advisor.report.record.summary import (
 )
 from advisor.session import Session
 
-__all__ = ["DecisionRecord", "RecordContext", "build_decision_record"]
+__all__ = ["DecisionRecord", "RecordContext", "build_comparison_record", "build_decision_record"]
 
 STAND_IN_NOTE: Final = "These results use assumed values for what the input does not show."
 _MAX_NODE_GROUPS: Final = 5
@@ -68,12 +70,18 @@ def build_decision_record(
         evaluation.design, bench.judge, catalog=bench.catalog, rules=bench.rules, keeps_answers=True
     )
     main = list(_iter_main_sections(evaluation, bench, session))
+    title, about = names[1] if names else evaluation.design.name, "Decision record"
     if against is not None:
         names = names or (against.design.name, evaluation.design.name)
+        if names[0] == names[1]:
+            roles = ("after", "before") if is_baseline else ("before", "after")
+            names = (f"{names[0]} ({roles[0]})", f"{names[1]} ({roles[1]})")
+        title = f"{names[1]} compared with {names[0]}"
+        about = f"A comparison, followed by the decision record of {names[1]}"
         comparison = build_comparison(
             against, evaluation, bench.rules, names, is_baseline=is_baseline
         )
-        main.insert(0, (f"Compared with {names[0]}", comparison, 40))
+        main.insert(0, ("Comparison", comparison, 40))
     split = [split_section(Section(title, tuple(blocks)), limit) for title, blocks, limit in main]
     appendix = [
         *(continued for _, continued in split),
@@ -83,10 +91,28 @@ def build_decision_record(
         ),
     ]
     return DecisionRecord(
-        title=names[1] if names else evaluation.design.name,
-        about=f"Decision record, evaluated as of {evaluation.today.isoformat()}.",
+        title=title,
+        about=f"{about}, evaluated as of {evaluation.today.isoformat()}.",
         sections=tuple(section for section, _ in split),
         appendix=tuple(section for section in appendix if section.blocks),
+    )
+
+
+def build_comparison_record(
+    pair: tuple[Evaluation, Evaluation],
+    contexts: tuple[RecordContext, RecordContext],
+    names: tuple[str, str],
+) -> DecisionRecord:
+    """Compare two designs, and describe the one to choose, or without a winner the second."""
+    subject = 0 if choose_design(pair, names).winner == 0 else 1
+    rival = 1 - subject
+    warnings = (*contexts[subject].input_warnings, *contexts[rival].input_warnings)
+    return build_decision_record(
+        pair[subject],
+        replace(contexts[subject], input_warnings=warnings),
+        pair[rival],
+        (names[rival], names[subject]),
+        is_baseline=subject == 0,
     )
 
 

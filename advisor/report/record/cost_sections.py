@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from advisor.cost import Bill
-from advisor.cost.charges import Charge
+from advisor.compare import split_compared_costs
+from advisor.cost.parts import CostPart
 from advisor.cost.views import CostGrouping
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import mark_assumed
@@ -26,16 +26,16 @@ from advisor.report.wording.totals import (
 
 
 def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
-    """Yield the monthly cost of each category, largest first."""
-    bill = evaluation.bill
-    incomplete = set(filter(bill.is_category_partial, bill.by_category()))
+    """Yield the monthly cost of each part, largest first."""
+    bill, parts = evaluation.bill, _list_parts(evaluation)
+    is_incomplete = any(part.is_partial[0] for part in parts)
     rows = [
         (
-            _label_category(bill, category),
-            f"{'at least ' if category in incomplete else ''}{format_usd(amount)}",
-            "unknown" if incomplete or not bill.total else f"{amount / bill.total:.0%}",
+            _label_part(part),
+            f"{'at least ' * part.is_partial[0]}{format_usd(part.amounts[0])}",
+            "unknown" if is_incomplete or not bill.total else f"{part.amounts[0] / bill.total:.0%}",
         )
-        for category, amount in sorted(bill.by_category().items(), key=lambda item: -item[1])
+        for part in sorted(parts, key=lambda part: -part.amounts[0])
     ]
     table = (*rows, ("Total", format_total(bill), ""))
     yield TableBlock(("Category", "USD/month", "Share"), table, right=(1, 2), sums=(len(rows),))
@@ -43,29 +43,29 @@ def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
     yield Paragraph(" ".join([*describe_total(bill), freshness]))
 
 
-def _label_category(bill: Bill, category: str) -> str:
-    lines = [line for line in bill.lines if line.category == category]
-    assumed = [line.is_assumed for line in lines]
-    if any(line.charge is Charge.RUNTIME_MONITORING for line in lines):
-        category = f"{category}, with GuardDuty"  # a comparison on the same page lists it apart
+def _list_parts(evaluation: Evaluation) -> list[CostPart]:
+    """They are the parts of a comparison, which can be on the same page."""
+    return [part for part in split_compared_costs([evaluation]) if part.lines[0]]
+
+
+def _label_part(part: CostPart) -> str:
+    assumed = [line.is_assumed for line in part.lines[0]]
     if all(assumed):
-        return mark_assumed(str(category))
-    return f"{category} (partly assumed)" if any(assumed) else str(category)
+        return mark_assumed(part.label)
+    return f"{part.label} (partly assumed)" if any(assumed) else part.label
 
 
 def build_cost_lines(evaluation: Evaluation) -> Iterator[Block]:
     """Yield every cost line with its calculation and the source of its price."""
-    bill = evaluation.bill
-    shown = [x for category in bill.by_category() for x in bill.lines if x.category is category]
+    bill, parts = evaluation.bill, _list_parts(evaluation)
+    shown = [line for part in parts for line in part.lines[0]]
     numbers = cost_estimate.number_price_sources(shown)
     rows: list[tuple[str, ...]] = []
     sums: list[int] = []
-    for category, amount in bill.by_category().items():
+    for part in parts:
         sums.append(len(rows))
-        rows.append((_label_category(bill, category), "", "", format_usd(amount)))
-        for lines in group_lines_across_zones(
-            [x for x in shown if x.category is category], CostGrouping.CATEGORY
-        ):
+        rows.append((_label_part(part), "", "", format_usd(part.amounts[0])))
+        for lines in group_lines_across_zones(part.lines[0], CostGrouping.CATEGORY):
             first = lines[0]
             formula = f"{len(lines)} x {first.formula}" if len(lines) > 1 else first.formula
             usd = None if first.amount is None else first.amount * len(lines)

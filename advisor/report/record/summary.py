@@ -30,11 +30,11 @@ from advisor.report.record.finding_sections import build_worst_problems
 from advisor.report.wording.departures import title_departure
 from advisor.report.wording.findings import describe_platform, summarize_finding_counts
 from advisor.report.wording.gaps import describe_design_gaps
+from advisor.report.wording.scenario_outcomes import list_outcomes
 from advisor.report.wording.scenarios import (
     describe_required_capacity,
     describe_requirement,
     describe_unprotected,
-    summarize_scenarios,
 )
 from advisor.report.wording.totals import (
     append_exclusions,
@@ -72,7 +72,7 @@ def build_summary(
     points = (
         f"Findings: {summarize_finding_counts(evaluation.findings)}.",
         scheduling,
-        f"Failure scenarios. {summarize_scenarios(evaluation.scenarios)}",
+        " ".join(list_outcomes(evaluation.scenarios)),
         describe_required_capacity(evaluation.design),
         describe_unprotected(evaluation.scenarios),
         _describe_single_points_of_failure(evaluation, architecture)
@@ -176,7 +176,7 @@ def _describe_single_points_of_failure(evaluation: Evaluation, architecture: Arc
     if not names and evaluation.scenarios.cluster.workers.unknown_capacity:
         return "Single points of failure at peak load are unknown."
     if not names:
-        return "No single AZ, node or NAT gateway failure causes an outage."
+        return "No single AZ, node or NAT gateway failure takes the cluster down."
     more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
     return f"Single points of failure at peak load: {', '.join(names[:_MAX_NAMED])}{more}."
 

@@ -33,7 +33,8 @@ from advisor.report.search.scenario_matrix import describe_budget_fit, describe_
 from advisor.report.wording import downtime
 from advisor.report.wording.gaps import format_minor_gaps
 from advisor.report.wording.losses import loss_data
-from advisor.report.wording.scenarios import scenario_data, summarize_scenarios
+from advisor.report.wording.scenario_outcomes import list_outcomes
+from advisor.report.wording.scenarios import scenario_data
 from advisor.report.wording.totals import (
     describe_total,
     describe_unpriced,
@@ -61,7 +62,7 @@ def format_exploration_details(
     if not result.fronts:
         return
     figures = (
-        summarize_scenarios(now.scenarios),
+        *list_outcomes(now.scenarios),
         downtime.format_labelled_headline(now.availability),
         downtime.format_api_downtime(now.availability),
         f"Self-managed components: {len(now.own_work)}",

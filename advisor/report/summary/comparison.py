@@ -56,12 +56,13 @@ def summarize_comparison(result: ComparisonResult, screen: Screen) -> str:
         *describe_incomplete_prices(evaluations, names),
         *_describe_undersizing(result, names),
     ]
+    explanations = describe_explanations(evaluations, names, result.verdict)
+    similarities = table.list_similarities(explanations)
     notes = (
-        Cell(join_sentences(*table.similarities, *_describe_own_problems(evaluations, names))),
+        Cell(join_sentences(*similarities, *_describe_own_problems(evaluations, names))),
         Cell(join_sentences(*_describe_transition_risks(result, names))),
         join_sentences(*_list_hints(sections, minor_gaps)),
     )
-    explanations = describe_explanations(evaluations, names, result.verdict)
     return join_blocks(
         screen.wrap(describe_verdict(result.verdict, names), Style.BOLD)
         + [line for each in explanations for line in _format_explanation(each, screen)]
@@ -146,8 +147,8 @@ def render_comparison_markdown(result: ComparisonResult) -> str:
     table = ComparisonTable(result.comparison)
     sections = table.list_document_sections()
     legend = [_IRREVERSIBLE_LEGEND] if _has_irreversible_rows(sections) else []
-    notes = (*table.similarities, *legend, *_list_notes(result, names))
     explanations = describe_explanations(result.comparison.evaluations, names, result.verdict)
+    notes = (*table.list_similarities(explanations), *legend, *_list_notes(result, names))
     return join_blocks(
         [f"**{escape_markdown(describe_verdict(result.verdict, names))}**"],
         *(block for each in explanations for block in _iter_markdown_blocks(each)),

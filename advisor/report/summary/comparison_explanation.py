@@ -14,14 +14,13 @@ from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.recommend import Verdict
 from advisor.report.layout.text import format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
-from advisor.report.summary.trade_offs import describe_cost_change, describe_outcome
-from advisor.report.wording.cost_causes import describe_cause
+from advisor.report.summary.trade_offs import describe_cost_change
+from advisor.report.wording.cost_causes import describe_causes
 from advisor.report.wording.outages import name_event
-from advisor.report.wording.scenarios import name_failure
-from advisor.scenarios import Outcome, ScenarioResult
+from advisor.report.wording.scenario_outcomes import explain_change_with_cause, name_times
+from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
 
-_MAX_NAMED_SCENARIOS: Final = 3
-_MAX_CAUSE_LENGTH: Final = 200
+_MAX_COMPONENTS: Final = 3
 _LOWER_LEVELS: Final = {
     ZoneLossCapacity.NORMAL: "After an AZ outage, its nodes are sized for the normal load only.",
     ZoneLossCapacity.WAIT: "After an AZ outage, its pods may wait for new nodes.",
@@ -68,41 +67,41 @@ def describe_explanations(
         else:
             change = describe_cost_change(evaluations[0], evaluations[each.position])
             lead = f"Compared with {first}, {name} {change}."
-        causes = tuple(_describe_part(part, first) for part in each.parts)
-        texts.append(ExplanationText(each, lead, causes, _describe_risks(each, names)))
+        causes = tuple(_describe_part(part, name, first) for part in each.parts)
+        risks = _describe_risks(each, evaluations, names)
+        texts.append(ExplanationText(each, lead, causes, risks))
     return texts
 
 
-def _describe_part(part: ExplainedPart, baseline: str) -> CauseText:
-    reason = " ".join(describe_cause(cause, baseline) for cause in part.causes)
+def _describe_part(part: ExplainedPart, name: str, baseline: str) -> CauseText:
+    reason = describe_causes(part.causes, name, baseline)
     return CauseText(f"{part.label} ({format_dollar_change(part.dollars)})", reason)
 
 
-def _describe_risks(explanation: Explanation, names: Sequence[str]) -> str:
+def _describe_risks(
+    explanation: Explanation, evaluations: Sequence[Evaluation], names: Sequence[str]
+) -> str:
     paragraphs = []
     for position, risks in explanation.risks.items():
-        name, rival = names[position], names[explanation.position if position == 0 else 0]
-        sentences = " ".join(_iter_risks(risks, rival))
+        other = explanation.position if position == 0 else 0
+        name, rival = names[position], names[other]
+        failures = _iter_failure_risks(risks, name, evaluations[other])
+        sentences = " ".join((*failures, *_iter_other_risks(risks, name, rival)))
         if explanation.cheaper is None:
             paragraphs += [f"Risks of {name}: {sentences}"] if sentences else []
         elif sentences:
             paragraphs.append(f"Risks of the cheaper design, {name}: {sentences}")
         else:
             paragraphs.append(
-                f"The cheaper design, {name}, risks nothing more in the modeled failures."
+                f"The cheaper design, {name}, survives every failure scenario that {rival} does."
             )
             paragraphs += _iter_shared_unknowns(risks.unknown)
-        if explanation.costlier_outages:
-            outage = explanation.costlier_outages[0]
+        for outage in explanation.costlier_outages[:1]:
+            change = ScenarioChange(evaluations[position].scenarios[outage.scenario.id], outage)
             paragraphs.append(
-                f'Although it costs more, {rival} fails in "{name_failure(outage.scenario)}" '
-                f"({_describe_outcome_and_cause(outage)})."
+                explain_change_with_cause(change, f"Although {rival} costs more, its")
             )
     return " ".join(paragraphs)
-
-
-def _describe_outcome_and_cause(result: ScenarioResult) -> str:
-    return f"{describe_outcome(result)}: {printable(result.cause, _MAX_CAUSE_LENGTH)}"
 
 
 def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
@@ -112,41 +111,48 @@ def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
         effect = f"the effect of {name_event(result.scenario.id)}"
         if result.api.outcome is not result.workloads.outcome:
             effect += f" on the {subject}"
-        yield f"For both, {effect} is unknown."
+        yield f"In both designs, {effect} is unknown."
     elif results:
-        yield f"For both, the effects of {len(results)} of them are not fully known."
+        yield f"In both designs, the effect of {len(results)} scenarios is not fully known."
 
 
-def _iter_risks(risks: Risks, rival: str) -> Iterator[str]:
-    if risks.worse:
-        outcome = "" if risks.worse[1:] else f" ({_describe_outcome_and_cause(risks.worse[0])})"
-        yield f"It does worse in {_name_scenarios(risks.worse)}{outcome}."
+def _iter_failure_risks(risks: Risks, name: str, rival: Evaluation) -> Iterator[str]:
+    """Explain the worst failure, a required one first. The table has the others."""
+    required = {result.scenario.id for result in rival.scenarios.required}
+    ranked = sorted(risks.worse, key=lambda r: (-r.outcome.rank, r.scenario.id not in required))
+    for worst in ranked[:1]:
+        change = ScenarioChange(rival.scenarios[worst.scenario.id], worst)
+        yield explain_change_with_cause(change, "Its")
+    if others := ranked[1:]:
+        yield f"{name} also does worse {_name_or_count(others, 'other failure scenario')}."
     if risks.undecided:
-        yield f"It may do worse in {_name_scenarios(risks.undecided)}."
+        subject = name if ranked else "It"
+        yield f"{subject} may do worse {_name_or_count(risks.undecided, 'failure scenario')}."
+
+
+def _name_or_count(results: Sequence[ScenarioResult], noun: str) -> str:
+    if results[1:]:
+        return f"in {format_count(len(results), noun)}"
+    return name_times([results[0].scenario])
+
+
+def _iter_other_risks(risks: Risks, name: str, rival: str) -> Iterator[str]:
     if risks.capacity_level:
         yield _LOWER_LEVELS[risks.capacity_level]
     if risks.has_more_spot:
-        yield "EC2 can reclaim its Spot nodes with two minutes' notice."
+        yield "Its Spot nodes can be reclaimed at 2 minutes' notice."
     if risks.has_commitment:
         yield "Its commitment is charged for the whole term, even if it is not used."
     if risks.lost_capabilities:
         yield f"Unlike in {rival}, {join_words(risks.lost_capabilities)}."
-    burdens = []
     if risks.problems:
-        burdens.append(f"{format_count(len(risks.problems), 'problem')} that {rival} does not have")
-    if risks.more_components:
-        burdens.append(format_count(risks.more_components, "more self-managed component"))
-    if burdens:
-        yield f"It has {', and '.join(burdens)}."
-
-
-def _name_scenarios(results: Sequence[ScenarioResult]) -> str:
-    count = format_count(len(results), "failure scenario")
-    worst = sorted(results, key=lambda result: -result.outcome.rank)[:_MAX_NAMED_SCENARIOS]
-    titles = join_words([f'"{name_failure(result.scenario)}"' for result in worst])
-    if len(results) == 1:
-        return titles
-    return f"{count}, including {titles}" if len(results) > len(worst) else f"{count}: {titles}"
+        problems = format_count(len(risks.problems), "problem")
+        yield f"{name} has {problems} that {rival} does not have."
+    if components := list(risks.own_components):
+        if components[_MAX_COMPONENTS:]:
+            others = components[_MAX_COMPONENTS - 1 :]
+            components[-len(others) :] = [format_count(len(others), "other component")]
+        yield f"Your team must also manage its {join_words(components)}."
 
 
 def serialize_explanation(text: ExplanationText) -> dict[str, Any]:

@@ -13,6 +13,7 @@ from advisor.report.summary.comparison_costs import (
     build_part_rows,
 )
 from advisor.report.summary.comparison_decisions import build_decision_rows
+from advisor.report.summary.comparison_explanation import ExplanationText
 from advisor.report.summary.comparison_rows import (
     TableRow,
     build_finding_count_rows,
@@ -26,7 +27,7 @@ CONSEQUENCES: Final = "What follows"
 RISKS: Final = "Failures and problems"
 COST: Final = "Monthly cost"
 SAME_DECISIONS: Final = "The design decisions are the same."
-SAME_OUTCOMES: Final = "Every failure scenario has the same outcome."
+SAME_OUTCOMES: Final = "The designs survive the same failure scenarios."
 _WITHOUT_ANSWERS: Final = "Derived settings that differ"
 _OTHERS: Final = "Other differences"
 _DOCUMENT_ROWS: Final = 32
@@ -69,12 +70,14 @@ class ComparisonTable:
         combined = sum_environments(evaluations)
         self.combined_cost = describe_combined_cost(combined) if combined else ""
         """What the designs cost together, if they are for different environments."""
-        self.similarities = []
-        """Sentences in place of the sections that have no rows."""
-        if not (self._answers or self._consequences):
-            self.similarities.append(SAME_DECISIONS)
-        if not scenarios:
-            self.similarities.append(SAME_OUTCOMES)
+        self._has_same_outcomes = not scenarios
+
+    def list_similarities(self, explanations: Sequence[ExplanationText]) -> list[str]:
+        """Return sentences in place of the sections that have no rows, unless the risks tell."""
+        sentences = [] if self._answers or self._consequences else [SAME_DECISIONS]
+        if self._has_same_outcomes and not any(text.risks for text in explanations):
+            sentences.append(SAME_OUTCOMES)
+        return sentences
 
     def list_sections(self, max_rows: int = sys.maxsize) -> list[Section]:
         """Return the sections that have rows, without minor ones beyond ``max_rows``.

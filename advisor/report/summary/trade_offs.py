@@ -10,7 +10,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.text import format_count, join_words
-from advisor.report.wording.outages import name_event
+from advisor.report.wording.scenario_outcomes import explain_changes
 from advisor.report.wording.scenarios import name_failure, qualify_change
 from advisor.report.wording.totals import explain_unknown_difference
 from advisor.rules import Finding, Severity
@@ -67,19 +67,7 @@ def describe_scenario_differences(before: Evaluation, after: Evaluation) -> list
 def explain_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
     """Return the same as ``describe_scenario_differences``, in whole sentences."""
     groups = _group_differences(before, after).values()
-    return [_explain_scenario_change(change) for changes in groups for change in changes]
-
-
-def _explain_scenario_change(change: ScenarioChange) -> str:
-    event = name_event(change.scenario.id)
-    event = event[0].upper() + event[1:]
-    subject, old, new = "it", change.before.outcome, change.after.outcome
-    if qualify_change(change):
-        subject = "its Kubernetes API"
-        old, new = change.before.api.outcome, change.after.api.outcome
-    if old is new:
-        return f"{event} affects it {'more' if change.worse else 'less'}."
-    return f"{event} leaves {subject} {new} instead of {old}."
+    return [text for changes in groups for text in explain_changes(changes, "This design's")]
 
 
 def _group_differences(before: Evaluation, after: Evaluation) -> dict[str, list[ScenarioChange]]:

@@ -1,9 +1,10 @@
-"""The sentences for the causes of a difference in cost. "It" is the design that is compared."""
+"""The sentences for the causes of a difference in cost."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from decimal import Decimal
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.compare import causes
 from advisor.compare.causes import Cause, Change, Instances, PurchaseMix, Reserve
@@ -21,9 +22,9 @@ _ZONE_WORDS: Final = {
 }
 _FRACTION_TOLERANCE: Final = 0.1
 _WORKLOAD_SIZES: Final = {
-    "pods": "has {} pods",
-    "cpu": "requests {} vCPUs",
-    "memory": "requests {} GiB of memory",
+    "pods": "runs {} pods",
+    "cpu": "runs pods that request {} vCPUs",
+    "memory": "runs pods that request {} GiB of memory",
 }
 _SCARCE_RESOURCES: Final = {"pods": "pod capacity", "volumes": "volume attachments"}
 _QUANTITIES: Final = {
@@ -64,93 +65,122 @@ _CHARGE_NAMES: Final = {
 }
 
 
-def describe_cause(cause: Cause, baseline: str) -> str:
-    """Return one sentence about a design that is compared with the one named ``baseline``."""
+class _Names(NamedTuple):
+    own: str
+    baseline: str
+
+    def say(self, predicate: str) -> _Sentence:
+        """Return a sentence about the design that is compared."""
+        return _Sentence(self.own, predicate)
+
+    def say_of_baseline(self, predicate: str) -> _Sentence:
+        """Return a sentence about what only the baseline has."""
+        return _Sentence(f"Only {self.baseline}", predicate)
+
+
+class _Sentence(NamedTuple):
+    subject: str
+    predicate: str
+
+
+def describe_causes(found: Sequence[Cause], name: str, baseline: str) -> str:
+    """Return a sentence for each cause. "It" follows only a sentence about the same design."""
+    texts, previous = [], ""
+    for cause in found:
+        subject, predicate = _describe_cause(cause, _Names(name, baseline))
+        texts.append(f"{'It' if subject == previous == name else subject} {predicate}.")
+        previous = subject
+    return " ".join(texts)
+
+
+def _describe_cause(cause: Cause, names: _Names) -> _Sentence:
     if isinstance(cause, causes.CapacityCause):
-        return _describe_capacity(cause, baseline)
+        return _describe_capacity(cause, names)
     if isinstance(cause, causes.PriceCause):
-        return _describe_price(cause, baseline)
-    return _describe_architecture(cause, baseline)
+        return _describe_price(cause, names)
+    return _describe_architecture(cause, names)
 
 
-def _describe_capacity(cause: causes.CapacityCause, baseline: str) -> str:
+def _describe_capacity(cause: causes.CapacityCause, names: _Names) -> _Sentence:
     match cause:
         case causes.SpareNodes(reserve):
-            return _describe_spare_nodes(reserve, baseline)
+            return _describe_spare_nodes(reserve, names)
         case causes.PeakCapacity(holds_peak):
-            subject = "It" if holds_peak else f"Only {baseline}"
-            return f"{subject} always runs enough nodes for the peak load."
+            say = names.say if holds_peak else names.say_of_baseline
+            return say("always runs enough nodes for the peak load")
         case causes.WorkloadSize(measure, size):
             own = _WORKLOAD_SIZES[measure].format(_format_number(size.after))
-            return f"Its workload {own} instead of {_format_number(size.before)}."
+            return names.say(f"{own} instead of {_format_number(size.before)}")
         case causes.AddonRequests(vcpus):
-            change = f"{vcpus.after:.1f} vCPUs instead of {vcpus.before:.1f}"
-            return f"Its add-ons request {change}, not counting DaemonSets."
+            own = f"{vcpus.after:.1f} vCPUs for add-ons (without DaemonSets)"
+            return names.say(f"needs {own} instead of {vcpus.before:.1f}")
         case causes.NodeShortfall():
-            return _describe_shortfall(cause, baseline)
+            return _describe_shortfall(cause, names)
         case causes.InstanceCount(instances):
-            return f"It runs {_compare_instances(instances)}."
+            return names.say(f"runs {_compare_instances(instances)}")
         case causes.RunningHours(hours):
-            return f"Its instances run {hours.after} hours a week instead of {hours.before}."
+            change = f"{hours.after} hours a week instead of {hours.before}"
+            return names.say(f"runs its instances {change}")
 
 
-def _describe_price(cause: causes.PriceCause, baseline: str) -> str:
+def _describe_price(cause: causes.PriceCause, names: _Names) -> _Sentence:
     match cause:
         case causes.InstancePrice(types, ratio):
             if len(types.before) == len(types.after) == 1:
                 change = f"{_format_ratio(ratio)} per vCPU than {types.before[0]}"
-                return f"Its {types.after[0]} instances cost {change}."
-            return f"Its instance types cost {_format_ratio(ratio)} per vCPU."
+                return names.say(f"uses {types.after[0]}, which costs {change}")
+            return names.say(f"uses instance types that cost {_format_ratio(ratio)} per vCPU")
         case causes.PurchaseOption(mix):
             old, new = _describe_mix(mix.before), _describe_mix(mix.after)
-            return f"Its vCPUs run {new} instead of {old}."
+            return names.say(f"runs {new}, while {names.baseline} runs {old}")
         case causes.RegionPrices(region, ratio):
-            return f"AWS charges {_format_ratio(ratio)} in {region.after} than in {region.before}."
+            change = f"{_format_ratio(ratio)} in {region.after} than in {region.before}"
+            return _Sentence("AWS", f"charges {change}")
         case causes.ChargeQuantity(charge, quantity):
-            return _describe_quantity(charge, quantity, baseline)
+            return _describe_quantity(charge, quantity, names)
         case causes.ChargeAmount(charge, usd):
-            return _describe_amount(charge, usd, baseline)
+            return _describe_amount(charge, usd, names)
 
 
-def _describe_architecture(cause: causes.ArchitectureCause, baseline: str) -> str:
+def _describe_architecture(cause: causes.ArchitectureCause, names: _Names) -> _Sentence:
     match cause:
         case causes.OtherRegions():
-            return _describe_other_regions(cause, baseline)
+            return _describe_other_regions(cause, names)
         case causes.ControlPlaneType(is_managed, nodes):
             if is_managed:
-                return f"It pays the EKS fee instead of running {_list_instances(nodes)}."
-            return f"It runs {_list_instances(nodes)} instead of paying the EKS fee."
+                return names.say(f"pays the EKS fee instead of running {_list_instances(nodes)}")
+            return names.say(f"runs {_list_instances(nodes)} instead of paying the EKS fee")
         case causes.EtcdPlacement(place):
-            return _describe_etcd(place.before, place.after, baseline)
+            return _describe_etcd(place.before, place.after, names)
         case causes.SystemNodes(is_added, nodes, hosts_karpenter):
             purpose = "Karpenter and other add-ons" if hosts_karpenter else "add-ons"
-            subject = "It" if is_added else f"Only {baseline}"
-            return f"{subject} reserves {_list_instances(nodes)} for {purpose}."
+            say = names.say if is_added else names.say_of_baseline
+            return say(f"reserves {_list_instances(nodes)} for {purpose}")
 
 
-def _describe_shortfall(cause: causes.NodeShortfall, baseline: str) -> str:
-    subject = baseline if cause.is_baseline else "it"
+def _describe_shortfall(cause: causes.NodeShortfall, names: _Names) -> _Sentence:
     resource = _SCARCE_RESOURCES.get(cause.resource, cause.resource)
     load = "peak load" if cause.at_peak else "load"
     outage = " after an AZ outage" if cause.after_zone_outage else ""
     nodes = format_count(cause.nodes, "node")
-    return f"With {nodes}, {subject} would lack the {resource} for the {load}{outage}."
+    owner = names.baseline if cause.is_baseline else names.own
+    return _Sentence(f"With {nodes}, {owner}", f"would lack the {resource} for the {load}{outage}")
 
 
-def _describe_spare_nodes(reserve: Change[Reserve | None], baseline: str) -> str:
+def _describe_spare_nodes(reserve: Change[Reserve | None], names: _Names) -> _Sentence:
     old, new = reserve.before, reserve.after
     if old and new:
         own, other = _name_fraction(new), _name_fraction(old) or f"{old.spare_nodes} of {old.nodes}"
         share = f"{own} of the" if own else f"{new.spare_nodes} of {new.nodes}"
-        return (
-            f"To hold the load after an AZ outage, {share} nodes are spare "
-            f"with {_name_zone_count(new)} AZs, and {other} with {_name_zone_count(old)}."
+        return _Sentence(
+            f"To hold the load after an AZ outage, {share} nodes",
+            f"are spare with {_name_zone_count(new)} AZs, and {other} with {_name_zone_count(old)}",
         )
     kept = new or old
     assert kept is not None, "equal reserves are no cause"
-    subject = "It keeps" if new else f"Only {baseline} keeps"
+    say = names.say if new else names.say_of_baseline
     share = _name_fraction(kept) or str(kept.spare_nodes)
-    return f"{subject} {share} of its nodes spare for an AZ outage."
+    return say(f"keeps {share} of its nodes spare for an AZ outage")
 
 
 def _name_zone_count(reserve: Reserve) -> str:
@@ -172,23 +202,26 @@ def _compare_instances(instances: Change[Instances]) -> str:
     if len({*old.counts, *new.counts}) == 1:
         return f"{_list_instances(new)} instead of {old.total}"
     nodes = format_count(new.total, "instance")
-    return f"{new.vcpus:,} vCPUs on {nodes} instead of {old.vcpus:,} on {old.total}"
+    return f"{nodes} with {new.vcpus:,} vCPUs in all, instead of {old.total} with {old.vcpus:,}"
 
 
 def _describe_mix(mix: PurchaseMix) -> str:
-    shares = [f"{mix.spot_percent}% on Spot"] if mix.spot_percent else []
-    shares += (f"{percent}% on {PURCHASE_NAMES[option]}s" for option, percent in mix.commitments)
-    return join_words(shares) if shares else "100% On-Demand"
+    shares = [(mix.spot_percent, "Spot")] if mix.spot_percent else []
+    shares += ((percent, f"{PURCHASE_NAMES[option]}s") for option, percent in mix.commitments)
+    texts = [f"{percent}% of its vCPUs on {option}" for percent, option in shares]
+    return join_words(texts) if texts else "only On-Demand instances"
 
 
-def _describe_other_regions(cause: causes.OtherRegions, baseline: str) -> str:
+def _describe_other_regions(cause: causes.OtherRegions, names: _Names) -> _Sentence:
     old = _describe_copies(cause.clusters.before, cause.backups.before)
     new = _describe_copies(cause.clusters.after, cause.backups.after)
     if not old:
-        return f"It also has {new}."
+        return names.say(f"also has {new}")
     if not new:
-        return f"Only {baseline} has {old}."
-    return f"Both have {new}." if old == new else f"It has {new} instead of {old}."
+        return names.say_of_baseline(f"has {old}")
+    if old == new:
+        return _Sentence("Both designs", f"have {new}")
+    return names.say(f"has {new} instead of {old}")
 
 
 def _describe_copies(clusters: tuple[str, ...], backups: tuple[str, ...]) -> str:
@@ -197,17 +230,16 @@ def _describe_copies(clusters: tuple[str, ...], backups: tuple[str, ...]) -> str
     return f"backup copies in {join_words(backups)}" if backups else ""
 
 
-def _describe_etcd(old: str | Instances, new: str | Instances, baseline: str) -> str:
+def _describe_etcd(old: str | Instances, new: str | Instances, names: _Names) -> _Sentence:
     if isinstance(new, Instances):
-        return f"It runs etcd on dedicated instances ({_list_instances(new)})."
+        return names.say(f"runs etcd on dedicated instances ({_list_instances(new)})")
     if isinstance(old, Instances):
-        return f"Only {baseline} runs etcd on dedicated instances ({_list_instances(old)})."
-    if new == "eks":
-        return "The EKS fee includes etcd and its storage."
-    return "It pays for the storage of etcd, which the EKS fee includes."
+        return names.say_of_baseline(f"runs etcd on dedicated instances ({_list_instances(old)})")
+    say = names.say_of_baseline if new == "eks" else names.say
+    return say("pays for the storage of etcd, which the EKS fee includes")
 
 
-def _describe_quantity(charge: Charge, quantity: Change[Decimal], baseline: str) -> str:
+def _describe_quantity(charge: Charge, quantity: Change[Decimal], names: _Names) -> _Sentence:
     def describe(amount: Decimal) -> str:
         number = _format_number(amount)
         if charge in _VOLUMES:
@@ -218,18 +250,18 @@ def _describe_quantity(charge: Charge, quantity: Change[Decimal], baseline: str)
         return f"{number} {_QUANTITIES[charge][number != '1']}"
 
     if not quantity.after:
-        return f"Only {baseline} pays for {describe(quantity.before)}."
+        return names.say_of_baseline(f"pays for {describe(quantity.before)}")
     before = f" instead of {_format_number(quantity.before)}" if quantity.before else ""
-    return f"It pays for {describe(quantity.after)}{before}."
+    return names.say(f"pays for {describe(quantity.after)}{before}")
 
 
-def _describe_amount(charge: Charge, usd: Change[Decimal], baseline: str) -> str:
+def _describe_amount(charge: Charge, usd: Change[Decimal], names: _Names) -> _Sentence:
     name = _name_charge(charge)
     if not usd.before:
-        return f"It pays for {name}."
+        return names.say(f"pays for {name}")
     if not usd.after:
-        return f"Only {baseline} pays for {name}."
-    return f"It pays {format_usd(usd.after)} for {name} instead of {format_usd(usd.before)}."
+        return names.say_of_baseline(f"pays for {name}")
+    return names.say(f"pays {format_usd(usd.after)} for {name} instead of {format_usd(usd.before)}")
 
 
 def _name_charge(charge: Charge) -> str:

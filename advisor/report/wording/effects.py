@@ -91,7 +91,7 @@ def _describe_cost(effect: ChangeEffect) -> Iterator[str]:
     if text := cost.describe("/month"):
         yield f"{text} for {cost.added[0]}" if cost.added else text
     if not cost.added and (dollars := round(effect.usd_at_maximum)):
-        yield f"{format_dollar_change(dollars)}/month at maximum"
+        yield f"{format_dollar_change(dollars)}/month at maximum size"
 
 
 def _describe_scenarios(changes: Sequence[ScenarioChange]) -> Iterator[str]:

@@ -111,19 +111,6 @@ def describe_evidence(scenario: Scenario) -> str:
     )
 
 
-def summarize_scenarios(results: Iterable[ScenarioResult]) -> str:
-    """Name the scenarios by their worst outcomes: ``Down: AZ down. Degraded: STS down, ...``."""
-    titles: dict[Outcome, list[str]] = {}
-    for result in results:
-        titles.setdefault(result.outcome, []).append(result.scenario.short_title)
-    parts = [
-        f"{OUTCOME_LABELS[outcome]}: {_abbreviate(titles[outcome])}."
-        for outcome in (Outcome.DOWN, Outcome.DEGRADED, Outcome.UNKNOWN)
-        if outcome in titles
-    ]
-    return " ".join(parts) or "Unaffected by every scenario."
-
-
 def describe_requirement(result: ScenarioResult) -> str:
     """Return ``AZ down: met``, ``... missed`` or ``... unknown``, with unprotected workloads."""
     title = result.scenario.short_title

@@ -6,7 +6,6 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Final
 
 from advisor import decisions
-from advisor.cost.charges import Charge
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
@@ -51,13 +50,11 @@ def list_group_cells(group: NodePool, evaluation: Evaluation, *, is_wide: bool) 
     elif group.min == group.max and most != "?":
         limits = "fixed"
     kind = decisions.label("nodes.pools[].kind", group.kind.value)
-    # As in the picture, GuardDuty and the copy in another Region are no cost of the group.
+    # As in the picture, the copy in another Region is no cost of the group.
     amounts = [
         line.amount
         for line in evaluation.bill.lines
-        if line.group == group.name
-        and line.charge is not Charge.RUNTIME_MONITORING
-        and not line.region
+        if line.group == group.name and not line.separate_service and not line.region
     ]
     is_priced = None not in amounts and "?" not in (count, types)
     return [

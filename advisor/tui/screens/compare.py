@@ -104,9 +104,7 @@ class CompareScreen(WizardScreen[None]):
             )
             if text.risks:
                 paragraphs.append((Content(text.risks), ""))
-        notes = [self._contents.combined_cost]
-        if not any(text.risks for text in explanations):
-            notes += self._contents.similarities
+        notes = [self._contents.combined_cost, *self._contents.list_similarities(explanations)]
         if note := " ".join(filter(None, notes)):
             paragraphs.append((Content.styled(note, MUTED), ""))
         return paragraphs

@@ -32,32 +32,19 @@ class ComparedDesign(NamedTuple):
 async def write_comparison_page(
     app: App[Any], designs: Sequence[ComparedDesign], opening: WizardContext
 ) -> None:
-    """Ask where to write the page that compares the first design with another, and say where.
-
-    The page goes on to describe the design to choose, or without a winner the other one.
-    """
-    from advisor.recommend import choose_design
-    from advisor.report.record import RecordContext, build_decision_record, html
+    """Ask where to write the page that compares the first design with another, and say where."""
+    from advisor.report.record import RecordContext, build_comparison_record, html
 
     first, other = designs[0], await _choose_other(app, designs)
     search = opening.build_search_context()
     if other is None or search is None:
         return
-    warnings = (*other.warnings, *first.warnings)
-    context = RecordContext(
-        search.catalog, search.parameters, search.rules, search.evaluate, warnings
+    own, others = (
+        RecordContext(search.catalog, search.parameters, search.rules, search.evaluate, warnings)
+        for warnings in (first.warnings, other.warnings)
     )
     names = (first.name, other.name)
-    first_wins = choose_design((first.evaluation, other.evaluation), names).winner == 0
-    subject, rival = (first, other) if first_wins else (other, first)
-    record = build_decision_record(
-        subject.evaluation,
-        context,
-        rival.evaluation,
-        (rival.name, subject.name),
-        is_baseline=first_wins,
-    )
-    page = html(record)
+    page = html(build_comparison_record((first.evaluation, other.evaluation), (own, others), names))
     suggested = "-vs-".join(slugify_design_name(Path(name).stem) for name in names) + ".html"
     inputs = [file for design in designs for file in design.files]
     outcome = await write_page(app, "comparison", page, suggested, opening.store, inputs)

@@ -17,7 +17,7 @@ from advisor.model import paths
 from advisor.recommend import choose_design
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.summary.comparison_explanation import describe_explanations
-from advisor.report.wording.cost_causes import describe_cause
+from advisor.report.wording.cost_causes import describe_causes
 from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import sketch
@@ -83,7 +83,8 @@ def find_reason(before, after, part):
 
 HOLD = "To hold the load after an AZ outage"
 SPARE = f"{HOLD}, half of the nodes are spare with two AZs, and a third with three."
-EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
+EIGHT = "b runs 8 x m6i.2xlarge instead of 6."
+AND_EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
 
 
 @named_cases(
@@ -93,17 +94,17 @@ EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
         "far more nodes than two AZs need": (
             {},
             TWO_AZS | nodes(12),
-            "It runs 12 x m6i.2xlarge instead of 6.",
+            "b runs 12 x m6i.2xlarge instead of 6.",
         ),
         "far fewer than that": (
             nodes(15),
             TWO_AZS | nodes(16),
-            "It runs 16 x m6i.2xlarge instead of 15.",
+            "b runs 16 x m6i.2xlarge instead of 15.",
         ),
         "two AZs with fewer nodes": (
             nodes(9),
             TWO_AZS | nodes(8),
-            "It runs 8 x m6i.2xlarge instead of 9.",
+            "b runs 8 x m6i.2xlarge instead of 9.",
         ),
         "two AZs without the goal": (NO_AZ_GOAL, NO_AZ_GOAL | TWO_AZS | nodes(8), EIGHT),
         "nodes that are all needed are not spare": (
@@ -117,36 +118,36 @@ EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
             WAITS | nodes(4),
             (
                 "Only a keeps a third of its nodes spare for an AZ outage. "
-                "It runs 4 x m6i.2xlarge instead of 6."
+                "b runs 4 x m6i.2xlarge instead of 6."
             ),
         ),
         "the peak": (
             {"workload.peak_factor": 1.4},
             {"workload.peak_factor": 1.4, "goals.capacity_after_zone_loss": "peak"} | nodes(8),
-            f"It always runs enough nodes for the peak load. {EIGHT}",
+            f"b always runs enough nodes for the peak load. {AND_EIGHT}",
         ),
         "no peak": (
             {"workload.peak_factor": 1.4, "goals.capacity_after_zone_loss": "peak"} | nodes(8),
             {"workload.peak_factor": 1.4},
             (
                 "Only a always runs enough nodes for the peak load. "
-                "It runs 6 x m6i.2xlarge instead of 8."
+                "b runs 6 x m6i.2xlarge instead of 8."
             ),
         ),
         "more pods": (
             {},
             workload(130, 21, 42) | nodes(8),
-            f"Its workload has 130 pods instead of 100. {EIGHT}",
+            f"b runs 130 pods instead of 100. {AND_EIGHT}",
         ),
         "larger pods": (
             {},
             workload(cpu=21) | nodes(8),
-            f"Its workload requests 21 vCPUs instead of 16. {EIGHT}",
+            f"b runs pods that request 21 vCPUs instead of 16. {AND_EIGHT}",
         ),
         "more memory": (
             workload(memory=80),
             workload(memory=106) | nodes(8),
-            f"Its workload requests 106 GiB of memory instead of 80. {EIGHT}",
+            f"b runs pods that request 106 GiB of memory instead of 80. {AND_EIGHT}",
         ),
         "more pods that are not the limit": (
             workload(50),
@@ -157,39 +158,46 @@ EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
         "larger nodes": (
             {},
             nodes(6, "m6i.4xlarge"),
-            "It runs 96 vCPUs on 6 instances instead of 48 on 6.",
+            "b runs 6 instances with 96 vCPUs in all, instead of 6 with 48.",
         ),
         "Graviton": (
             {},
             nodes(6, "m6g.2xlarge") | {f"{POOL}.architecture": "arm64"},
-            "Its m6g.2xlarge instances cost 20% less per vCPU than m6i.2xlarge.",
+            "b uses m6g.2xlarge, which costs 20% less per vCPU than m6i.2xlarge.",
         ),
         "a cheaper type does not explain a higher cost": (
             {},
             nodes(12, "m6a.2xlarge"),
-            "It runs 96 vCPUs on 12 instances instead of 48 on 6.",
+            "b runs 12 instances with 96 vCPUs in all, instead of 6 with 48.",
         ),
-        "Spot": ({}, SPOT, "Its vCPUs run 100% on Spot instead of 100% On-Demand."),
+        "Spot": (
+            {},
+            SPOT,
+            "b runs 100% of its vCPUs on Spot, while a runs only On-Demand instances.",
+        ),
         "a commitment": (
             {},
             RESERVED,
-            "Its vCPUs run 100% on 3-year Reserved Instances instead of 100% On-Demand.",
+            (
+                "b runs 100% of its vCPUs on 3-year Reserved Instances, "
+                "while a runs only On-Demand instances."
+            ),
         ),
         "a Region": ({}, VIRGINIA, "AWS charges 17% less in us-east-1 than in eu-central-1."),
         "a cheaper Region does not explain a higher cost": (
             {},
             VIRGINIA | nodes(12),
-            "It runs 12 x m6i.2xlarge instead of 6.",
+            "b runs 12 x m6i.2xlarge instead of 6.",
         ),
         "a schedule": (
             {},
             {"workload.hours_per_week": 60},
-            "Its instances run 60 hours a week instead of 168.",
+            "b runs its instances 60 hours a week instead of 168.",
         ),
         "root volumes": (
             {f"{POOL}.root.size_gib": 50},
             {f"{POOL}.root.size_gib": 500},
-            "It pays for 3,000 GiB of EBS volumes instead of 300.",
+            "b pays for 3,000 GiB of EBS volumes instead of 300.",
         ),
     },
 )
@@ -200,8 +208,8 @@ def test_the_cause_of_the_cost_of_nodes(before, after, reason):
 def test_add_ons_explain_the_nodes_that_follow_their_requests():
     mesh = {"mesh.kind": "istio", "mesh.mode": "ambient", "mesh.install": True}
     small = workload(cpu=4)
-    assert find_reason(small, small | mesh | nodes(7), WORKERS).startswith("Its add-ons request ")
-    assert find_reason({}, mesh | nodes(7), WORKERS) == "It runs 7 x m6i.2xlarge instead of 6."
+    assert find_reason(small, small | mesh | nodes(7), WORKERS).count("vCPUs for add-ons")
+    assert find_reason({}, mesh | nodes(7), WORKERS) == "b runs 7 x m6i.2xlarge instead of 6."
 
 
 KOPS = {"preset": "ha-kops"}
@@ -216,33 +224,33 @@ LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
             EKS,
             KOPS,
             (
-                "Its add-ons request 1.4 vCPUs instead of 0.6, not counting DaemonSets. "
-                f"With 6 nodes, it {LACKS_CPU} {EIGHT}"
+                "b needs 1.4 vCPUs for add-ons (without DaemonSets) instead of 0.6. "
+                f"With 6 nodes, b {LACKS_CPU} {EIGHT}"
             ),
         ),
         "in the baseline": (
             KOPS,
             EKS,
             (
-                "Its add-ons request 0.6 vCPUs instead of 1.4, not counting DaemonSets. "
-                f"With 6 nodes, a {LACKS_CPU} It runs 6 x m6i.2xlarge instead of 8."
+                "b needs 0.6 vCPUs for add-ons (without DaemonSets) instead of 1.4. "
+                f"With 6 nodes, a {LACKS_CPU} b runs 6 x m6i.2xlarge instead of 8."
             ),
         ),
-        "more nodes than it lacks": (EKS, KOPS | nodes(9), "It runs 9 x m6i.2xlarge instead of 6."),
+        "more nodes than it lacks": (EKS, KOPS | nodes(9), "b runs 9 x m6i.2xlarge instead of 6."),
         "the other design is too small already": (
             NO_AZ_GOAL | workload(50, 8, 60) | nodes(2),
             NO_AZ_GOAL | workload(50, 8, 62) | nodes(3),
             (
-                "With 2 nodes, it would lack the memory for the load. "
-                "It runs 3 x m6i.2xlarge instead of 2."
+                "With 2 nodes, b would lack the memory for the load. "
+                "b runs 3 x m6i.2xlarge instead of 2."
             ),
         ),
         "without an AZ goal": (
             NO_AZ_GOAL | workload(50, 8, 54) | nodes(2),
             NO_AZ_GOAL | workload(50, 8, 60) | nodes(3),
             (
-                "Its workload requests 60 GiB of memory instead of 54. With 2 nodes, it would lack "
-                "the memory for the load. It runs 3 x m6i.2xlarge instead of 2."
+                "b runs pods that request 60 GiB of memory instead of 54. With 2 nodes, b would "
+                "lack the memory for the load. b runs 3 x m6i.2xlarge instead of 2."
             ),
         ),
     },
@@ -258,37 +266,37 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
             {},
             ONE_NAT,
             "NAT and egress",
-            "It pays for 1 NAT gateway instead of 3.",
+            "b pays for 1 NAT gateway instead of 3.",
         ),
         "self-managed": (
             {},
             KOPS,
             "Control plane",
-            "It runs 3 x m6i.large instead of paying the EKS fee.",
+            "b runs 3 x m6i.large instead of paying the EKS fee.",
         ),
         "EKS": (
             KOPS,
             {},
             "Control plane",
-            "It pays the EKS fee instead of running 3 x m6i.large.",
+            "b pays the EKS fee instead of running 3 x m6i.large.",
         ),
         "control plane nodes": (
             KOPS,
             KOPS | {"control_plane.count": 5},
             "Control plane",
-            "It runs 5 x m6i.large instead of 3.",
+            "b runs 5 x m6i.large instead of 3.",
         ),
         "external etcd": (
             KOPS,
             KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large"},
             "etcd",
-            "It runs etcd on dedicated instances (3 x m6i.large).",
+            "b runs etcd on dedicated instances (3 x m6i.large).",
         ),
         "more etcd members": (
             KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large"},
             KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large", "etcd.members": 5},
             "etcd",
-            "It runs 5 x m6i.large instead of 3.",
+            "b runs 5 x m6i.large instead of 3.",
         ),
         "system nodes": (
             {"preset": "spot-saver"},
@@ -300,19 +308,19 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
             nodes(3),
             {"preset": "eks-auto"},
             "EKS Auto Mode fee",
-            "It pays for EKS Auto Mode on each node.",
+            "b pays for EKS Auto Mode on each node.",
         ),
         "a standby": (
             {"regions.mode": "single", "regions.backup_regions": []},
             {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]},
             "Other Regions",
-            "It also has a cluster in eu-west-1.",
+            "b also has a cluster in eu-west-1.",
         ),
         "cross-AZ traffic": (
             {"workload.east_west_gb_month": 3000},
             {"workload.east_west_gb_month": 30000},
             "Traffic",
-            "It pays for 40,000 GB of cross-AZ traffic instead of 4,000.",
+            "b pays for 40,000 GB of cross-AZ traffic instead of 4,000.",
         ),
     },
 )
@@ -332,33 +340,35 @@ def test_the_cause_of_another_part(before, after, part, reason):
         "only the other": (
             None,
             Reserve(3, 2, 4),
-            "It keeps 2 of its nodes spare for an AZ outage.",
+            "b keeps 2 of its nodes spare for an AZ outage.",
         ),
     },
 )
 def test_a_fraction_stands_only_for_nodes_that_divide_about_evenly(before, after, sentence):
-    assert describe_cause(SpareNodes(Change(before, after)), "a") == sentence
+    assert describe_causes([SpareNodes(Change(before, after))], "b", "a") == sentence
 
 
 def test_every_charge_can_be_named():
     change = Change(Decimal(2), Decimal(3))
     for charge in Charge:
-        assert describe_cause(ChargeAmount(charge, change), "a").endswith("instead of $2.00.")
+        assert describe_causes([ChargeAmount(charge, change)], "b", "a").endswith(
+            "instead of $2.00."
+        )
     for charge in COUNTED_CHARGES | METERED_CHARGES:
-        assert describe_cause(ChargeQuantity(charge, change), "a").endswith("instead of 2.")
+        assert describe_causes([ChargeQuantity(charge, change)], "b", "a").endswith("instead of 2.")
 
 
-NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
+NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
 
 
 @named_cases(
     "before, after, present, absent",
     {
         "three AZs": ({}, TWO_AZS | nodes(8), NO_RISK, "design, b"),
-        "one NAT gateway": ({}, ONE_NAT, "design, b: It does worse in 3 failure", "Spot"),
+        "one NAT gateway": ({}, ONE_NAT, "b also does worse in 2 other failure", "Spot"),
         "its finding": (ONE_NAT, {}, "1 problem that b does not have", "design, b"),
-        "Spot": ({}, SPOT, "EC2 can reclaim its Spot nodes", "commitment"),
-        "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaim its"),
+        "Spot": ({}, SPOT, "Its Spot nodes can be reclaimed", "commitment"),
+        "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaimed"),
         "a commitment": ({}, RESERVED, "Its commitment is charged", "Spot"),
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
         "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
@@ -378,22 +388,22 @@ NO_RISK = "The cheaper design, a, risks nothing more in the modeled failures."
         "each is worse in one scenario": (
             {"preset": "eks-standard"},
             KOPS,
-            'design, a: It does worse in "VPC DNS outage" (workloads and API',
+            "design, a: Its Kubernetes API is degraded when DNS fails in the VPC, because nodes",
             "risks more",
         ),
         "the costlier design is down": (
             {},
             TWO_AZS | nodes(8),
-            'costs more, b fails in "AZ down" (workloads down: database loses its quorum).',
+            "b costs more, its workloads are down when an AZ is down, because database loses its",
             "design, b",
         ),
-        "only the cheaper design is down": ({}, TWO_AZS, '"AZ down"', "Although"),
+        "only the cheaper design is down": ({}, TWO_AZS, "are down when an AZ is down", "Although"),
         "both are down": (TWO_AZS | nodes(8), TWO_AZS | nodes(10), NO_RISK, "Although"),
-        "a missing price": (ONE_NAT, UNPRICED, "Risks of a: It does worse", "cheaper"),
+        "a missing price": (ONE_NAT, UNPRICED, "Risks of a: Its workloads are down", "cheaper"),
         "a lower total with an unpriced charge": (
             {},
             ONE_NAT | {"observability.logging": "vendor"},
-            "Risks of b: It does worse",
+            "Risks of b: Its workloads are down",
             "cheaper",
         ),
     },
@@ -407,7 +417,7 @@ def test_the_risks_of_the_cheaper_design(before, after, present, absent):
 def test_an_unknown_outcome_is_neither_a_risk_nor_a_pass():
     (one_sided,) = explain({}, UNPRICED)
     assert "Risks of b: It may do worse in" in one_sided.risks
-    assert "It does worse" not in one_sided.risks
+    assert ", because" not in one_sided.risks
     risks = explain_differences([build(UNPRICED)] * 2)[0].risks[0]
     assert risks.unknown
     assert not risks.worse + risks.undecided
@@ -468,7 +478,7 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     design = api.propose(get_context(), pods=60).recommended
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert "For both, the effect of an STS outage on the workloads is unknown." in text.risks
+    assert "In both designs, the effect of an STS outage on the workloads is unknown." in text.risks
 
 
 @named_cases(
@@ -496,3 +506,18 @@ def test_a_shortfall_is_computed_only_for_a_single_node_group():
     two = paths.replace(one, {"nodes.pools": [each.model_dump(mode="json") for each in groups]})
     assert _grow_to_requirements(build({}), 6) is not None
     assert _grow_to_requirements(get_context().evaluate(two), 6) is None
+
+
+def test_a_third_az_wins_although_both_designs_survive_an_outage():
+    three = api.propose(get_context(), pods=60).recommended
+    two = paths.replace(three, {"placement.zones": three.placement.zones[:2]})
+    pair = [get_context().evaluate(d) for d in (three, paths.replace(two, nodes(20)))]
+    both = "Both designs survive an AZ outage, but a loses a third of its nodes instead of half."
+    assert choose_design(pair, "ab").reason.startswith(f"{both} Choosing b would cost $")
+    assert "Both" not in choose_design([pair[0], get_context().evaluate(two)], "ab").reason
+
+
+def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():
+    (text,) = explain(KOPS, nodes(30))
+    assert text.risks.endswith("other components.")
+    assert "must also manage" not in explain(EKS, KOPS)[0].risks

@@ -73,12 +73,12 @@ def test_a_difference_is_that_of_the_whole_totals(before, after, difference):
 def test_failures_that_differ_are_explained_in_sentences():
     fragile = sketch(zone="down", node="degraded")
     assert explain_scenario_differences(sketch(), fragile) == [
-        "Losing one node leaves it degraded instead of unaffected.",
-        "An AZ outage leaves it down instead of unaffected.",
+        "This design's workloads are degraded when a worker node fails.",
+        "This design's workloads are down when an AZ is down.",
     ]
-    assert explain_scenario_differences(fragile, sketch())[1] == (
-        "An AZ outage leaves it unaffected instead of down."
-    )
+    assert explain_scenario_differences(fragile, sketch()) == [
+        "This design's workloads keep working when a worker node fails or an AZ is down."
+    ]
 
 
 @pytest.mark.parametrize(
@@ -105,5 +105,5 @@ def test_a_gain_for_the_api_is_not_shown_as_the_outcome_of_the_workloads():
 
 def test_a_failure_that_differs_only_for_the_api_names_it():
     before, after = sketch(zone=("down", "unaffected")), sketch(zone=("down", "down"))
-    sentence = "An AZ outage leaves its Kubernetes API down instead of unaffected."
+    sentence = "This design's Kubernetes API is down when an AZ is down."
     assert explain_scenario_differences(before, after) == [sentence]
