@@ -14,22 +14,37 @@ def subtract_rounded(after: Decimal, before: Decimal) -> int:
     return round(after) - round(before)
 
 
-def round_parts(amounts: Sequence[Decimal], total: int | None = None) -> list[int]:
-    """Round ``amounts`` so that they add up to ``total``, by default their rounded sum.
+def round_parts(amounts: Sequence[Decimal]) -> list[int]:
+    """Round ``amounts`` so that they add up to their rounded sum.
 
     Minor parts are rounded the other way first, because other views show the major ones alone.
     """
     dollars = [round(usd) for usd in amounts]
-    missing = (round(sum(amounts)) if total is None else total) - sum(dollars)
-    step, major = 1 if missing > 0 else -1, _MAJOR_SHARE * sum(map(abs, amounts))
+    missing = round(sum(amounts)) - sum(dollars)
+    step, major = 1 if missing > 0 else -1, _MAJOR_SHARE * sum(amounts)
 
-    def rank(position: int) -> tuple[bool, bool, bool, Decimal]:
+    def rank(position: int) -> tuple[bool, bool, Decimal]:
         usd = amounts[position]
         remainder = (usd - dollars[position]) * step
-        return not usd, remainder <= 0, abs(usd) > major, -remainder
+        return remainder <= 0, usd > major, -remainder
 
     for position in sorted(range(len(amounts)), key=rank)[: abs(missing)]:
         dollars[position] += step
+    return dollars
+
+
+def subtract_parts(after: Sequence[Decimal], before: Sequence[Decimal]) -> list[int]:
+    """Return the differences of the rounded parts, which add up to that of the totals.
+
+    A part that stays the same shows no change. If only its rounding moves, the part that changes
+    least takes that dollar.
+    """
+    changes = [new - old for new, old in zip(round_parts(after), round_parts(before), strict=True)]
+    moved = [position for position, usd in enumerate(after) if usd != before[position]]
+    dollars = [change if position in moved else 0 for position, change in enumerate(changes)]
+    if moved:
+        least = min(moved, key=lambda position: abs(after[position] - before[position]))
+        dollars[least] += sum(changes) - sum(dollars)
     return dollars
 
 

@@ -141,10 +141,19 @@ class OptionRow:
         if self.option.switches_to and self.path not in CONTROL_PLANE_FIELDS:
             return f"the change includes the switch to {self.option.switches_to}"
         if self.baseline.design.control_plane.managed == self._result.design.control_plane.managed:
-            return ""
+            return "keeps the existing cluster's instance types" if self._keeps_types else ""
         usd = compute_node_cost_change(self.baseline, self._result)
         amount = CostChange(usd, (), ()).describe("/month")
         return amount and f"the change includes {amount} for that platform's worker nodes"
+
+    @property
+    def _keeps_types(self) -> bool:
+        """Whether only the node counts follow, where a new cluster could also get other types."""
+        before, after = self.baseline.design, self._result.design
+        if not before.origin.exists or self.path.startswith("nodes."):
+            return False
+        old, new = ([pool.instance_types for pool in d.nodes.pools] for d in (before, after))
+        return old == new and self.node_count != self.baseline.plan.facts["nodes_desired"]
 
     @property
     def monthly_usd(self) -> Decimal | None:

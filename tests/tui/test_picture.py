@@ -45,7 +45,15 @@ def test_the_picture_fits_its_pane_and_its_costs_add_up(describe, judge, preset)
     *rows, total = (re.search(r" ([\d,]+)$", line) for line in draw(architecture))
     amounts = [int(row[1].replace(",", "")) for row in rows if row]
     assert total[1] == f"{round(judge(presets.load(preset)).bill.total):,}"
-    assert sum(amounts) == pytest.approx(int(total[1].replace(",", "")), abs=len(amounts) / 2)
+    assert sum(amounts) == int(total[1].replace(",", ""))
+
+
+def test_no_name_of_the_software_is_cut(describe):
+    architecture = describe("eks-standard")
+    whole = " · ".join(architecture.software)
+    assert whole in draw(architecture, width=len(whole))
+    assert whole.rpartition(" · ")[0] in "\n".join(draw(architecture, width=len(whole) - 1))
+    assert whole[:-3] not in "\n".join(draw(architecture, width=len(whole) - 1))
 
 
 def test_instances_are_drawn_in_their_azs(describe):

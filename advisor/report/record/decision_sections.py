@@ -70,8 +70,8 @@ def build_alternatives(session: Session, catalog: Catalog) -> Iterator[Block]:
         if option.value != paths.get(design, decision.path)
     )
     yield Paragraph(
-        "The effect is the change in monthly cost, yearly downtime and findings, with the "
-        "changes that follow from the alternative. Its price leaves out rounding to whole nodes."
+        "The effect is the change in monthly cost, failure scenarios and findings, with the "
+        "changes that follow from the alternative."
     )
     yield TableBlock(("Decision", "Alternative", "Trade-off", "Effect"), rows)
 

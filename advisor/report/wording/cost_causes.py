@@ -112,7 +112,7 @@ def _describe_capacity(cause: causes.CapacityCause, names: _Names) -> _Sentence:
             own = _WORKLOAD_SIZES[measure].format(_format_number(size.after))
             return names.say(f"{own} instead of {_format_number(size.before)}")
         case causes.AddonRequests(vcpus):
-            own = f"{vcpus.after:.1f} vCPUs for add-ons (without DaemonSets)"
+            own = f"{vcpus.after:.1f} vCPUs for cluster-wide add-ons"
             return names.say(f"needs {own} instead of {vcpus.before:.1f}")
         case causes.NodeShortfall():
             return _describe_shortfall(cause, names)
@@ -148,8 +148,8 @@ def _describe_architecture(cause: causes.ArchitectureCause, names: _Names) -> _S
             return _describe_other_regions(cause, names)
         case causes.ControlPlaneType(is_managed, nodes):
             if is_managed:
-                return names.say(f"pays the EKS fee instead of running {_list_instances(nodes)}")
-            return names.say(f"runs {_list_instances(nodes)} instead of paying the EKS fee")
+                return names.say(f"pays for EKS instead of {_list_instances(nodes)}")
+            return names.say(f"pays for {_list_instances(nodes)} instead of EKS")
         case causes.EtcdPlacement(place):
             return _describe_etcd(place.before, place.after, names)
         case causes.SystemNodes(is_added, nodes, hosts_karpenter):
@@ -202,7 +202,7 @@ def _compare_instances(instances: Change[Instances]) -> str:
     if len({*old.counts, *new.counts}) == 1:
         return f"{_list_instances(new)} instead of {old.total}"
     nodes = format_count(new.total, "instance")
-    return f"{nodes} with {new.vcpus:,} vCPUs in all, instead of {old.total} with {old.vcpus:,}"
+    return f"{new.vcpus:,} vCPUs on {nodes}, instead of {old.vcpus:,} vCPUs on {old.total}"
 
 
 def _describe_mix(mix: PurchaseMix) -> str:

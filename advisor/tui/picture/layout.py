@@ -206,7 +206,10 @@ class _Layout:
             sign, style = styles.get(change, ("", MUTED))
             text = Content.styled(f"{sign}{name}", style)
             names.append(mark_target(text, f"{SOFTWARE_PREFIX}{name}"))
-        label, software = Content("In the cluster  "), Content.styled(" · ", FAINT).join(names)
+        label, separator = Content("In the cluster  "), Content.styled(" · ", FAINT)
+        while names[1:] and separator.join(names).cell_length > self._width:
+            names.pop()  # a name is whole or absent
+        software = separator.join(names)
         indent = min(self._label_width + 1, self._width - software.cell_length)
         if indent < len(label):  # the names say more than their label
             return software

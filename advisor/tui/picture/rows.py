@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from advisor.cost.rounding import round_parts, subtract_rounded
+from advisor.cost.rounding import round_parts, subtract_parts
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Architecture, Area, Member, Part
@@ -123,10 +123,8 @@ def build_picture(architecture: Architecture, baseline: Architecture | None = No
 
 
 def _round_rows(rows: Sequence[Row]) -> tuple[Row, ...]:
-    amounts, changes = [row.usd for row in rows], [row.change_usd for row in rows]
-    total = sum(amounts, Decimal(0))
-    change = subtract_rounded(total, total - sum(changes))
-    rounded = zip(rows, round_parts(amounts), round_parts(changes, change), strict=True)
+    after, before = [row.usd for row in rows], [row.usd - row.change_usd for row in rows]
+    rounded = zip(rows, round_parts(after), subtract_parts(after, before), strict=True)
     return tuple(row._replace(dollars=usd, change_dollars=more) for row, usd, more in rounded)
 
 

@@ -245,6 +245,25 @@ def test_price_note(question, after, fields, note):
 
 
 @named_cases(
+    "question, changes, is_noted",
+    {
+        "more nodes": ("pods", MORE_NODES, True),
+        "the same nodes": ("pods", {}, False),
+        "other types": (
+            "pods",
+            MORE_NODES | {"nodes.pools[0].instance_types": ["r6i.large"]},
+            False,
+        ),
+        "an answer about the nodes": ("pool-min", MORE_NODES, False),
+    },
+)
+def test_an_existing_cluster_says_that_it_keeps_its_types(question, changes, is_noted):
+    exists = {"origin.exists": True}
+    row = option_row(question, 1, sketch(500, eks(exists, changes)), sketch(400, eks(exists)))
+    assert (row.price_note == "keeps the existing cluster's instance types") is is_noted
+
+
+@named_cases(
     "fields, other, usd",
     {
         "against an option on the same nodes": ({}, with_nodes(102, 300), 3),

@@ -474,7 +474,7 @@ def charge_per_node(design):
             "pool-min",
             None,
             3,
-            "It serves the peak of 3 vCPUs with one AZ down",
+            "The cluster serves the peak of 3 vCPUs with one AZ down",
         ),
         "the needed maximum": (
             PLAIN,

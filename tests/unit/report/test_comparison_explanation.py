@@ -158,7 +158,7 @@ AND_EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
         "larger nodes": (
             {},
             nodes(6, "m6i.4xlarge"),
-            "b runs 6 instances with 96 vCPUs in all, instead of 6 with 48.",
+            "b runs 96 vCPUs on 6 instances, instead of 48 vCPUs on 6.",
         ),
         "Graviton": (
             {},
@@ -168,7 +168,7 @@ AND_EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
         "a cheaper type does not explain a higher cost": (
             {},
             nodes(12, "m6a.2xlarge"),
-            "b runs 12 instances with 96 vCPUs in all, instead of 6 with 48.",
+            "b runs 96 vCPUs on 12 instances, instead of 48 vCPUs on 6.",
         ),
         "Spot": (
             {},
@@ -208,7 +208,7 @@ def test_the_cause_of_the_cost_of_nodes(before, after, reason):
 def test_add_ons_explain_the_nodes_that_follow_their_requests():
     mesh = {"mesh.kind": "istio", "mesh.mode": "ambient", "mesh.install": True}
     small = workload(cpu=4)
-    assert find_reason(small, small | mesh | nodes(7), WORKERS).count("vCPUs for add-ons")
+    assert find_reason(small, small | mesh | nodes(7), WORKERS).startswith("b needs ")
     assert find_reason({}, mesh | nodes(7), WORKERS) == "b runs 7 x m6i.2xlarge instead of 6."
 
 
@@ -224,7 +224,7 @@ LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
             EKS,
             KOPS,
             (
-                "b needs 1.4 vCPUs for add-ons (without DaemonSets) instead of 0.6. "
+                "b needs 1.4 vCPUs for cluster-wide add-ons instead of 0.6. "
                 f"With 6 nodes, b {LACKS_CPU} {EIGHT}"
             ),
         ),
@@ -232,7 +232,7 @@ LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
             KOPS,
             EKS,
             (
-                "b needs 0.6 vCPUs for add-ons (without DaemonSets) instead of 1.4. "
+                "b needs 0.6 vCPUs for cluster-wide add-ons instead of 1.4. "
                 f"With 6 nodes, a {LACKS_CPU} b runs 6 x m6i.2xlarge instead of 8."
             ),
         ),
@@ -272,13 +272,13 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
             {},
             KOPS,
             "Control plane",
-            "b runs 3 x m6i.large instead of paying the EKS fee.",
+            "b pays for 3 x m6i.large instead of EKS.",
         ),
         "EKS": (
             KOPS,
             {},
             "Control plane",
-            "b pays the EKS fee instead of running 3 x m6i.large.",
+            "b pays for EKS instead of 3 x m6i.large.",
         ),
         "control plane nodes": (
             KOPS,
