@@ -328,7 +328,8 @@ class Catalog:
 
     @cached_property
     def _manifest(self) -> dict[str, Any]:
-        return self._read("MANIFEST.json")
+        document = self._read("MANIFEST.json")  # mostly the sources of the tables, for people
+        return {key: document[key] for key in ("as_of", "regions")}
 
     @cached_property
     def _region_names(self) -> tuple[str, ...]:

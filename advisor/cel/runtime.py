@@ -56,12 +56,12 @@ class Runtime:
             self.overloads.setdefault(each.name, []).append(each)
         calls = {name: _dispatch(name, each) for name, each in self.overloads.items()}
         self._names = {**_NAMES, "calls": calls}
-        self.bytecode: dict[str, CodeType] = {}
-        """Results of ``compile_to_bytecode`` by source, which ``load`` need not compile again."""
+        self.find_bytecode: Callable[[str], CodeType | None] = lambda _source: None
+        """Returns a stored result of ``compile_to_bytecode``, which saves ``load`` the work."""
 
     def load(self, code: str) -> Callable[[Variables], Any]:
         """Load one form of ``Code`` as a function. Pass only code that the compiler generated."""
-        byte_code = self.bytecode.get(code) or compile_to_bytecode(code)
+        byte_code = self.find_bytecode(code) or compile_to_bytecode(code)
         function: Callable[[Variables], Any] = eval(byte_code, self._names)
         return function
 

@@ -108,9 +108,8 @@ def _evaluate_clause(
         compiled = environment.compile(text)
     except RuleError:  # the text split did not produce a valid expression
         return ConditionClause(shown, None)
-    part = ExecutableRule(
-        CompiledRule(rule, compiled.reads, compiled.code, ("",), (), ()), environment
-    )
+    clause = CompiledRule(rule, compiled.reads, compiled.code, finding_code="")
+    part = ExecutableRule(clause, environment)
     verdict = part.evaluate_condition(variables)
     if isinstance(verdict, Exception):
         return ConditionClause(shown, None, part.identify_missing_fact(verdict, variables))

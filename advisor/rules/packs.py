@@ -11,9 +11,10 @@ packs cannot collide. A subdirectory with a ``pack.yaml`` is a separate pack. Ex
 
 from __future__ import annotations
 
+import json
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -196,22 +197,44 @@ def _slugify_pack_name(text: str) -> str:
     return re.sub(r"[^a-z0-9]+", "-", text.lower()).strip("-")[:31].strip("-") or "pack"
 
 
-class CompiledRule(NamedTuple):
-    """A rule with its expressions compiled.
+class FindingCode(NamedTuple):
+    """The compiled message and fix of a rule.
 
     The message is built by interleaving ``texts`` with the values of ``expressions``.
     """
+
+    texts: Sequence[str]
+    expressions: Sequence[str]
+    values: Sequence[Code]
+    """Compiled code for each of ``expressions``."""
+    fix_code: Mapping[str, Code]
+    """The compiled code of each expression of the fix, by its source."""
+
+    def encode(self) -> str:
+        """Return the text for ``CompiledRule.finding_code``."""
+        return json.dumps(self, separators=(",", ":"))
+
+    @classmethod
+    def decode(cls, text: str) -> FindingCode:
+        """Read the result of ``encode``."""
+        texts, expressions, values, fix_code = json.loads(text)
+        return cls(
+            tuple(texts),
+            tuple(expressions),
+            tuple(Code(*each) for each in values),
+            {source: Code(*code) for source, code in fix_code.items()},
+        )
+
+
+class CompiledRule(NamedTuple):
+    """A rule with its expressions compiled."""
 
     rule: Rule
     reads: tuple[str, ...]
     """Every field the condition reads, such as ``design.nodes.pools[].min``."""
     condition: Code
-    texts: tuple[str, ...]
-    expressions: tuple[str, ...]
-    values: tuple[Code, ...]
-    """Compiled code for each of ``expressions``."""
-    fix_code: tuple[tuple[str, Code], ...] = ()
-    """The source and compiled code of each expression of the fix."""
+    finding_code: str
+    """An encoded ``FindingCode``. Few rules fire, and text takes less than half the memory."""
 
     @property
     def about_change(self) -> bool:

@@ -24,6 +24,7 @@ from advisor.rules.packs import (
     MAX_EXPRESSIONS,
     CompiledRule,
     CompiledRuleBundle,
+    FindingCode,
     RuleFileProblem,
     RulePack,
     list_rule_files,
@@ -411,7 +412,8 @@ def compile_rule(rule: Rule, environment: RuleEnvironment) -> CompiledRule:
         _compile_expression_for_key("message", environment, expression)
         for expression in expressions
     ]
-    fix_code = compile_fix(rule, environment)
+    values = [each.code for each in shown]
+    finding_code = FindingCode(texts, expressions, values, compile_fix(rule, environment))
     decision = rule.decision or _infer_decision_field(rule, condition.reads)
     if decision:
         _check_design_field_exists(environment, decision, "decision")
@@ -421,10 +423,7 @@ def compile_rule(rule: Rule, environment: RuleEnvironment) -> CompiledRule:
         rule=replace(rule, decision=decision),
         reads=condition.reads,
         condition=condition.code,
-        texts=texts,
-        expressions=expressions,
-        values=tuple(each.code for each in shown),
-        fix_code=tuple(fix_code.items()),
+        finding_code=finding_code.encode(),
     )
 
 

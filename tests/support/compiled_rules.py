@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import cache
 from pathlib import Path
+from types import SimpleNamespace
 
 from advisor.cel import runtime
 from advisor.resources import find_bundled_directory
@@ -20,7 +21,7 @@ def share_compiled_rules() -> None:
     """From now on every rule book of this process takes the bundled rules from memory."""
     engine.load_or_compile_rules = _shared
     # Each test has an empty home, so the bytecode cache on disk would be rebuilt every time.
-    engine.load_or_compile_bytecode = lambda bundle, file: {}
+    engine.ConditionBytecode = lambda *_: SimpleNamespace(find=lambda _source: None)
     runtime.compile_to_bytecode = _compile_once
 
 

@@ -8,11 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from advisor.cel.runtime import compile_to_bytecode
 from advisor.rules import Rule, rule_file
-from advisor.rules.cache import load_or_compile_bytecode
 from advisor.rules.environment import RuleEnvironment
-from advisor.rules.packs import CompiledRule, CompiledRuleBundle, RulePack
+from advisor.rules.packs import CompiledRule
 from tests.unit.rules.engine_fixtures import book, facts, write_rule
 
 RULES = {
@@ -68,20 +66,6 @@ def test_the_second_start_compiles_nothing_and_answers_the_same(
         first.reads(rule.id) for rule in first.rules
     ]
     assert list(second.iter_examples()) == list(first.iter_examples())
-
-
-def test_cached_bytecode_is_used_only_for_the_same_conditions(folder: Path) -> None:
-    rules = rule_file.compile_rules(
-        RulePack(folder / "rules"), book(folder, strict=False).environment
-    )
-    file = folder / "bytecode"
-    first = load_or_compile_bytecode(rules, file)
-    written = file.stat().st_ino
-    assert load_or_compile_bytecode(rules, file) == first
-    assert file.stat().st_ino == written
-    fewer = load_or_compile_bytecode(CompiledRuleBundle(rules.rules[1:], ()), file)
-    assert fewer == {source: compile_to_bytecode(source) for source in fewer}
-    assert fewer.keys() < first.keys()
 
 
 def test_no_temporary_file_is_left_behind(folder: Path) -> None:

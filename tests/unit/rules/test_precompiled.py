@@ -13,6 +13,7 @@ from advisor.cel.runtime import compile_to_bytecode
 from advisor.formats.eksctl.checks.schema import ENTRIES as EKSCTL_ENTRIES
 from advisor.formats.kops.checks.catalogue import ENTRIES as KOPS_ENTRIES
 from advisor.rules import cache
+from advisor.rules.bytecode import load_or_compile_bytecode
 from advisor.rules.engine import build_rule_environment
 from advisor.rules.packs import CompiledRuleBundle, RulePack
 from advisor.rules.rule_file import compile_rules
@@ -73,10 +74,15 @@ def test_a_damaged_file_is_ignored(installed) -> None:
     assert load(installed) is RECOMPILED
 
 
-def test_the_conditions_module_gives_the_same_functions_without_a_cache(installed, tmp_path):
-    bundle, file = load(installed), tmp_path / "bytecode"
-    shipped = cache.load_or_compile_bytecode(bundle, file)
-    assert not file.exists()
+def list_sources(bundle: CompiledRuleBundle, form: str) -> list[str]:
+    return [source for each in bundle.rules if (source := getattr(each.condition, form))]
+
+
+@pytest.mark.parametrize("form", ["quick", "exact"])
+def test_the_conditions_module_gives_the_same_functions_without_a_cache(installed, tmp_path, form):
+    sources = list_sources(load(installed), form)
+    shipped = load_or_compile_bytecode(form, sources, tmp_path / "cache" / "rules")
+    assert not (tmp_path / "cache").exists()
     assert len(shipped) >= 2
     for source, code in shipped.items():
         ours, compiled = eval(code).__code__, eval(compile_to_bytecode(source)).__code__
@@ -85,16 +91,15 @@ def test_the_conditions_module_gives_the_same_functions_without_a_cache(installe
 
 @pytest.mark.parametrize("fault", ["other rules", "missing", "empty", "cut"])
 def test_an_unusable_conditions_module_is_ignored(installed, tmp_path, fault) -> None:
-    bundle, module = load(installed), tmp_path / "conditions.py"
+    sources, module = list_sources(load(installed), "quick"), tmp_path / "quick_conditions.py"
     if fault == "other rules":
-        bundle = CompiledRuleBundle(bundle.rules[::-1], ())
+        sources.reverse()
     elif fault == "missing":
         module.unlink()
     else:
         module.write_text(module.read_text()[:-20] if fault == "cut" else "")
-    found = cache.load_or_compile_bytecode(bundle, tmp_path / "bytecode")
-    assert found
-    assert found == {source: compile_to_bytecode(source) for source in found}
+    found = load_or_compile_bytecode("quick", sources, tmp_path / "cache" / "rules")
+    assert found == {source: compile_to_bytecode(source) for source in sources}
 
 
 def test_a_named_pack_is_compiled_with_its_own_rule_ids(installed) -> None:
