@@ -324,6 +324,13 @@ _WORDING = (
         'For messages: counted(3, "node") is "3 nodes". Accepts a count or a list.',
         message.format_count,
     ),
+    CelFunctionOverload(
+        "dollars",
+        ("dyn",),
+        "string",
+        'For messages: dollars(1909.4) is "$1,909".',
+        message.format_dollars,
+    ),
 )
 
 

@@ -75,12 +75,7 @@ def render_template(texts: Sequence[str], values: Sequence[str | None], title: s
     if None in sentences[0]:
         sentences[0] = [f"{title}."]
     complete = ("".join(filter(None, parts)) for parts in sentences if None not in parts)
-    return _group_thousands(" ".join(" ".join(complete).split()))
-
-
-def _group_thousands(text: str) -> str:
-    """Separate the thousands of dollar amounts, which rules write as plain numbers."""
-    return re.sub(r"(?<![^ (])\$([1-9]\d{3,})\b", lambda match: f"${int(match[1]):,}", text)
+    return " ".join(" ".join(complete).split())
 
 
 def format_value(value: object) -> str:
@@ -113,6 +108,11 @@ def format_count(count: float | Sized, noun: str) -> str:
     return (
         f"{format_value(_count_items(count))} {choose_singular_or_plural(count, noun, f'{noun}s')}"
     )
+
+
+def format_dollars(amount: float) -> str:
+    """Return an amount in whole dollars, such as ``$1,909``."""
+    return f"${amount:,.0f}"
 
 
 def format_names(noun: str, names: Sequence[object]) -> str:

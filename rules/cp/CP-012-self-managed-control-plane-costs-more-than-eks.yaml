@@ -9,8 +9,8 @@ when: >-
   && !design.origin.given.exists(field, field in ["control_plane.managed", "control_plane.count",
     "etcd.topology", "etcd.members", "provisioner.tool", "goals.needs_control_plane_access"])
 message: >-
-  The self-managed control plane costs ${int(bill.control_plane_usd + 0.5)}/month. EKS would cost
-  ${int(bill.eks_fee_usd + 0.5)}/month {older_than_known("eks", design.kubernetes.version) ? "after
+  The self-managed control plane costs {dollars(bill.control_plane_usd)}/month. EKS would cost
+  {dollars(bill.eks_fee_usd)}/month {older_than_known("eks", design.kubernetes.version) ? "after
   an upgrade, because it does not support" : "for"} Kubernetes {design.kubernetes.version}.
 why: >-
   A self-managed control plane pays for instances, volumes and a load balancer, while EKS charges

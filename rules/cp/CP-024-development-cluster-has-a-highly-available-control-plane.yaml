@@ -9,8 +9,7 @@ when: >-
   && design.control_plane.count >= 3
 message: >-
   This development cluster does not need to survive an AZ outage, but it runs
-  {plan.control_plane_machines} control plane instances for ${int(bill.control_plane_usd +
-  0.5)}/month.
+  {plan.control_plane_machines} control plane instances for {dollars(bill.control_plane_usd)}/month.
 why: >-
   Three control plane nodes keep the API available while one is down. In development that saves one
   or two hours of downtime per year, at three times the cost for instances, volumes and cross-AZ

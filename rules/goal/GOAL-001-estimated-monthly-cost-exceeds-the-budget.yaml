@@ -10,13 +10,12 @@ when: >-
   && (bill.priced_usd > design.goals.monthly_budget_usd
       || bill.complete_usd > design.goals.monthly_budget_usd)
 message: >-
-  The estimated cost is {has(bill.complete_usd) ? "about" : "at least"} ${int(bill.priced_usd +
-  0.5)}/month{bill.without_commitment_usd == bill.priced_usd ? "" : " ($" +
-  string(int(bill.without_commitment_usd + 0.5)) + " without Savings Plans or Reserved Instances)"},
-  but the budget is ${design.goals.monthly_budget_usd}/month. {has(bill.complete_usd) ? "Nodes cost
-  $" + string(int(bill.nodes_usd + 0.5)) + ", the control plane $" +
-  string(int(bill.control_plane_usd + 0.5)) + " and NAT $" + string(int(bill.nat_usd + 0.5)) : "Some
-  items have no price"}.
+  The estimated cost is {has(bill.complete_usd) ? "about" : "at least"}
+  {dollars(bill.priced_usd)}/month{bill.without_commitment_usd == bill.priced_usd ? "" : " (" +
+  dollars(bill.without_commitment_usd) + " without Savings Plans or Reserved Instances)"}, but the
+  budget is {dollars(design.goals.monthly_budget_usd)}/month. {has(bill.complete_usd) ? "Nodes cost
+  " + dollars(bill.nodes_usd) + ", the control plane " + dollars(bill.control_plane_usd) + " and NAT
+  " + dollars(bill.nat_usd) : "Some items have no price"}.
 why: >-
   The estimate uses the monthly traffic of the workload profile. If a line has no price, the total
   is a lower bound. The rule then fires if the priced lines alone exceed the budget, and is not

@@ -11,7 +11,7 @@ when: >-
   && plan.nodes_min > plan.nodes_needed_less_zone
 message: >-
   At their minimum size, the node groups provide {counted(plan.vcpus_min, "vCPU")}, but peak load
-  needs only {plan.peak_vcpus}. The nodes cost ${int(bill.nodes_usd + 0.5)}/month.
+  needs only {plan.peak_vcpus}. The nodes cost {dollars(bill.nodes_usd)}/month.
 why: >-
   Surviving an AZ outage requires twice the peak capacity with two AZs, or 1.5 times with three. CPU
   and memory beyond three times the peak are never used, unless the nodes are needed for the pod

@@ -10,8 +10,8 @@ when: >-
   && bill.commitment_saves_usd > 0.1 * bill.monthly_usd
 message: >-
   No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment for all of
-  them would save ${int(bill.commitment_saves_usd + 0.5)} of the
-  ${int(bill.monthly_usd + 0.5)}/month total. The automatic fix covers half of the nodes.
+  them would save {dollars(bill.commitment_saves_usd)} of the
+  {dollars(bill.monthly_usd)}/month total. The automatic fix covers half of the nodes.
 why: >-
   The minimum node count runs all year, and On-Demand pricing costs about 50% more than a
   commitment. Commit only to capacity that you are sure to keep, because you pay for the full term

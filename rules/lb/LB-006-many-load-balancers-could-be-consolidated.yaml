@@ -8,7 +8,7 @@ when: >-
   design.load_balancing.kind != "none" && design.load_balancing.count > 5
 message: >-
   The cluster has {design.load_balancing.count} load balancers, which cost about
-  ${int(bill.load_balancers_usd + 0.5)}/month excluding internet data transfer.
+  {dollars(bill.load_balancers_usd)}/month excluding internet data transfer.
 why: >-
   Each load balancer costs $16 to $18/month before traffic, and a public one adds $3.65/month per AZ
   for its IPv4 addresses. One Gateway or IngressGroup can serve many Services. This rule reports

@@ -11,7 +11,7 @@ when: >-
 message: >-
   The VPC has no S3 gateway endpoint, so container image pulls{has(bill.nat_usd) ? " (" +
   string(design.workload.image_pull_gb_month) + " GB/month)" : ""} go through NAT.{has(bill.nat_usd)
-  ? " NAT costs $" + string(int(bill.nat_usd + 0.5)) + "/month in total." : ""}
+  ? " NAT costs " + dollars(bill.nat_usd) + "/month in total." : ""}
 why: >-
   ECR stores image layers in S3. An S3 gateway endpoint is free, while NAT costs $0.045/GB and adds
   a dependency to node startup. ECR interface endpoints cost $7.30/month per AZ and carry only

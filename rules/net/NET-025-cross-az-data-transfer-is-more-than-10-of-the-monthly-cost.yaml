@@ -7,8 +7,8 @@ since: 0.1.0
 when: >-
   bill.cross_zone_usd > 0.1 * bill.monthly_usd
 message: >-
-  Data transfer between Availability Zones costs ${int(bill.cross_zone_usd + 0.5)} of the
-  ${int(bill.monthly_usd + 0.5)}/month total.
+  Data transfer between Availability Zones costs {dollars(bill.cross_zone_usd)} of the
+  {dollars(bill.monthly_usd)}/month total.
 why: Cross-AZ traffic costs $0.01/GB in each direction, so 10 TB per month costs $200.
 remedy: >-
   Set `trafficDistribution: PreferSameZone` on Services (`PreferClose` before Kubernetes 1.34), and

@@ -7,8 +7,8 @@ since: 0.1.0
 when: >-
   bill.nat_usd > 0.2 * bill.monthly_usd && plan.nat_gb > 730.0
 message: >-
-  NAT gateways, which process {int(plan.nat_gb + 0.5)} GB/month, cost ${int(bill.nat_usd + 0.5)} of
-  the ${int(bill.monthly_usd + 0.5)}/month total.
+  NAT gateways, which process {int(plan.nat_gb + 0.5)} GB/month, cost {dollars(bill.nat_usd)} of
+  the {dollars(bill.monthly_usd)}/month total.
 why: >-
   A NAT gateway costs about $33/month plus $0.045/GB processed, in addition to data transfer
   charges. Most NAT traffic usually comes from image pulls and a few high-volume clients. Below

@@ -9,8 +9,8 @@ when: >-
   && plan.worker_subnets.exists(s, s.egress == "nat-gateway") && !plan.egress_is_fixed
   && bill.endpoints_usd > bill.nat_usd
 message: >-
-  VPC interface endpoints cost ${int(bill.endpoints_usd + 0.5)}/month, while the NAT gateways that
-  could carry the same traffic cost ${int(bill.nat_usd + 0.5)}/month.
+  VPC interface endpoints cost {dollars(bill.endpoints_usd)}/month, while the NAT gateways that
+  could carry the same traffic cost {dollars(bill.nat_usd)}/month.
 why: >-
   An interface endpoint costs about $7.30/month per AZ and saves $0.035/GB compared with NAT, so it
   breaks even at about 200 GB/month per AZ. Below that, it only adds cost. Keeping traffic off the

@@ -12,7 +12,7 @@ when: >-
   && !design.goals.required_scenarios.exists(scenario, scenario == "nat-gateway")
 message: >-
   This development cluster does not need to survive an AZ outage, but it has {plan.nat_gateways} NAT
-  gateways that cost ${int(bill.nat_usd + 0.5)}/month.
+  gateways that cost {dollars(bill.nat_usd)}/month.
 why: >-
   One NAT gateway per AZ protects against an AZ outage, which is not a goal of this design. Each
   additional gateway costs about $33/month plus an Elastic IP.

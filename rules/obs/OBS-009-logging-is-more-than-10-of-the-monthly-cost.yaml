@@ -7,8 +7,8 @@ since: 0.1.0
 when: >-
   bill.logs_usd > 0.1 * bill.monthly_usd
 message: >-
-  Logs ({design.workload.log_gb_month} GB/month) cost ${int(bill.logs_usd + 0.5)} of the
-  ${int(bill.monthly_usd + 0.5)}/month total.
+  Logs ({design.workload.log_gb_month} GB/month) cost {dollars(bill.logs_usd)} of the
+  {dollars(bill.monthly_usd)}/month total.
 why: >-
   CloudWatch Logs charges mainly for ingestion, about $0.50/GB, whether or not the logs are read.
   Access logs and debug output usually make up most of the volume.

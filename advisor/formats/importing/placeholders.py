@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.import_result import Place
@@ -85,12 +85,15 @@ def find_placeholders(scalar: Scalar) -> list[str]:
     return EXPRESSION.findall(scalar.text)
 
 
-def apply_defaults(documents: Sequence[Tree], quoted: Collection[str]) -> Sequence[Tree]:
+def apply_defaults(
+    documents: Sequence[Tree], all_scalars: Iterable[Scalar], quoted: Collection[str]
+) -> Sequence[Tree]:
     """Substitute each ``${NAME:=default}``. Its default also applies to a plain ``${NAME}``.
 
-    The tools substitute before they parse, so the ``quoted`` variables stay strings.
+    The tools substitute before they parse, so the ``quoted`` variables stay strings. Without a
+    default, the result is ``documents`` itself.
     """
-    scalars = [scalar for scalar in iter_scalars(documents) if "${" in scalar.text]
+    scalars = [scalar for scalar in all_scalars if "${" in scalar.text]
     matches = (match for scalar in scalars for match in _VARIABLE.finditer(scalar.text))
     defaults = {match[1]: match[2] for match in matches if match[2] is not None}
 

@@ -122,8 +122,10 @@ class Template:
     """Documents that can be rendered with a value for each of their placeholders."""
 
     def __init__(self, documents: Sequence[Tree], quoted_variables: Collection[str] = ()) -> None:
-        self._documents = apply_defaults(documents, quoted_variables)
-        scalars = list(iter_scalars(self._documents))
+        scalars = list(iter_scalars(documents))
+        self._documents = apply_defaults(documents, scalars, quoted_variables)
+        if self._documents is not documents:
+            scalars = list(iter_scalars(self._documents))
         self._scalars = [scalar for scalar in scalars if find_placeholders(scalar)]
         self.placeholders: dict[str, Placeholder] = {}
         self._original_keys: dict[Any, str] = {}

@@ -14,7 +14,7 @@ from advisor.errors import RuleError
 from advisor.rules import functions as f
 from advisor.rules.engine import build_rule_environment
 from advisor.rules.functions import MissingFact
-from advisor.rules.message import format_value, parse_template, render_template
+from advisor.rules.message import format_dollars, format_value, parse_template, render_template
 
 ranges = st.builds(
     lambda address, prefix: str(ipaddress.ip_network((address, prefix), strict=False)),
@@ -210,16 +210,7 @@ def test_a_store_outside_s3_is_not_checked_as_a_bucket() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "value", "expected"),
-    [
-        ("$", "1909", "$1,909"),
-        ("$", "1909.5", "$1,909.5"),
-        ("$", "955", "$955"),
-        ("$", "12,500", "$12,500"),
-        ("", "NAT ($12500)", "NAT ($12,500)"),
-        ("name ", '"$1234"', 'name "$1234"'),
-        ("port ", "8080", "port 8080"),
-    ],
+    ("amount", "expected"), [(955, "$955"), (1908.6, "$1,909"), (12500.4, "$12,500"), (0.2, "$0")]
 )
-def test_only_dollar_amounts_get_a_separator(text, value, expected):
-    assert render_template((text, ""), (value,)) == expected
+def test_an_amount_is_shown_in_whole_dollars(amount, expected):
+    assert format_dollars(amount) == expected

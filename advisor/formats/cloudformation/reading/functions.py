@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Sequence
 from ipaddress import ip_network
 from itertools import islice
-from typing import Any, Final, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from advisor.formats.aws.values import (
     NO_VALUE,
@@ -26,7 +26,9 @@ from advisor.formats.cloudformation.reading.references import MAX_STRING_LENGTH,
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import Tree
-from advisor.formats.yaml.merge import DocumentEdit, EditOperation
+
+if TYPE_CHECKING:
+    from advisor.formats.yaml.merge import DocumentEdit
 
 
 class _ValueResolver(Protocol):
@@ -411,6 +413,8 @@ class EvaluatedResource:
         Raises:
             ValueError: the edit targets part of a function's result.
         """
+        from advisor.formats.yaml.merge import DocumentEdit, EditOperation  # only edits need it
+
         place = (*self._start, *edit.place)
         for length in range(len(place), len(self._start) - 1, -1):
             head, rest = place[:length], place[length:]
