@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from types import UnionType
-from typing import Annotated, Any, Final, Union, get_args, get_origin
+from typing import Annotated, Any, Final, NamedTuple, Union, get_args, get_origin
 
 from pydantic import BaseModel, ValidationError
 from pydantic_core import ErrorDetails
@@ -151,8 +150,7 @@ _EXPECTED: Final = {
 _MAPPING: Final = "a mapping"
 
 
-@dataclass(frozen=True, slots=True)
-class ValidationProblem:
+class ValidationProblem(NamedTuple):
     """One validation problem in a document.
 
     ``found`` and ``expected`` use YAML terms. ``suggestions`` are likely corrections of a key or

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from ipaddress import ip_network
 from math import ceil, inf
 from typing import Final, NamedTuple
@@ -75,8 +74,7 @@ class ZoneAddresses(NamedTuple):
         return max(0, self.needed - self.free)
 
 
-@dataclass(frozen=True, slots=True)
-class AddressPlan:
+class AddressPlan(NamedTuple):
     """The subnets of a design with their use."""
 
     subnets: tuple[SubnetUse, ...]

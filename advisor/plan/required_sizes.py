@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.model import paths
@@ -27,8 +26,7 @@ _MAX_SPOT_ROUNDS: Final = 20
 _NO_GROWTH_SCENARIOS: Final = frozenset({ScenarioId.NO_LAUNCHES, ScenarioId.IMAGE_PULLS})
 
 
-@dataclass(frozen=True, slots=True)
-class PoolSize:
+class PoolSize(NamedTuple):
     """The minimum, desired and maximum size of one node group."""
 
     least: int
@@ -36,8 +34,7 @@ class PoolSize:
     most: int
 
 
-@dataclass(frozen=True, slots=True)
-class RequiredSizes:
+class RequiredSizes(NamedTuple):
     """The required size of each node group, never smaller than in the design."""
 
     sizes: Mapping[str, PoolSize]

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import reduce
 from operator import getitem
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.catalog.removed_options import OptionType, RemovedOption
 from advisor.formats.import_result import Diagnostic, ImportedField, Place, ValueOrigin
@@ -32,8 +31,7 @@ _BOOLEANS: Final = {"true": True, "t": True, "1": True, "false": False, "f": Fal
 _REQUIRED_SECTIONS: Final = ("spec", "kubeadmConfigSpec", "joinConfiguration", "initConfiguration")
 
 
-@dataclass(frozen=True, slots=True)
-class RejectedOption:
+class RejectedOption(NamedTuple):
     """A setting that its component rejects from the Kubernetes minor version ``since``."""
 
     setting: ComponentOption

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.import_result import Place, ValueOrigin
 from advisor.formats.reader_context import (
@@ -111,8 +111,7 @@ _KARPENTER: Final = "karpenter"
 _FARGATE_DEFAULT_MAX: Final = 1000
 
 
-@dataclass(frozen=True, slots=True)
-class ImportedFargateProfile:
+class ImportedFargateProfile(NamedTuple):
     """A Fargate profile, with the labels of its first selector."""
 
     name: str

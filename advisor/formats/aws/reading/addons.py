@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.formats.aws.reading.context import (
     ResourceImport,
@@ -49,8 +48,7 @@ _ADDON_BY_FIELD: Final = {**ADDON_BY_FIELD, "addons.metrics_server": "metrics-se
 """Boolean design fields, each with the add-on whose presence enables it."""
 
 
-@dataclass(frozen=True, slots=True)
-class ClusterAddon:
+class ClusterAddon(NamedTuple):
     """An add-on resource with its parsed configuration values."""
 
     resource: AwsResource

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.resources import AwsResource, AwsResources
@@ -22,8 +22,7 @@ _HASH: Final = re.compile(r"(?<=[a-z])(?=[0-9A-F]*[0-9])[0-9A-F]{8}$")
 SUBNET_ID: Final = re.compile(r"subnet-[0-9a-f]+")
 
 
-@dataclass(frozen=True, slots=True)
-class ImportedSubnet:
+class ImportedSubnet(NamedTuple):
     """A subnet that the source creates or references."""
 
     key: str

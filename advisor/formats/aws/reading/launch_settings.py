@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.reading.context import ResourceImport, explain_unknown_value
@@ -52,8 +51,7 @@ _IMAGE: Final = LazyPattern(r"ami-[0-9a-f]+")
 _LAUNCH_TEMPLATE_FIELDS: Final = ("instance_types", "image_family", "root.", "imds.")
 
 
-@dataclass(frozen=True, slots=True)
-class LaunchSettings:
+class LaunchSettings(NamedTuple):
     """A group's launch template or launch configuration; empty if it has neither."""
 
     data: PropertyValue

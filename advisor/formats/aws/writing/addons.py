@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DesignRecorder, get_nested
@@ -40,8 +39,7 @@ _MEMORY: Final = re.compile(r"([0-9]+)Mi")
 _MODES: Final = (KubeProxy.IPVS, KubeProxy.IPTABLES, KubeProxy.NFTABLES)
 
 
-@dataclass(frozen=True, slots=True)
-class AddonConfiguration:
+class AddonConfiguration(NamedTuple):
     """An add-on's location in the source file and its configuration values."""
 
     place: Place

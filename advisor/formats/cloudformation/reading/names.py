@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.cloudformation.reading.references import PSEUDO_PARAMETERS
 from advisor.formats.import_result import Place
@@ -15,8 +14,7 @@ _IN_SUB: Final = re.compile(r"\$\{\s*([A-Za-z0-9:]+)(?:\.[A-Za-z0-9.:]+)?\s*\}")
 _ESCAPED: Final = re.compile(r"\$\{![^}]*\}")
 
 
-@dataclass(frozen=True, slots=True)
-class NameUsage:
+class NameUsage(NamedTuple):
     """One use of a logical ID, condition name or mapping name."""
 
     name: str
