@@ -31,7 +31,10 @@ def assume_shared_gateway(row: OptionRow, evaluate: Callable[[Design], Evaluatio
     shared = evaluate(paths.replace(design, _ONE_BILLED_GATEWAY))
     added = [each for each in list_new_findings(actual, shared) if each.path == row.path]
     findings = replace(actual.findings, fired=sort_findings([*actual.findings.fired, *added]))
-    evaluation = replace(shared, design=actual.design, findings=findings, bill=actual.bill)
+    # The lines of a bill name the resources of its plan.
+    evaluation = replace(
+        shared, design=actual.design, findings=findings, plan=actual.plan, bill=actual.bill
+    )
     return replace(row, evaluation=evaluation, with_prerequisite=shared)
 
 

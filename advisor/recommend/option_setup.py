@@ -48,10 +48,10 @@ def add_setup(row: OptionRow, setup: AnswerSetup | None) -> OptionRow:
     change = compute_cost_change(row.baseline, row.evaluation)
     if change.priced_usd >= 0 and not change.removed:
         return row
-    bill = row.evaluation.bill
+    plan, bill = row.evaluation.plan, row.evaluation.bill
     if setup.kind is Setup.NO_EFFECT:
-        bill = row.baseline.bill
+        plan, bill = row.baseline.plan, row.baseline.bill
     else:  # the charges that end are known, but those of the replacement are not
         bill = bill._replace(omitted=(*bill.omitted, _MANUAL_SETUP))
-    evaluation = replace(row.evaluation, bill=bill)
+    evaluation = replace(row.evaluation, plan=plan, bill=bill)
     return replace(row, evaluation=evaluation, on_same_nodes=None, withholds_saving=True)
