@@ -36,7 +36,13 @@ from advisor.tui.small_terminal import (
     is_action_allowed,
 )
 from advisor.tui.starting_app import StartingApp
-from advisor.tui.theme import ANSI_16_COLOR, DARK, THEMES, ReverseCursorLineFilter
+from advisor.tui.theme import (
+    ANSI_16_COLOR,
+    DARK,
+    THEMES,
+    ReverseCursorLineFilter,
+    derive_theme_variables,
+)
 from advisor.tui.unbound import declare_action
 
 if TYPE_CHECKING:
@@ -130,7 +136,7 @@ class AdvisorApp(StartingApp):
 
     def get_theme_variable_defaults(self) -> dict[str, str]:
         """Return the variables that Textual's built-in themes lack."""
-        return {"pane-border": "#808080", "row-cursor": "#80808040"}
+        return derive_theme_variables(self.current_theme)
 
     def get_line_filters(self) -> Sequence[LineFilter]:
         """Add the reverse-video cursor filter on terminals with few colors."""

@@ -12,7 +12,7 @@ from advisor.model.text import printable
 from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS
 
 _HUNK: Final = re.compile(r"@@ -\d+(?:,\d+)? \+(\d+)")
-_STYLES: Final = {"+": f"{SUCCESS} on $success 12%", "-": f"{ERROR} on $error 12%"}
+_STYLES: Final = {"+": f"{SUCCESS} on $added-line", "-": f"{ERROR} on $removed-line"}
 _MAX_LINE_LENGTH: Final = 400
 
 

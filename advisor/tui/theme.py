@@ -169,6 +169,24 @@ class ReverseCursorLineFilter(LineFilter):
 THEMES: Final = (DARK, LIGHT, COLOUR_BLIND, ANSI_16_COLOR)
 
 
+def derive_theme_variables(theme: Theme) -> dict[str, str]:
+    """Return the wizard's own variables, for a theme that does not set them."""
+    return {
+        "pane-border": "#808080",
+        "row-cursor": "#80808040",
+        "added-line": _tint(theme.success, 0.12),
+        "removed-line": _tint(theme.error, 0.12),
+        "focused-field": _tint(theme.primary, 0.35),
+        "invalid-field": _tint(theme.error, 0.3),
+    }
+
+
+def _tint(name: str | None, opacity: float) -> str:
+    """Return a translucent background. An ANSI color would be opaque, and hide its text."""
+    color = Color.parse(name or "transparent")
+    return "transparent" if color.ansi is not None or not color.a else color.with_alpha(opacity).hex
+
+
 MUTED: Final = "$foreground-muted"
 FAINT: Final = "$foreground-disabled"
 FRAME: Final = "$pane-border"

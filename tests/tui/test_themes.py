@@ -8,9 +8,18 @@ from collections.abc import Callable, Iterator
 import pytest
 from rich.style import Style
 from textual.color import Color
+from textual.theme import BUILTIN_THEMES
 
 from advisor.tui.app import AdvisorApp
-from advisor.tui.theme import ANSI_16_COLOR, COLOUR_BLIND, DARK, LIGHT, SEVERITY_SYMBOLS
+from advisor.tui.theme import (
+    ANSI_16_COLOR,
+    COLOUR_BLIND,
+    DARK,
+    LIGHT,
+    SEVERITY_SYMBOLS,
+    THEMES,
+    derive_theme_variables,
+)
 from tests.support.screen import screen_segments, settled
 
 SIZE = (120, 40)
@@ -107,3 +116,12 @@ def test_a_terminal_of_few_colours_gets_its_own(
 ) -> None:
     monkeypatch.setenv("TERM", term)
     assert wizard().theme == theme.name  # type: ignore[attr-defined]
+
+
+@pytest.mark.parametrize("theme", [*THEMES, *BUILTIN_THEMES.values()], ids=lambda theme: theme.name)
+def test_no_tint_is_opaque(theme) -> None:
+    variables = derive_theme_variables(theme)
+    for name in ("added-line", "removed-line", "focused-field", "invalid-field"):
+        tint = Color.parse(variables[name])
+        assert tint.ansi is None
+        assert tint.a == 0 if theme.ansi else 0 < tint.a < 0.5
