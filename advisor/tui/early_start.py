@@ -6,16 +6,22 @@ The engine is pydantic, the design types, the rules and the prices. This module 
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
+from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.errors import AdvisorError, NotFoundError
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.store.designs import DesignStore, ReadOnlyStore
 from advisor.store.files import SETTINGS_FILE, read_file
 from advisor.store.recovery import NullRecoveryStore, RecoveryStore
+from advisor.tui import is_served_to_browser
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
+
+_NEAREST_FOLDERS: Final = 200
 
 
 class EarlyStart(NamedTuple):
@@ -57,6 +63,19 @@ def open_stores(home: Path, *, read_only: bool) -> tuple[DesignStore, RecoverySt
     if read_only:
         return ReadOnlyStore(home), NullRecoveryStore(home)
     return DesignStore(home), RecoveryStore(home)
+
+
+def is_near_exported_folder() -> bool:
+    """Return whether the working directory or one of the nearest folders in it holds an export.
+
+    The search for clusters needs the engine, so its result is too late for the first screen.
+    """
+    with suppress(OSError, RuntimeError):
+        if is_served_to_browser() or Path.home().is_relative_to(Path.cwd()):
+            return False  # the search leaves these out
+        folders = chain([Path()], Path().glob("[!.]*/"), Path().glob("[!.]*/[!.]*/"))
+        return any((each / DESIGN_FILE).is_file() for each in islice(folders, _NEAREST_FOLDERS))
+    return False
 
 
 def has_own_designs(store: DesignStore, recoveries: RecoveryStore) -> bool:

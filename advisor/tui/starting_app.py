@@ -15,7 +15,7 @@ from textual import events
 from advisor.errors import AdvisorError
 from advisor.tui import WizardContext, WizardResult
 from advisor.tui.base_app import BaseApp
-from advisor.tui.early_start import EarlyStart, has_own_designs
+from advisor.tui.early_start import EarlyStart, has_own_designs, is_near_exported_folder
 from advisor.tui.launch_tasks import ClustersFound, EngineLoaded, load_engine, search_clusters
 from advisor.tui.small_terminal import WizardScreen
 
@@ -74,14 +74,14 @@ class StartingApp(BaseApp[WizardResult]):
 
     async def _show_first_screen(self) -> None:
         opening = self.opening
-        if opening.rules is None or has_own_designs(opening.store, opening.recoveries):
+        if opening.rules is None or _has_designs_to_list(opening):
             self._show_start()
         else:
             await self._show_questions()
             search_clusters(self, opening)
 
     async def _start_early(self, start: EarlyStart) -> None:
-        is_new_user = not has_own_designs(start.store, start.recoveries)
+        is_new_user = not _has_designs_to_list(start)
         await (self._push_questions() if is_new_user else self._push_start())
         self.call_after_refresh(load_engine, self, start.load, is_new_user)
 
@@ -187,6 +187,10 @@ class StartingApp(BaseApp[WizardResult]):
 
     def _open_new_design(self, chosen: NewDesign) -> None:
         raise NotImplementedError
+
+
+def _has_designs_to_list(start: WizardContext | EarlyStart) -> bool:
+    return has_own_designs(start.store, start.recoveries) or is_near_exported_folder()
 
 
 def _tune_garbage_collector() -> None:

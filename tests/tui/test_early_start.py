@@ -58,13 +58,20 @@ main([])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("screen", ["NewDesignScreen", "StartScreen"])
-def test_the_first_screen_is_painted_without_the_engine(screen, store, monkeypatch):
+@pytest.mark.parametrize(
+    ("found", "screen"),
+    [("", "NewDesignScreen"), ("saved", "StartScreen"), ("export", "StartScreen")],
+)
+def test_the_first_screen_is_painted_without_the_engine(
+    found, screen, store, tmp_path, monkeypatch
+):
     monkeypatch.setenv("K8S_ADVISOR_HOME", str(store.root))
-    if screen == "StartScreen":
+    if found == "saved":
         store.save("shop", presets.text("dev"))
+    elif found == "export":
+        (tmp_path / "cluster.design.yaml").write_text(presets.text("dev"))
     done = subprocess.run(
-        [sys.executable, "-c", _PAINT], capture_output=True, text=True, check=True
+        [sys.executable, "-c", _PAINT], cwd=tmp_path, capture_output=True, text=True, check=True
     )
     assert done.stdout == f"{screen} set()\n", done.stderr
 

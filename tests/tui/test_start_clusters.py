@@ -11,6 +11,7 @@ from textual.widgets import OptionList
 from advisor import api
 from advisor.inputs import InputOptions
 from advisor.tui.app import AdvisorApp
+from advisor.tui.early_start import is_near_exported_folder
 from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL
 from tests.support.root_module import write_module
@@ -71,3 +72,26 @@ async def test_five_clusters_are_listed_by_name_and_fixtures_are_folded(tmp_path
         assert "a-fixture" not in text
         await pilot.press(*["down"] * 6, "enter")
         assert re.findall(r"team-(\d)", await settled(pilot)) == [*"0123456"]
+
+
+@pytest.mark.parametrize(
+    ("file", "is_near"),
+    [
+        ("cluster.design.yaml", True),
+        ("shop/cluster.design.yaml", True),
+        ("infra/shop/cluster.design.yaml", True),
+        ("a/b/c/cluster.design.yaml", False),
+        (".cache/cluster.design.yaml", False),
+        ("shop/README.md", False),
+    ],
+)
+def test_an_export_nearby_is_seen_before_the_first_paint(tmp_path, monkeypatch, file, is_near):
+    (tmp_path / "top" / file).parent.mkdir(parents=True)
+    (tmp_path / "top" / file).touch()
+    monkeypatch.chdir(tmp_path / "top")
+    assert is_near_exported_folder() is is_near
+    with monkeypatch.context() as browser:
+        browser.setenv("TEXTUAL_DRIVER", "textual.drivers.web_driver:WebDriver")
+        assert not is_near_exported_folder()
+    monkeypatch.setattr(Path, "home", Path.cwd)
+    assert not is_near_exported_folder()
