@@ -6,10 +6,12 @@ from dataclasses import replace
 import pytest
 
 from advisor import presets
+from advisor.decisions import find_decision_by_id
 from advisor.model import paths
 from advisor.report.architecture import describe_architecture
 from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import Impact, Outcome
+from advisor.session import Session
 from advisor.tui.picture import build_picture, render_picture
 
 
@@ -149,3 +151,75 @@ def test_load_balancers_of_one_scheme_share_a_row(describe, changes, expected):
     lines = draw(describe("eks-standard", changes))
     assert f"━ {expected} ━" in find_line(lines, "Ingress")
     assert not any(line.startswith("Internal") for line in lines)
+
+
+def read_costs(lines):
+    costs = ((line.split()[0], re.search(r" ([\d,]+)$", line)) for line in lines if line.strip())
+    return [(label, int(cost[1].replace(",", ""))) for label, cost in costs if cost]
+
+
+@pytest.mark.parametrize("preset", ["dev", "eks-standard"])
+def test_the_costs_add_up_at_every_height(describe, judge, preset):
+    architecture, total = describe(preset), round(judge(presets.load(preset)).bill.total)
+    for height in range(3, 20):
+        costs = read_costs(draw(architecture, height=height))
+        assert sum(usd for label, usd in costs if label != "Total") == total, height
+    assert read_costs(draw(architecture, height=2)) == []
+
+
+@pytest.mark.parametrize(
+    ("height", "last_lines"),
+    [
+        pytest.param(6, ["workers", "Other╰"], id="the bottom border has the other parts"),
+        pytest.param(7, ["Other╰", "Total"], id="the total comes first"),
+        pytest.param(8, ["╰", "Other", "Total"], id="the other parts are named"),
+    ],
+)
+def test_a_low_pane_ends_with_the_other_parts(describe, height, last_lines):
+    lines = draw(describe("eks-standard"), height=height)[-len(last_lines) :]
+    starts = ["".join(re.match(r"([A-Za-z]*) *(╰?)", line).groups()) for line in lines]
+    assert starts == last_lines
+
+
+@pytest.mark.parametrize(("height", "has_costs"), [(5, False), (20, True)])
+def test_a_failure_takes_the_room_of_the_costs(describe, judge, height, has_costs):
+    result = judge(presets.load("ha-kops")).scenarios.fail_zone("eu-central-1a")
+    lines = draw(mark_zone_failure(describe("ha-kops"), "eu-central-1a", result), height=height)
+    assert find_line(lines, "workers")
+    assert (bool(read_costs(lines[2:])), "$/month" in "".join(lines)) == (has_costs, has_costs)
+
+
+@pytest.mark.parametrize(
+    ("width", "cause", "expected"),
+    [
+        pytest.param(36, "no quorum", ["✖ Workloads  Down: no quorum"], id="it fits"),
+        pytest.param(57, "word " * 9 + "end", ["✖ Workloads  Down"], id="a narrow pane"),
+        pytest.param(58, "word " * 8 + "end", ["✖ Workloads  Down:" + " word" * 8, "  end"]),
+    ],
+)
+def test_the_cause_of_an_outcome_is_never_cut(describe, judge, width, cause, expected):
+    result = judge(presets.load("dev")).scenarios.fail_zone("eu-central-1a")
+    result = replace(result, workloads=Impact(Outcome.DOWN, cause))
+    lines = draw(mark_zone_failure(describe("dev"), "eu-central-1a", result), width=width)
+    assert lines[: len(expected)] == expected
+
+
+@pytest.mark.parametrize(
+    ("width", "note"),
+    [
+        (90, "excludes ingress load balancers, pod logs"),
+        (62, "excludes ingress load balancers, pod logs"),
+        (36, "excludes 2 items"),
+    ],
+)
+def test_the_total_says_whole_what_it_excludes(describe, width, note):
+    architecture = replace(describe("dev"), unseen=("ingress load balancers", "pod logs"))
+    assert re.fullmatch(rf"Total +{note} +\d+", draw(architecture, width=width)[-1])
+
+
+def test_the_preview_of_a_gateway_that_kops_cannot_create_is_drawn(judge):
+    session = Session(presets.load("ha-kops"), judge)
+    row = session.preview(find_decision_by_id("nat"), "single")
+    assert row.with_prerequisite is not None
+    costs = dict(read_costs(draw(describe_architecture(row.evaluation))))
+    assert costs["Total"] == round(row.monthly_usd)

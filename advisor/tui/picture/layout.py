@@ -11,17 +11,21 @@ from textual.content import Content
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Area
+from advisor.report.layout.text import format_count
+from advisor.report.wording.scenarios import OUTCOME_LABELS
 from advisor.scenarios import Outcome
 from advisor.tui.outcomes import OUTCOME_SYMBOLS
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Picture, Row
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
 from advisor.tui.theme import ERROR, FAINT, MUTED
-from advisor.tui.wrapping import cut_text, join_whole_names
+from advisor.tui.wrapping import cut_text, join_whole_names, wrap_text
 
 _COST_WIDTH: Final = 7
 _CHANGE_WIDTH: Final = 6
 _WIDTH_WITH_CHANGES: Final = 58
+_BORDER_LINES: Final = 2
+_WIDTH_WITH_CAUSES: Final = 58
 _MAX_ZONE_WIDTH: Final = 24
 _LABEL_WIDTHS: Final = (15, 27)
 _CORE_PARTS: Final = (
@@ -40,8 +44,9 @@ _CORE_PARTS: Final = (
 class _Detail(Enum):
     """Optional lines, in the order in which a growing pane adds them."""
 
-    BOTTOM = auto()
     TOTAL = auto()
+    OTHER = auto()
+    """A line of its own for the parts that are left out. Otherwise the bottom border has them."""
     SOFTWARE = auto()
     MINOR_PARTS = auto()
     SUBNETS = auto()
@@ -56,23 +61,25 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
 
     Without a height, the picture has every main component but no subnets or regional services.
     """
-    details = list(_Detail)
+    details, outcomes = list(_Detail), _draw_outcomes(picture.architecture.outcomes, width)
     if height is None:
         chosen = set(details[: details.index(_Detail.SUBNETS)])
-        return _Layout(picture, width).draw(_select_rows(picture, chosen), chosen)
-    chosen = set()
+        return outcomes + _Layout(picture, width).draw(_select_rows(picture, chosen), chosen)
+    room, chosen = height - len(outcomes), set()
     for detail in details:
-        if _count_lines(picture, chosen | {detail}) <= height:
+        if _count_lines(picture, chosen | {detail}) <= room:
             chosen.add(detail)
-        elif detail in (_Detail.BOTTOM, _Detail.TOTAL):
+        elif detail in (_Detail.TOTAL, _Detail.OTHER):
             break
     rows = _select_rows(picture, chosen)
-    if (excess := _count_lines(picture, chosen) - height) > 0:
-        dropped = sorted(rows, key=lambda row: (row.part.key != picture.subject, _rank_row(row)))[
-            -excess:
-        ]
-        rows = [row for row in rows if row not in dropped]
-    return _Layout(picture, width).draw(rows, chosen)[:height]
+    excess = _count_lines(picture, chosen) - room
+    # Costs add up only with the bottom line, which a failure's outcomes need for a row.
+    with_costs = excess <= 0 or (not outcomes and room > _BORDER_LINES)
+    if excess > 0:
+        ranked = sorted(rows, key=lambda row: (row.part.key != picture.subject, _rank_row(row)))
+        kept = ranked[: max(0, room - _BORDER_LINES if with_costs else room - 1)]
+        rows = [row for row in rows if row in kept]
+    return (outcomes + _Layout(picture, width, with_costs=with_costs).draw(rows, chosen))[:height]
 
 
 def _is_core(row: Row) -> bool:
@@ -95,14 +102,19 @@ def _select_rows(picture: Picture, details: set[_Detail]) -> list[Row]:
     return [row for row in picture.rows if is_shown(row)]
 
 
+def _list_other_rows(picture: Picture, shown: Sequence[Row]) -> list[Row]:
+    """List the rows that are left out although they have a cost, the most expensive first."""
+    others = (row for row in picture.rows if row not in shown and (row.usd or row.change_usd))
+    return sorted(others, key=lambda row: -row.usd)
+
+
 def _count_lines(picture: Picture, details: set[_Detail]) -> int:
-    """Return the height of the picture without drawing it."""
+    """Return the height of the picture below its outcomes, without drawing it."""
     rows = _select_rows(picture, details)
     places = {row.part.place for row in rows if row.is_zonal}
     heights = {
-        _Detail.BOTTOM: 1,
-        _Detail.TOTAL: 1
-        + any(row.usd or row.change_usd for row in picture.rows if row not in rows),
+        _Detail.TOTAL: 1,
+        _Detail.OTHER: bool(_list_other_rows(picture, rows)),
         _Detail.SOFTWARE: bool(picture.software),
         _Detail.SUBNETS: sum(subnet.role in places for subnet in picture.architecture.subnets),
         _Detail.NETWORK: 1,
@@ -110,14 +122,14 @@ def _count_lines(picture: Picture, details: set[_Detail]) -> int:
         _Detail.MARGINS: 2,
     }
     optional = sum(heights.get(detail, 0) for detail in details)
-    return len(picture.architecture.outcomes) + 1 + len(rows) + optional
+    return _BORDER_LINES + len(rows) + optional
 
 
 class _Layout:
     """The columns of a picture at one width: label, AZs, change and cost."""
 
-    def __init__(self, picture: Picture, width: int) -> None:
-        self._picture, self._width = picture, width
+    def __init__(self, picture: Picture, width: int, *, with_costs: bool = True) -> None:
+        self._picture, self._width, self._with_costs = picture, width, with_costs
         changes = [row.change_dollars for row in picture.rows]
         widest_change = len(f"{sum(map(abs, changes)):+,}")
         has_changes = width >= _WIDTH_WITH_CHANGES
@@ -134,7 +146,7 @@ class _Layout:
     def draw(self, rows: Sequence[Row], details: set[_Detail]) -> list[Content]:
         """Draw ``rows`` with the optional lines in ``details``."""
         architecture = self._picture.architecture
-        lines = [_draw_outcome(outcome) for outcome in architecture.outcomes]
+        lines, others = [], _list_other_rows(self._picture, rows)
         if _Detail.NETWORK in details:
             vpc = mark_target(Content(architecture.vpc), VPC)
             place = mark_target(Content(architecture.region), model.REGION) + " · " + vpc
@@ -143,10 +155,11 @@ class _Layout:
             lines.append(Content())
         heading = Content.styled("$/month".rjust(self._cost_width + self._change_width), MUTED)
         zones = mark_target(self._zones.draw_top(), ZONES)
-        lines.append(self._align(self._explain_mark(), zones) + heading)
+        lines.append(
+            self._align(self._explain_mark(), zones) + (heading if self._with_costs else "")
+        )
         lines += self._draw_zonal_rows([row for row in rows if row.is_zonal], details)
-        if _Detail.BOTTOM in details:
-            lines.append(self._align(self._draw_legend(), self._zones.draw_bottom()))
+        lines.append(self._draw_bottom(() if _Detail.OTHER in details else others))
         if _Detail.SOFTWARE in details and self._picture.software:
             lines.append(self._draw_software())
         for row in (row for row in rows if not row.is_zonal):
@@ -154,8 +167,10 @@ class _Layout:
             lines.append(self._draw_line(row, text))
         if _Detail.MARGINS in details:
             lines.append(Content())
+        if _Detail.OTHER in details and others:
+            lines.append(self._draw_others(others))
         if _Detail.TOTAL in details:
-            lines += self._draw_totals([row for row in self._picture.rows if row not in rows])
+            lines.append(self._draw_total())
         return [cut_text(line, self._width, whole=COUNT) for line in lines]
 
     def _draw_zonal_rows(self, rows: Sequence[Row], details: set[_Detail]) -> Iterator[Content]:
@@ -194,10 +209,13 @@ class _Layout:
         )
         return Content.styled(f"{model.ASSUMED} assumed", MUTED) if is_used else Content()
 
-    def _draw_legend(self) -> Content:
+    def _draw_bottom(self, others: Sequence[Row]) -> Content:
+        if others and self._with_costs:
+            return self._align(Content("Other"), self._zones.draw_bottom()) + self._draw_sum(others)
         cells = (cell for row in self._picture.rows for cell in row.cells.values())
         has_spot = any(cell.member.spot for cell in cells)
-        return Content.styled(f"{SPOT_NODE} Spot" if has_spot else "", FAINT)
+        legend = Content.styled(f"{SPOT_NODE} Spot" if has_spot else "", FAINT)
+        return self._align(legend, self._zones.draw_bottom())
 
     def _draw_software(self) -> Content:
         styles = {Change.ADDED: ("+ ", CHANGED), Change.REMOVED: ("- ", f"strike {FAINT}")}
@@ -215,23 +233,30 @@ class _Layout:
             return software
         return label.pad_right(indent - len(label)) + software
 
-    def _draw_totals(self, hidden: Sequence[Row]) -> Iterator[Content]:
-        rows = self._picture.rows
-        if any(row.usd or row.change_usd for row in hidden):
-            largest = sorted((row for row in hidden if row.usd), key=lambda row: -row.usd)
-            listed = join_whole_names([row.label for row in largest], self._middle_width - 1)
-            names = Content.styled(f" {listed}", FAINT)
-            yield self._align(Content("Other"), names) + self._draw_sum(hidden)
-        unseen = ", ".join(self._picture.architecture.unseen)
-        note = Content.styled(f" excludes {unseen}", MUTED) if unseen else Content()
-        total = self._draw_sum(rows, is_partial=self._picture.architecture.is_lower_bound)
-        yield (self._align(Content("Total"), note) + total).stylize("bold")
+    def _draw_others(self, others: Sequence[Row]) -> Content:
+        listed = join_whole_names([row.label for row in others if row.usd], self._middle_width - 1)
+        names = Content.styled(f" {listed}", FAINT)
+        return self._align(Content("Other"), names) + self._draw_sum(others)
+
+    def _draw_total(self) -> Content:
+        architecture, line = self._picture.architecture, Content("Total")
+        width = self._label_width + self._middle_width
+        if unseen := architecture.unseen:
+            prefix = " excludes "
+            names = join_whole_names(unseen, width - len(line) - len(prefix))
+            note = f"{prefix}{names or format_count(len(unseen), 'item')}"
+            indent = min(self._label_width, width - len(note))
+            line = line.pad_right(max(0, indent - len(line))) + Content.styled(note, MUTED)
+        total = self._draw_sum(self._picture.rows, is_partial=architecture.is_lower_bound)
+        return (cut_text(line, width, pad=True) + total).stylize("bold")
 
     def _draw_sum(self, rows: Sequence[Row], *, is_partial: bool = False) -> Content:
         change = sum(row.change_dollars for row in rows)
         return self._draw_cost(change, format_cost(rows, is_partial=is_partial))
 
     def _draw_cost(self, dollars: int, cost: str) -> Content:
+        if not self._with_costs:
+            return Content()
         change = f"{dollars:+,}" if dollars and self._change_width else ""
         return Content.assemble(
             (change.rjust(self._change_width), CHANGED), cost.rjust(self._cost_width)
@@ -256,6 +281,15 @@ def format_cost(rows: Sequence[Row], *, is_partial: bool = False) -> str:
     return f"≥{usd:,}" if usd else "?"
 
 
-def _draw_outcome(outcome: model.Outcome) -> Content:
-    symbol, style = OUTCOME_SYMBOLS[Outcome.UNAFFECTED if outcome.works else outcome.result]
-    return Content.assemble((f"{symbol} {outcome.title}", f"bold {style}"), f"  {outcome.detail}")
+def _draw_outcomes(outcomes: Sequence[model.Outcome], width: int) -> list[Content]:
+    """Draw each outcome with its cause. A narrow pane leaves out a cause that does not fit."""
+    lines = []
+    for outcome in outcomes:
+        result = Outcome.UNAFFECTED if outcome.works else outcome.result
+        symbol, style = OUTCOME_SYMBOLS[result]
+        title = Content.styled(f"{symbol} {outcome.title}", f"bold {style}")
+        line = title + f"  {outcome.detail}"
+        if line.cell_length > width and width < _WIDTH_WITH_CAUSES:
+            line = title + f"  {OUTCOME_LABELS[result]}"
+        lines += wrap_text(line, width, 2, indent=2)
+    return lines
