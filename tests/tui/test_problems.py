@@ -22,7 +22,7 @@ from advisor.model import paths
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
-from advisor.tui.file_fixes import check_fix_in_file
+from advisor.tui.file_fixes import CheckedFix, check_fix_in_file
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.startup import prepare_wizard
@@ -319,3 +319,25 @@ async def test_a_fix_that_the_file_does_not_confirm_says_so(tmp_path, monkeypatc
     checked = check_fix_in_file(work, ProblemFix(repair.edits, repair.effect, repair=repair))
     assert checked.caveat.startswith("The problem stays, because") != is_written
     assert bool(checked.diff) or not is_written
+
+
+async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -> None:
+    app = wizard()
+    async with app.run_test(size=SMALL) as pilot:
+        assert "Architecture" not in await open_problems(pilot, "CP-903")
+        app.work.apply({"etcd.backup.enabled": False}, "No backup")
+        assert "▸ ✖ No backup of etcd" in await wait_for_problems(pilot)
+        await pilot.press("z")
+        assert "╭✖1a╮" in await settled(pilot), "a failed AZ brings the picture back"
+
+
+@pytest.mark.parametrize(("lines", "asks"), [(7, False), (8, True)])
+async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lines, asks) -> None:
+    checked = CheckedFix(notes=("Nodes are replaced.",) * lines)
+    monkeypatch.setattr("advisor.tui.screens.problems.check_fix_in_file", lambda *_: checked)
+    app = wizard(etcd__backup__enabled=False)
+    async with app.run_test(size=SMALL) as pilot:
+        await open_problems(pilot)
+        await pilot.press("enter")
+        assert ("Make the change" in await settled(pilot)) is asks
+        assert design_of(app).etcd.backup.enabled is not asks

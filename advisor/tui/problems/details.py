@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from textual.content import Content
@@ -28,8 +28,6 @@ from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
 
 _MAX_TEXT_LENGTH: Final = 2_000
-_SUMMARY_LENGTH: Final = 220
-"""This much of a summary is visible under the list, so the instructions do not repeat it."""
 _HEADING: Final = "bold $text-primary"
 _UNEVALUATED: Final = (
     "A rule that needs a value which is not set does not run, so it has neither passed nor "
@@ -96,7 +94,7 @@ def render_effects(problem: Problem) -> Content:
     return Content("\n").join(lines)
 
 
-def render_losses(fix: ProblemFix) -> list[Content]:
+def _render_losses(fix: ProblemFix) -> list[Content]:
     """Render what a fix gives up or risks. A loss that needs consent is an error."""
     return [
         Content.styled(
@@ -109,19 +107,33 @@ def render_losses(fix: ProblemFix) -> list[Content]:
     ]
 
 
-def render_conditions(problem: Problem) -> Content:
-    """Render the losses of a fix to a running cluster, if the user has something to confirm."""
-    fix = problem.fix
-    if fix is None or not _is_running(fix):
+def render_warnings(problem: Problem, notes: Sequence[str] = ()) -> Content:
+    """Render what to know before the fix: its losses, its conditions and the files' ``notes``."""
+    if problem.fix is None:
         return Content()
-    stated = " ".join(loss.confirm for loss in fix.losses)
-    others = (
-        [text for text in problem.saving.confirm if text not in stated] if problem.saving else []
-    )
-    if not (others or any(loss.confirm or loss.needs_consent for loss in fix.losses)):
-        return Content()
-    rest = printable(f"Confirm first: {' '.join(others)}", _MAX_TEXT_LENGTH) if others else ""
-    return _join_paragraphs([*render_losses(fix), Content.styled(rest, WARNING)])
+    warnings = _render_losses(problem.fix)
+    if conditions := _list_other_conditions(problem):
+        text = printable(f"Confirm first: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
+        warnings.append(Content.styled(text, WARNING))
+    said = " ".join(warning.plain for warning in warnings)
+    warnings += (Content.styled(note, WARNING) for note in notes if note not in said)
+    return Content("\n").join(warnings)
+
+
+def needs_confirmation(problem: Problem) -> bool:
+    """Return whether a fix to a running cluster has a condition that the user must confirm."""
+    if problem.fix is None or not _is_running(problem.fix):
+        return False
+    has_condition = any(loss.confirm or loss.needs_consent for loss in problem.fix.losses)
+    return has_condition or bool(_list_other_conditions(problem))
+
+
+def _list_other_conditions(problem: Problem) -> list[str]:
+    """List the conditions of a saving in a running cluster that none of its losses states."""
+    if problem.fix is None or problem.saving is None or not _is_running(problem.fix):
+        return []
+    stated = " ".join(loss.confirm for loss in problem.fix.losses)
+    return [text for text in problem.saving.confirm if text not in stated]
 
 
 def _is_running(fix: ProblemFix) -> bool:
@@ -151,7 +163,7 @@ def _iter_instructions(row: ProblemRow, problem: Problem) -> Iterator[Content]:
             yield Content(f"{capitalize_first(printable(outage.mitigation.title, 500))}.")
     for finding in problem.findings[:1]:
         yield render_rule_text(finding.remedy)
-        if finding.why not in " ".join(describe_causes(problem))[:_SUMMARY_LENGTH]:
+        if finding.why not in " ".join(describe_causes(problem)):
             yield _render_section("Why it matters", finding.why)
     if row.action is RowAction.QUESTION:
         yield Content.styled(f'Enter opens the question "{row.question}".', MUTED)
@@ -171,7 +183,7 @@ def render_background(row: ProblemRow) -> Content:
     if problem is None:
         return _join_paragraphs([render_summary(row), render_change(row)])
     summary = render_summary(row)
-    paragraphs = [summary, *(render_losses(problem.fix) if problem.fix else ())]
+    paragraphs = [summary, *(_render_losses(problem.fix) if problem.fix else ())]
     paragraphs.append(render_change(row) if problem.fix or problem.manual_fix else Content())
     for outage in problem.outages:
         if result := outage.failure.scenario:

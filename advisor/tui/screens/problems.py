@@ -18,6 +18,8 @@ from advisor import decisions
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import Problem, ProblemFix, iter_problem_lists
 from advisor.errors import AdvisorError
+from advisor.recommend import list_new_findings
+from advisor.rules import Severity
 from advisor.savings import SavingsList
 from advisor.scenarios import ScenarioId
 from advisor.session import Session
@@ -28,11 +30,12 @@ from advisor.tui.diffs import name_changed_files, render_diff
 from advisor.tui.file_fixes import CheckedFix, check_fix_in_file, find_applied_part
 from advisor.tui.problem_marks import render_legend
 from advisor.tui.problems.details import (
+    needs_confirmation,
     render_background,
     render_change,
-    render_conditions,
     render_effects,
     render_remedy,
+    render_warnings,
 )
 from advisor.tui.problems.rows import (
     ProblemRow,
@@ -179,6 +182,8 @@ class ProblemsView(Vertical):
         event.stop()
         evaluation, problems = event.value
         if evaluation is self._work.quick_evaluation:
+            if self._listed is not None and not self._wanted_rule:
+                self._wanted_rule = _find_new_error(self._listed, evaluation)
             self._listed, self._problems = evaluation, problems
             self._draw_rows()
             self.post_message(messages.ProblemsCounted(evaluation, problems))
@@ -262,9 +267,9 @@ class ProblemsView(Vertical):
             self.picture.suggest_failure(is_wanted=row.id == f"outage:{ScenarioId.ZONE}")
 
     def _draw_change(self, row: ProblemRow, fix: ProblemFix | None) -> None:
-        checked, files = self._checked.get(row.id) if fix else None, self._work.original.files
+        checked = self._checked.get(row.id) if fix else None
         title = "Changes" if fix else "How to fix it" if row.problem else "Rules"
-        parts = [render_change(row)]
+        parts = [self._render_warnings(row), render_change(row)]
         if row.problem and (obstacle := self._find_obstacle(row)):
             parts = [
                 Content.styled(obstacle, WARNING),
@@ -272,25 +277,33 @@ class ProblemsView(Vertical):
             ]
         elif row.instructions:
             title = "What it takes"
-            parts = [Content.styled(text, WARNING) for text in row.instructions]
-            parts.append(
-                render_diff(checked.diff, 1) if checked and checked.diff else render_change(row)
-            )
-        elif checked and files and row.problem:
-            if checked.diff:
-                title = name_changed_files(checked.diff)
-                # What the fix does to the running cluster needs the room more.
-                rows = _ROWS_PER_CONTEXT_LINE * (2 if checked.notes else 1)
-                context = min(3, self._change.size.height // rows)
-                parts = [render_diff(checked.diff, context), render_effects(row.problem)]
-            else:
-                parts.append(render_remedy(row.problem))
-            warnings = [Content.styled(text, WARNING) for text in (checked.caveat, *checked.notes)]
-            parts[1:1] = warnings
+            if checked and checked.diff:
+                parts[1] = render_diff(checked.diff, 1)
+            parts[:0] = (Content.styled(text, WARNING) for text in row.instructions)
+        elif checked and row.problem and checked.diff:
+            title = name_changed_files(checked.diff)
+            # What the fix does to the running cluster needs the room more.
+            rows = _ROWS_PER_CONTEXT_LINE * (2 if checked.notes else 1)
+            context = min(3, self._change.size.height // rows)
+            parts[1:] = render_diff(checked.diff, context), render_effects(row.problem)
+        elif checked and row.problem and self._work.original.files:
+            parts.append(render_remedy(row.problem))
         self._change.border_title = Content(title)
         self._text.update(Content("\n\n").join(part for part in parts if part))
         self._change.display = any(parts)
         self.call_after_refresh(self._draw_scroll_hint)
+
+    def _render_warnings(self, row: ProblemRow) -> Content:
+        if row.problem is None:
+            return Content()
+        checked = self._checked.get(row.id, CheckedFix())
+        notes = () if row.instructions else (checked.caveat, *checked.notes)
+        return render_warnings(row.problem, notes)
+
+    def _is_in_view(self, warnings: Content) -> bool:
+        """Return whether the pane with the change, which starts with ``warnings``, shows them."""
+        width, height = self._change.scrollable_content_region.size
+        return not warnings or (width > 0 and len(warnings.wrap(width)) <= height)
 
     def on_resize(self) -> None:
         """Fit the diff and its scroll hint to the new size."""
@@ -325,9 +338,10 @@ class ProblemsView(Vertical):
         if (row := self.current) is None:
             return
         if row.action is RowAction.FIX and row.problem and row.problem.fix:
-            conditions = render_conditions(row.problem)
-            if conditions and self._accepts_fix(row, row.problem.fix):
-                self._confirm_fix(row, row.problem.fix, conditions)
+            is_accepted = self._accepts_fix(row, row.problem.fix)
+            warnings = self._render_warnings(row)
+            if is_accepted and (needs_confirmation(row.problem) or not self._is_in_view(warnings)):
+                self._confirm_fix(row, row.problem.fix, warnings)
             else:
                 self._apply_fix(row, row.problem.fix)
         elif row.action is RowAction.INSTRUCT and row.problem and row.problem.fix:
@@ -343,13 +357,12 @@ class ProblemsView(Vertical):
             self.call_later(self.run_action, f"screen.{action}")
 
     @in_background(exclusive=True, group="dialog")
-    async def _confirm_fix(self, row: ProblemRow, fix: ProblemFix, conditions: Content) -> None:
-        """The summary under the list may have had room for only the start of the conditions."""
+    async def _confirm_fix(self, row: ProblemRow, fix: ProblemFix, warnings: Content) -> None:
         from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
 
         answers = [DialogChoice("fix", "m", "Make the change"), CANCEL]
         title = row.fix if row.findings or (row.problem and row.problem.outages) else row.title
-        if await self.app.push_screen_wait(Ask(title, conditions, answers)) == "fix":
+        if await self.app.push_screen_wait(Ask(title, warnings, answers)) == "fix":
             self._apply_fix(row, fix)
 
     @in_background(exclusive=True, group="dialog")
@@ -443,6 +456,12 @@ class ProblemsView(Vertical):
     def _report(self, text: str, *, is_warning: bool = False) -> None:
         self.app.clear_notifications()
         self.notify(text, severity="warning" if is_warning else "information", markup=False)
+
+
+def _find_new_error(before: Evaluation, after: Evaluation) -> str:
+    """Return the rule of an error that an edit has caused, which must not stay out of sight."""
+    new = list_new_findings(before, after)
+    return next((finding.rule for finding in new if finding.severity is Severity.ERROR), "")
 
 
 def _stop_if_cancelled(*_progress: object) -> None:

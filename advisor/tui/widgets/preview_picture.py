@@ -54,6 +54,8 @@ class PreviewPicture(ArchitecturePicture):
         self._is_suggested = False
         self._wants_addresses = False
         self._addresses: AddressTable | None = None
+        self._titles = [Content()]
+        """The title, from its shortest form to its longest."""
         self._hovered = ""
         """The key of the part under the mouse pointer."""
 
@@ -114,6 +116,7 @@ class PreviewPicture(ArchitecturePicture):
 
     def _draw(self) -> None:
         self._hover("")  # another part may now be under the pointer
+        self.set_class(self.has_failure, "-failing")
         before, self._addresses = self._addresses, None
         if self._wants_addresses and not self._failures:
             self._draw_addresses()
@@ -136,7 +139,7 @@ class PreviewPicture(ArchitecturePicture):
         baseline = self._baseline = self._baseline or describe_for_pane(self._current)
         is_current = self._previewed is self._current
         architecture = baseline if is_current else describe_for_pane(self._previewed)
-        title = Content("Architecture" if is_current else f"Preview: {self._option}")
+        self._titles = [Content("Architecture" if is_current else f"Preview: {self._option}")]
         if self._failures:
             scenarios = self._previewed.scenarios
             worst = scenarios[ScenarioId.ZONE].zone
@@ -145,18 +148,21 @@ class PreviewPicture(ArchitecturePicture):
             result = scenarios.fail_zone(zone)
             result = replace(result, workloads=_name_missing_answer(result.workloads))
             architecture = mark_zone_failure(architecture, zone, result)
-            title += Content.styled(f" · ✖ {architecture.failure}", ERROR)
-        set_border_title(self, title)
-        self._draw_keys()
+            failure = Content.styled(f" · ✖ {architecture.failure}", ERROR)
+            self._titles.append(self._titles[0] + failure)
+        self._draw_border()
         self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
 
-    def _draw_keys(self) -> None:
+    def _draw_border(self) -> None:
         if self._addresses is not None:
             return
+        room = self.size.width - 2
+        fitting = [title for title in self._titles if title.cell_length <= room]
+        set_border_title(self, fitting[-1] if fitting else self._titles[0])
         keys: Sequence[tuple[str, str]] = _FAILURE_KEYS if self.has_failure else _KEYS
         if found := self._locate_question(self._hovered):
             keys = [("Click", f"to open {found[1]}")]
-        while keys[1:] and render_key_hints(keys).cell_length > self.size.width - 2:
+        while keys[1:] and render_key_hints(keys).cell_length > room:
             keys = keys[1:]
         set_border_subtitle(self, render_key_hints(keys))
 
@@ -171,12 +177,12 @@ class PreviewPicture(ArchitecturePicture):
         if key != self._hovered:
             self._hovered = key
             self.styles.pointer = "pointer" if self._locate_question(key) else "default"
-            self._draw_keys()
+            self._draw_border()
             self.redraw()
 
     def on_resize(self) -> None:
-        """Name the keys that fit."""
-        self._draw_keys()
+        """Show the title and the keys that fit."""
+        self._draw_border()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
         """Highlight the part under the pointer, and name its question."""

@@ -16,12 +16,12 @@ from textual.message import Message
 from advisor.actions.problem_order import ProblemKind
 from advisor.report.layout.text import format_count
 from advisor.tui.decision.table import TableLine
-from advisor.tui.problems.details import render_losses, render_summary
+from advisor.tui.problems.details import render_summary
 from advisor.tui.problems.rows import ProblemRow
 from advisor.tui.problems.table import ProblemTable
 from advisor.tui.theme import FAINT, FRAME, MUTED
 from advisor.tui.widgets.lines import LinesWidget
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.wrapping import fit_whole_sentences, wrap_text
 
 _HEIGHT_WITH_LONG_SUMMARY: Final = 13
 _MAX_SUMMARY_HEIGHT: Final = 5
@@ -141,10 +141,8 @@ def _count_rows(rows: Sequence[ProblemRow]) -> list[str]:
 
 
 def _render_summary(row: ProblemRow, width: int, height: int) -> list[Content]:
-    """Render the cause. The worst loss of the fix always keeps a line."""
-    fix = row.problem.fix if row.problem else None
-    losses = render_losses(fix) if fix else []
-    lines = wrap_text(render_summary(row), width, height - bool(losses))
-    for loss in losses:
-        lines += wrap_text(loss, width, height - len(lines))
-    return lines
+    """Render the leading sentences of the cause. The help has all of it."""
+    summary = render_summary(row)
+    return wrap_text(
+        summary[: len(fit_whole_sentences(summary.plain, width, height))], width, height
+    )
