@@ -77,13 +77,30 @@ def read_row(lines, asked, label):
 @pytest.mark.parametrize("decision_id", MAIN_QUESTIONS)
 def test_all_options_and_the_whole_reason_are_visible(ask, decision_id, size):
     question, previews = asked = ask("ha-kops", decision_id)
-    lines = lay_out(asked, size)
+    lines = lay_out(asked, size, [choice.chosen for choice in question.choices].index(True))
     assert {line.option for line in lines} - {None} == set(range(len(question.choices)))
     recommendation = previews.advice.recommendation
     text = " ".join(" ".join(line.text.plain for line in lines).split())
     assert recommendation.reason in text
     starred = [line.option for line in lines if "★" in line.text.plain]
     assert starred == [None, previews.recommended]
+
+
+@pytest.mark.parametrize(
+    ("chosen", "cursor", "has_reason"),
+    [
+        pytest.param(1, 1, True, id="the answer"),
+        pytest.param(1, 2, True, id="the recommended option"),
+        pytest.param(1, 0, False, id="another option"),
+    ],
+)
+def test_the_details_of_another_option_replace_the_reason(ask, chosen, cursor, has_reason):
+    question, previews = ask("ha-kops", "zone-count")
+    choices = [each._replace(chosen=at == chosen) for at, each in enumerate(question.choices)]
+    lines = lay_out((replace(question, choices=tuple(choices)), previews), USUAL, cursor)
+    text = " ".join(" ".join(line.text.plain for line in lines).split())
+    assert text.startswith("★ Recommended 3 AZs")
+    assert (previews.advice.recommendation.reason in text) is has_reason
 
 
 @pytest.mark.slow(except_first=True)

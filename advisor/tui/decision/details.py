@@ -11,12 +11,19 @@ from advisor.tui.decision.consequences import list_consequences, list_failure_ca
 from advisor.tui.decision.notable_changes import select_notable_changes
 from advisor.tui.questions import QuestionChoice
 from advisor.tui.theme import FRAME, MUTED
-from advisor.tui.wrapping import fit_phrases, fit_whole_phrases, wrap_text
+from advisor.tui.wrapping import (
+    count_fitting_texts,
+    fit_phrases,
+    fit_whole_phrases,
+    split_sentences,
+    wrap_text,
+)
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 _HEIGHT_WITH_RULE: Final = 3
+_MAX_DETAIL_WORDS: Final = 24
 
 
 def render_option_details(
@@ -35,7 +42,7 @@ def render_option_details(
             without_rule = width, min(height, _HEIGHT_WITH_RULE - 1)
             return _render_whole_phrases(choice.label, unseen, row, without_rule)
         # The worst consequence for this design comes before what holds for any design.
-        ranked = [*filter(None, (*phrases, Content(choice.written.detail)))]
+        ranked = [*filter(None, (*phrases, _shorten_detail(choice.written.detail)))]
         return _render_whole_phrases(choice.label, [*unseen, *ranked[:1]], row, size)
     tradeoff = Content("" if choice.tradeoff in visible else choice.tradeoff)
     changes = _render_dependent_changes(row, width) if row else []
@@ -49,6 +56,12 @@ def render_option_details(
     lines = wrap_text(tradeoff, width, room - bool(phrases)) if tradeoff else []
     lines += fit_phrases(phrases, width, room - len(lines))
     return [_render_rule(choice.label, width), *lines, *changes]
+
+
+def _shorten_detail(detail: str) -> Content:
+    """Return the leading sentences of an option's text. The help has all of it."""
+    sentences = split_sentences(detail)
+    return Content(" ".join(sentences[: count_fitting_texts(sentences, _MAX_DETAIL_WORDS)]))
 
 
 def _render_whole_phrases(

@@ -30,7 +30,7 @@ def render_lead(
     """Render at most ``height`` lines. With ``compact``, the reason follows on the first line."""
     advice = previews.advice
     if advice is not None and advice.recommendation is not None:
-        headline = _render_headline(advice.recommendation)
+        headline = render_headline(advice.recommendation)
         reason = Content(advice.recommendation.reason)
         for warning in filter(None, (advice.recommendation.caution, advice.note)):
             reason += Content.styled(f" ▲ {warning}", WARNING)
@@ -69,7 +69,8 @@ def _shorten_explanation(question: WizardQuestion) -> str:
     return question.why
 
 
-def _render_headline(recommendation: Recommendation) -> Content:
+def render_headline(recommendation: Recommendation) -> Content:
+    """Render the name of the recommended option, without its reason."""
     parts = [
         (f" {RECOMMENDED} Recommended ", f"bold reverse {SUCCESS}"),
         (f" {recommendation.label}", f"bold {SUCCESS}"),
