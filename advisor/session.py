@@ -44,6 +44,7 @@ __all__ = [
     "ChangeEffect",
     "Changes",
     "DesignEvaluator",
+    "EditedQuestion",
     "Session",
     "UndoEntry",
     "apply_changes",
@@ -116,6 +117,19 @@ class ChangeEffect:
         findings = recommend.list_new_findings(*self.evaluations) if self.evaluations else ()
         return tuple(finding for finding in findings if finding.rule in self.appears)
 
+    @property
+    def resolved_findings(self) -> tuple[Finding, ...]:
+        """The findings of the rules in ``clears``, worst first."""
+        findings = recommend.list_new_findings(*self.evaluations[::-1]) if self.evaluations else ()
+        return tuple(finding for finding in findings if finding.rule in self.clears)
+
+
+class EditedQuestion(NamedTuple):
+    """The question that an edit answered, by its ID and its node group."""
+
+    id: str
+    pool: str | None = None
+
 
 class UndoEntry(NamedTuple):
     """One entry of the undo history."""
@@ -123,6 +137,7 @@ class UndoEntry(NamedTuple):
     design: Design
     label: str
     context: AnswerContext
+    question: EditedQuestion | None = None
 
 
 class Session:
@@ -200,6 +215,16 @@ class Session:
         """The label of the edit that redo would reapply, or an empty string."""
         return self._redo[-1].label if self._redo else ""
 
+    @property
+    def undo_question(self) -> EditedQuestion | None:
+        """The question whose answer undo would revert, if that edit was an answer."""
+        return self._undo[-1].question if self._undo else None
+
+    @property
+    def redo_question(self) -> EditedQuestion | None:
+        """The question whose answer redo would give again, if that edit was an answer."""
+        return self._redo[-1].question if self._redo else None
+
     def mark_saved(self, design: Design | None = None) -> None:
         """Record that ``design``, by default the current one, has been saved."""
         self._saved = design or self._design
@@ -276,7 +301,7 @@ class Session:
             held = value if decision.id == "pool-name" else get_answer(decision, design, pool)
             group = value if decision.id == "pool-name" else pool
             context = replace(context, fixed={**context.fixed, (decision.id, group): held})
-        changed = self._commit_edit(design, decision.title)
+        changed = self._commit_edit(design, decision.title, EditedQuestion(decision.id, pool))
         self._set_context(context)
         return changed
 
@@ -307,7 +332,7 @@ class Session:
             and not Answer(decision, advice.value, pool).holds_in(design)
         ):
             return self.answer(decision, advice.value, pool)  # no derivation would keep it
-        changed = self._commit_edit(design, decision.title)
+        changed = self._commit_edit(design, decision.title, EditedQuestion(decision.id, pool))
         self._set_context(forget_answer(self._context, design, decision, pool))
         return changed
 
@@ -325,7 +350,7 @@ class Session:
         moved = move_into_vpc(
             self._design, answers, context if self._context.keeps_answers else None
         )
-        return self._commit_edit(moved, "Existing VPC")
+        return self._commit_edit(moved, "Existing VPC", EditedQuestion("vpc"))
 
     def is_fixed(self, decision: Decision, pool: str | None = None) -> bool:
         """Return whether the question was answered with ``fix``."""
@@ -462,9 +487,9 @@ class Session:
             keeps_answers=True,
         )
 
-    def replace(self, design: Design, label: str) -> bool:
+    def replace(self, design: Design, label: str, question: EditedQuestion | None = None) -> bool:
         """Replace the whole design as a single undoable edit."""
-        return self._commit_edit(design, label)
+        return self._commit_edit(design, label, question)
 
     def amend(self, design: Design) -> None:
         """Make ``design`` the result of the last edit, without a new undo step."""
@@ -490,12 +515,14 @@ class Session:
         self._design = design
         self._set_context(_forget_answers(self._context))
 
-    def _commit_edit(self, design: Design, label: str) -> bool:
+    def _commit_edit(
+        self, design: Design, label: str, question: EditedQuestion | None = None
+    ) -> bool:
         if design == self._design:
             return False
         # An unknown region or parameter must fail here, before the design becomes current.
         self.evaluate(design)
-        self._undo.append(UndoEntry(self._design, label, self._context))
+        self._undo.append(UndoEntry(self._design, label, self._context, question))
         del self._undo[:-_UNDO_STEPS]
         self._redo.clear()
         self._design = design
@@ -513,7 +540,7 @@ class Session:
         if not source:
             return ""
         step = source.pop()
-        target.append(UndoEntry(self._design, step.label, self._context))
+        target.append(step._replace(design=self._design, context=self._context))
         self._design = step.design
         self._set_context(step.context)
         return step.label
@@ -536,7 +563,7 @@ def _rebase_steps(
     for step in reversed(steps):
         with suppress(AdvisorError):
             if (design := move(step.design)) != (moved[-1].design if moved else current):
-                moved.append(UndoEntry(design, step.label, _forget_answers(step.context)))
+                moved.append(step._replace(design=design, context=_forget_answers(step.context)))
     return moved[::-1]
 
 

@@ -43,8 +43,7 @@ ROUTE: Final = (
     RouteScreen("Region and AZs", ("region", "zone-count", "zone-loss-capacity")),
     RouteScreen("Control plane", ("control-plane",)),
     RouteScreen("Control plane nodes", ("control-plane-count",)),
-    RouteScreen("etcd", ("etcd-topology",)),
-    RouteScreen("etcd members", ("etcd-members",)),
+    RouteScreen("etcd", ("etcd-topology", "etcd-members")),
     RouteScreen(
         "VPC and addresses",
         ("vpc-range", "vpc", "subnets", "secondary-ranges", "peer-ranges", "ip-family",

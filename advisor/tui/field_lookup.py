@@ -10,7 +10,8 @@ from advisor.decisions import Step
 from advisor.decisions.placeholders import list_example_bucket_paths
 from advisor.model.design import Design
 from advisor.rules import Finding, State
-from advisor.tui.node_groups import POOLS, get_selected_node_group
+from advisor.session import EditedQuestion
+from advisor.tui.node_groups import INSTANCE_TYPES, POOLS, get_selected_node_group
 
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _NODE_GROUP: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")
@@ -81,6 +82,20 @@ def locate_question(
             return QuestionLocation(decision.wizard_step, decision.id, pool)
     along = _SET_ALONG_WITH.get(field)
     return locate_question(along, design, selected_pool) if along else None
+
+
+def locate_edited_question(
+    edited: EditedQuestion, design: Design, selected_pool: str | None
+) -> QuestionLocation | None:
+    """Return where the Design view asks ``edited``, or None if it does not for ``design``."""
+    selected_pool = edited.pool or selected_pool
+    if edited.id in (POOLS, INSTANCE_TYPES):
+        return locate_question("nodes.pools", design, selected_pool)
+    for decision in decisions.list_wizard_decisions(design):
+        if decision.id == edited.id != "tool":  # the tool is chosen in Export
+            pool = find_node_group(decision, design, selected_pool)
+            return QuestionLocation(decision.wizard_step, decision.id, pool)
+    return None
 
 
 def find_node_group(

@@ -28,7 +28,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
-from advisor.session import Changes, DesignEvaluator, Session, apply_changes
+from advisor.session import Changes, DesignEvaluator, EditedQuestion, Session, apply_changes
 from advisor.store.origins import (
     load_original_file,
 )
@@ -293,11 +293,11 @@ class OpenDesign:
             self.changed.publish(self)
         return changed
 
-    def replace(self, design: Design, label: str) -> bool:
+    def replace(self, design: Design, label: str, question: EditedQuestion | None = None) -> bool:
         """Replace the whole design as a single undoable edit, and return whether it changed."""
         if design == self.design:
             return False
-        self.session.replace(self.drop_inherited_description(design), label)
+        self.session.replace(self.drop_inherited_description(design), label, question)
         self.changed.publish(self)
         return True
 

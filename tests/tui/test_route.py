@@ -129,23 +129,23 @@ def test_the_question_at_which_a_step_opens(catalog, step, short_path, expected)
 
 
 @pytest.mark.parametrize(
-    ("question", "screen", "is_typing", "width", "expected"),
+    ("question", "screen", "typed", "width", "expected"),
     [
-        pytest.param("nat", "Egress", False, 76, "? details · m 3 more", id="a choice"),
-        pytest.param("nat", "Egress", False, 35, "? details · m 3 more", id="just enough room"),
-        pytest.param("nat", "Egress", False, 34, "? details", id="a narrow border"),
-        pytest.param("vpc", "Addresses", True, 99, "m 3 more", id="no ID starts with m"),
-        pytest.param("pods", "", True, 99, "m 3 more", id="a number"),
-        pytest.param("name", "", True, 99, "? details", id="m would be typed"),
-        pytest.param("name", "", False, 99, "m 3 more", id="after Esc"),
+        pytest.param("nat", "Egress", "", 76, "? details · m 3 more", id="a choice"),
+        pytest.param("nat", "Egress", "", 35, "? details · m 3 more", id="just enough room"),
+        pytest.param("nat", "Egress", "", 34, "? details", id="a narrow border"),
+        pytest.param("vpc", "Addresses", "v", 99, "m 3 more", id="m is still a command"),
+        pytest.param("name", "", "m", 99, "? details", id="m would be typed"),
+        pytest.param("name", "", "", 99, "m 3 more", id="after Esc"),
     ],
 )
-def test_the_border_leads_to_the_rest(catalog, question, screen, is_typing, width, expected):
+def test_the_border_leads_to_the_rest(catalog, question, screen, typed, width, expected):
     asked = build_question(get_question(question), presets.load("dev"), catalog, None, None)
     keys = render_question_keys(
         replace(asked, screen=screen),
-        is_typing=is_typing,
+        is_typing=bool(typed),
         is_offered=False,
+        is_text=lambda key: key == typed,
         origin="",
         has_next_row=False,
         can_follow=False,

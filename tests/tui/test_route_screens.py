@@ -117,18 +117,20 @@ def start(wizard, context, store):
         pytest.param({}, None, 12, id="eks"),
         pytest.param({"control-plane": False, "control-plane-count": 3}, "kops", 14, id="kops"),
         pytest.param(
-            {"control-plane": False, "etcd-topology": "dedicated"}, None, 15, id="external-etcd"
+            {"control-plane": False, "etcd-topology": "dedicated"}, None, 14, id="external-etcd"
         ),
     ],
 )
 async def test_route(start, screens, answers, tool, limit):
     """The walk starts after the requirements, so ``limit`` is one less than the route's."""
-    pages, cut, crowded, enters, answers = [], [], {}, 0, dict(answers)
+    pages, cut, crowded, seen, answers = [], [], {}, [], dict(answers)
     async with start() as user:
         pane = user.pane
         while user.app.screen.look.view == "decide":
             opened = pane.questions.index(pane.current)
-            for position in find_screen(pane.questions, opened):
+            is_new = seen[-1:] != [pane.current.screen]  # an answer can add a row to its screen
+            seen += [pane.current.screen] * is_new
+            for position in find_screen(pane.questions, opened) if is_new else [opened]:
                 pane.activate(position)
                 pages.append(await user.read())
                 if pane.current.kind is not QuestionKind.LIST:  # the Regions scroll
@@ -145,8 +147,8 @@ async def test_route(start, screens, answers, tool, limit):
             else:
                 await user.press("enter")
                 await settled(user.pilot)
-            enters += 1
-            assert enters <= limit
+            assert len(seen) <= limit
+            assert is_new or pane.current.screen != seen[-1], "Enter must lead on"
         assert (user.app.screen.look.view, answers) == ("export", {})
         assert tool in (None, user.design.provisioner.tool)
     assert (cut, crowded) == ([], {})
@@ -200,8 +202,8 @@ async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, s
         await user.press("r", then="· follows your answers")
         await user.open("cpu-requests")
         await user.enter("7")
-        await user.press("up", then="y let it follow")
-        await user.press("y", without="y let it follow")
+        await user.press("up", then="y reset answer")
+        await user.press("y", without="y reset answer")
         assert user.pane.current.status is AnswerStatus.ESTIMATED
         store.save("shop", user.design)
     async with start("shop") as user:
@@ -265,11 +267,16 @@ async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
     async with start() as user:
         await user.open("nat")
         await user.choose("single")
-        assert "u Undo" in await user.open("vpc-range")
-        await user.press("1", without="u Undo")
+        await user.open("vpc-range")
+        await user.enter("10.9.0.0/16")
+        screen = await user.open("vpc-range")
+        hints = ("u Undo", "y reset answer", "b browse", "? details", "more questions")
+        assert [hint for hint in hints if hint not in screen] == []
+        screen = await user.press("1", without="y reset answer")
+        assert [hint for hint in hints if hint in screen] == []
         await user.press("u", then="1u")
         await user.press("escape space", then="u Undo")
-        await user.press("u")
+        await user.press("u u")
         await settled(user.pilot)
         assert user.design.network.nat.mode == "per-zone"
 
@@ -278,7 +285,7 @@ async def test_handing_back_an_answer_with_the_star_says_what_it_became(start):
     async with start() as user:
         await user.open("ip-family")
         await user.choose("ipv6")
-        assert "y Let it follow" in await user.open("ip-family")
+        assert "y Reset answer" in await user.open("ip-family")
         await user.press("y", then="IP family: IPv6 → IPv4")
 
 
@@ -291,3 +298,31 @@ async def test_instance_types_are_chosen_only_on_the_nodes_screen(start):
         await user.press("b", then="Instance types")
         await user.enter("r6i.2xlarge")
         assert "r6i.2xlarge" in user.design.nodes.pools[0].instance_types
+
+
+async def test_undo_and_redo_open_the_question_that_they_change(start):
+    async with start("ha-kops") as user:
+        await user.open("vpc-range")
+        await user.enter("10.9.0.0/16")
+        await user.open("etcd-topology")
+        await user.choose("dedicated")
+        for key, question in zip(
+            "uurr", ("etcd-topology", *["vpc-range"] * 2, "etcd-topology"), strict=True
+        ):
+            await user.press(key)
+            assert "Preview" not in await user.read()
+            assert user.pane.current.key == question
+        await user.press("u r")
+        await user.read()
+        assert user.pane.current.choices[user.pane.cursor].value == "dedicated"
+        await user.press("3 u")
+        assert user.app.screen.look.view != "decide"
+
+
+async def test_a_preview_has_few_words(start):
+    async with start() as user:
+        for _ in range(2):
+            await user.press("up")
+            screen = await user.read()
+            assert "★ Recommended  3 AZs" in screen
+            assert len(list_loose_words(user.app.screen, screen)) <= MAX_LOOSE_WORDS, screen

@@ -119,7 +119,7 @@ def test_what_if_of_the_current_answer(session: Session) -> None:
             ChangeEffect(usd=Decimal("66.4"), api_minutes=-4.0),
             "+$66/month · 4.0 min/yr less API downtime",
         ),
-        (ChangeEffect(usd=Decimal(-1200), clears=("AZ-001",)), "-$1,200/month · 1 fewer finding"),
+        (ChangeEffect(usd=Decimal(-1200)), "-$1,200/month"),
         (ChangeEffect(refused="no such zone\nmore"), "not possible: no such zone"),
     ],
 )
@@ -130,7 +130,7 @@ def test_effects_in_words(effect: ChangeEffect, text: str) -> None:
 def test_new_findings_are_not_netted_against_resolved_ones(session: Session) -> None:
     public = {"network.node_subnets": "public", "nodes.pools[0].public_ip": True}
     effect = session.what_if(public | {"network.nat.mode": "none"})
-    assert "1 new warning · 1 fewer finding" in describe_effect(effect)
+    assert "1 new warning · 1 resolved" in describe_effect(effect)
     assert "new warning: Nodes have public IP" in describe_effect(effect, name_problems=True)
 
 

@@ -40,7 +40,7 @@ def list_effect_phrases(effect: ChangeEffect, *, name_problems: bool = False) ->
         *_describe_cost(effect),
         *_describe_resilience(effect),
         *_describe_new_findings(effect.new_findings, name_problems=name_problems),
-        *_describe_fewer_findings(len(effect.clears), -effect.errors),
+        *_count_findings(effect.resolved_findings, "resolved"),
     ]
 
 
@@ -53,7 +53,6 @@ def describe_option(row: OptionRow, *, name_problems: bool = False) -> str:
         current = describe_effect(ChangeEffect(unchanged=True))
         return " · ".join(filter(None, (current, describe_setup(row))))
     effect = replace(compute_effect(row.baseline, row.evaluation), price=row.cost_change)
-    solved_errors = sum(finding.severity is Severity.ERROR for finding in row.solved_problems)
     parts = [
         describe_setup(row),
         *_describe_cost(effect),
@@ -61,7 +60,7 @@ def describe_option(row: OptionRow, *, name_problems: bool = False) -> str:
         "" if row.option.switches_to or row.with_prerequisite else needs,
         *_describe_resilience(effect),
         *_describe_new_findings(row.caused_problems, name_problems=name_problems),
-        *_describe_fewer_findings(len(row.solved_problems), solved_errors),
+        *_count_findings(row.solved_problems, "resolved"),
     ]
     return " · ".join(filter(None, parts)) or "no change"
 
@@ -70,13 +69,6 @@ def _describe_resilience(effect: ChangeEffect) -> Iterator[str]:
     yield from _describe_scenarios(effect.scenario_changes)
     if abs(effect.api_minutes) >= SMALLEST_SHOWN:
         yield format_change(effect.api_minutes, API_LABEL)
-
-
-def _describe_fewer_findings(findings: int, errors: int) -> Iterator[str]:
-    if findings:
-        yield format_count(findings, "fewer finding")
-    if errors > 0:
-        yield format_count(errors, "fewer error")
 
 
 def _describe_cost(effect: ChangeEffect) -> Iterator[str]:
@@ -105,8 +97,12 @@ def _describe_new_findings(findings: Sequence[Finding], *, name_problems: bool) 
     problems = [finding for finding in findings if finding.severity is not Severity.ADVICE]
     named = problems[:_MOST_NAMED] if name_problems else []
     yield from (f"new {finding.severity}: {finding.title}" for finding in named)
+    yield from _count_findings([finding for finding in findings if finding not in named], "new")
+
+
+def _count_findings(findings: Sequence[Finding], adjective: str) -> Iterator[str]:
     for severity in Severity:
-        count = sum(finding.severity is severity for finding in findings if finding not in named)
+        count = sum(finding.severity is severity for finding in findings)
         if count:
             noun = "advice item" if severity is Severity.ADVICE else severity.value
-            yield format_count(count, f"new {noun}")
+            yield format_count(count, f"{adjective} {noun}")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Final
 
 from textual.content import Content
@@ -76,6 +76,7 @@ def render_question_keys(
     *,
     is_typing: bool,
     is_offered: bool,
+    is_text: Callable[[str], bool],
     origin: str,
     has_next_row: bool,
     can_follow: bool,
@@ -84,11 +85,13 @@ def render_question_keys(
 ) -> Content:
     """Render the keys that a question adds to the footer's. Esc returns to the tab ``origin``.
 
-    ``more`` says what the key for the advanced questions does, if the step has any.
+    ``more`` says what the key for the advanced questions does, if the step has any. ``is_text``
+    says whether the input would take a character, which is then no command.
     """
     if question is None:
         return Content()
     keys = _list_answer_keys(question, origin, has_next_row=has_next_row, can_follow=can_follow)
+    keys = [key for key in keys if not is_text(key[0])]
     # The other texts of the route are CIDRs and IDs, which cannot be mistaken for tab keys.
     may_look_like_tab_keys = question.number or not question.screen
     needs_space = not is_typing or (is_offered and may_look_like_tab_keys)
@@ -96,8 +99,9 @@ def render_question_keys(
         keys.append(("Space", "edit"))
     if origin or is_typing:
         keys.append(("Esc", f"back to {origin}" if origin else "stop typing"))
-    for key in _list_minor_keys(question, more, is_typing=is_typing):
-        if render_key_hints([*keys, key]).cell_length <= width - _BORDER_MARGIN:
+    for key in _list_minor_keys(question, more):
+        fits = render_key_hints([*keys, key]).cell_length <= width - _BORDER_MARGIN
+        if fits and not is_text(key[0]):
             keys.append(key)
     return render_key_hints(keys)
 
@@ -115,22 +119,19 @@ def _list_answer_keys(
     if has_next_row:
         keys = [("Tab", "next row"), *(key for key in keys if key[0] != "Tab")]
     if can_follow:
-        keys.append(("y", "let it follow"))
+        keys.append(("y", "reset answer"))
     keys += (hint for action, hint in _GROUP_KEYS.items() if action in question.group_actions)
     if question.can_read_vpc:
         keys.append(("b", "browse existing VPCs"))
     return keys
 
 
-def _list_minor_keys(
-    question: WizardQuestion, more: str, *, is_typing: bool
-) -> list[tuple[str, str]]:
+def _list_minor_keys(question: WizardQuestion, more: str) -> list[tuple[str, str]]:
     """List the keys that a narrow border leaves out, most important first."""
     if question.kind is QuestionKind.MORE:
         return []
     keys = [("/", "save as defaults")] if question.is_on_company_screen else []
     keys.append(("?", "details"))
-    takes_letters = is_typing and question.is_text and not question.is_address
-    if more and not takes_letters:
+    if more:
         keys.append(("m", more))
     return keys

@@ -130,6 +130,11 @@ class DecideView(Vertical):
         lines = height - _FRAME_LINES - has_both_bars
         self.pane.limit_height(lines - (0 if is_enlarged else picture))
 
+    @property
+    def has_picture(self) -> bool:
+        """Whether the active question leaves room for the picture."""
+        return self._results.display
+
     def take_focus(self) -> None:
         """Move the focus to the active question."""
         self.pane.take_focus()

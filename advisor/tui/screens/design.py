@@ -18,7 +18,7 @@ from advisor import decisions
 from advisor.decisions import Step
 from advisor.model.unknown_inputs import qualify_name
 from advisor.report.wording.effects import list_effect_phrases
-from advisor.session import compute_effect
+from advisor.session import EditedQuestion, compute_effect
 from advisor.store.records import POSITION_RECORD, read_record, write_record
 from advisor.tui import messages
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
@@ -242,6 +242,8 @@ class DesignScreen(WizardScreen[None]):
                 or self._decide.picture.has_failure
                 or bool(self._pane.origin)
             )
+        if action == "fail_zone":
+            return self.look.view != DECIDE or self._decide.has_picture
         if action == "resize":
             return self._can_resize
         if action == "view":
@@ -330,11 +332,32 @@ class DesignScreen(WizardScreen[None]):
 
     def action_undo(self) -> None:
         """Undo the last edit."""
+        question = self.work.session.undo_question
         self._notify_history_change(self.work.undo(), "Undone")
+        self._show_edited_question(question)
 
     def action_redo(self) -> None:
         """Redo the last undone edit."""
+        question = self.work.session.redo_question
         self._notify_history_change(self.work.redo(), "Redone")
+        self._show_edited_question(question)
+
+    def _show_edited_question(self, edited: EditedQuestion | None) -> None:
+        """Open the question whose answer has changed. The other tabs show the change themselves."""
+        if edited is None or self.look.view != DECIDE:
+            return
+        from advisor.tui.field_lookup import locate_edited_question  # the first paint needs none
+
+        found = locate_edited_question(edited, self.work.design, self.look.sight.pool)
+        if found is None:
+            return
+        is_open = self._pane.current is not None and self._pane.current.key == found.key
+        if is_open:
+            self._draw()
+        else:
+            self._open_location(found)
+            self.set_focus(self._pane)  # an input would take the next undo as text
+        self._pane.move_to_answer()
 
     def _notify_history_change(self, label: str, what: str) -> None:
         if label:

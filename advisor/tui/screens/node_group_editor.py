@@ -16,10 +16,11 @@ from advisor.model.infrastructure import NodePool
 from advisor.recommend import group_edits
 from advisor.recommend.node_counts import COUNT_QUESTIONS
 from advisor.recommend.type_comparison import TypeOption, compare_instance_types
+from advisor.session import EditedQuestion
 from advisor.sizing.added_groups import GroupPurpose, build_node_group
 from advisor.sizing.group_roles import list_workers_first
 from advisor.tui.answers import describe_rejection
-from advisor.tui.node_groups import INSTANCE_TYPES, get_selected_node_group
+from advisor.tui.node_groups import INSTANCE_TYPES, POOLS, get_selected_node_group
 from advisor.tui.nodes.question import build_derivation_context
 from advisor.tui.questions import build_question
 from advisor.tui.screens.dialogs import Ask, DialogChoice
@@ -158,7 +159,7 @@ class NodeGroupEditor:
         self._owner.notify(f"Removed {group.name}. Press u to undo.", markup=False)
 
     def _commit(self, design: Design, label: str, shown: str | None) -> None:
-        self._work.replace(design, label)
+        self._work.replace(design, label, EditedQuestion(POOLS))
         self._show_group(shown)
 
     def _show_group(self, name: str | None) -> None:

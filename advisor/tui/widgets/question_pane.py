@@ -149,7 +149,7 @@ class QuestionPane(Vertical, can_focus=True):
     @property
     def action_labels(self) -> dict[str, str]:
         """An answer that states a need, such as IPv6, has the ★ until it is handed back."""
-        return {"recommended": "Let it follow"} if self._can_follow else {}
+        return {"recommended": "Reset answer"} if self._can_follow else {}
 
     def show(self, questions: Sequence[WizardQuestion], active: str | None = None) -> None:
         """Show the one of ``questions`` whose key is ``active``.
@@ -163,7 +163,7 @@ class QuestionPane(Vertical, can_focus=True):
         if wanted in keys:
             self._active = keys.index(wanted)
         elif active is None:
-            self._active = min(self._active, max(0, len(keys) - 1))
+            self._active = min(self._active, self._find_last_question())
         else:
             self._active = find_first_question(questions)
         self._open(before)
@@ -266,6 +266,7 @@ class QuestionPane(Vertical, can_focus=True):
 
                 self._input = EntryInput(question)
                 self.mount(self._input, before=self._text)
+                self.watch(self._input, "selection", self.draw_keys, init=False)
             self._input.show(question)
         if self._input is not None:
             self._input.display = is_entry
@@ -281,7 +282,6 @@ class QuestionPane(Vertical, can_focus=True):
     @on(events.Resize)
     @on(events.DescendantFocus)
     @on(events.DescendantBlur)
-    @on(messages.Typing)
     def draw_keys(self) -> None:
         """Name the keys in the border."""
         is_typing = self.is_attached and self.is_typing
@@ -289,6 +289,7 @@ class QuestionPane(Vertical, can_focus=True):
             self.current,
             is_typing=is_typing,
             is_offered=is_typing and self.is_offering_input,
+            is_text=self._is_text if is_typing else lambda _: False,
             origin=self.origin,
             has_next_row=self._has_next_row,
             can_follow=self._can_follow,
@@ -296,6 +297,10 @@ class QuestionPane(Vertical, can_focus=True):
             width=self.size.width,
         )
         set_border_subtitle(self, keys)
+
+    def _is_text(self, key: str) -> bool:
+        is_character = len(key) == 1 and key.isascii()
+        return is_character and self._input is not None and self._input.check_consume_key(key, key)
 
     def activate(self, position: int, *, at_end: bool = False) -> None:
         """Open the question at ``position``. ``at_end`` highlights a multi-select's last option."""
@@ -308,6 +313,11 @@ class QuestionPane(Vertical, can_focus=True):
         """Highlight the option at ``position``."""
         self.update_state(cursor=position)
         self.post_message(messages.CursorMoved())
+
+    def move_to_answer(self) -> None:
+        """Highlight the current answer, so that the screen previews no other option."""
+        self.is_pointing = False
+        self.move_cursor(_find_answer(self.current))
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Enable only the keys that apply to the active question."""
@@ -375,8 +385,11 @@ class QuestionPane(Vertical, can_focus=True):
 
     def open_last_question(self) -> None:
         """Open the last question, which is not the toggle for advanced questions."""
+        self.activate(self._find_last_question())
+
+    def _find_last_question(self) -> int:
         asked = [q for q in self.questions if q.kind is not QuestionKind.MORE]
-        self.activate(max(0, len(asked) - 1))
+        return max(0, len(asked) - 1)
 
     def action_edge(self, direction: int) -> None:
         """Move to the first or last question."""
