@@ -207,7 +207,7 @@ preferences:
     when: "!is_imported"
     prefer: design.autoscaling.engine == recommended_autoscaler
     reason: >-
-      {recommended_autoscaler == 'karpenter' ? 'Karpenter can remove idle nodes as the demand varies'
+      {recommended_autoscaler == 'karpenter' ? 'Karpenter removes idle nodes, and has no fee'
       : 'node groups are enough for this workload'}
     source:
       ref: "EKS Best Practices Guide, Karpenter"

@@ -109,7 +109,7 @@ def test_every_command_has_the_price_of_the_first_screen(run, name, answer):
     assert total in {Decimal(point["monthly_usd"]) for point in list_points(run, "p-recommended")}
     assert f"${total:,}/month" in run(*ask, "--name", "alone", "--no-input").err
     assert f"${total:,}/month" in run(*ask, "--name", "other", "--recommended").err
-    assert f"${total:,} (" in run("compare", "p-recommended", "other").out
+    assert f"${total:,.0f} (" in run("compare", "p-recommended", "other").out
 
 
 @pytest.mark.slow
