@@ -27,7 +27,7 @@ HELD_TYPES: Final = "nodes.pools[].instance_types"
 """If held, the node groups are planned again on their present instance types."""
 HELD_TAINTS: Final = "nodes.pools[].taints"
 """If held, the system group is planned again without a taint, as earlier rules did."""
-RULES_VERSION: Final = 5
+RULES_VERSION: Final = 6
 """Raise this when the same answers lead to other nodes, or to fewer resources."""
 COUNT_FIELDS: Final = ("min", "desired", "max")
 PLANNED_FIELDS: Final = ("instance_types", *COUNT_FIELDS)

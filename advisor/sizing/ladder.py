@@ -88,6 +88,14 @@ class Rung:
     def _add_spare_nodes(self, remaining: int) -> int:
         return math.ceil(remaining * self.zones / (self.zones - 1))
 
+    def drop_addons(self) -> Rung:
+        """Return the rung as it would be if the add-ons ran on other nodes, at no cost."""
+        demands, outage_demands = (
+            tuple(demand._replace(fixed=0) for demand in each)
+            for each in (self.demands, self.outage_demands)
+        )
+        return replace(self, demands=demands, outage_demands=outage_demands)
+
     def price_nodes(self, nodes: int) -> float:
         """Return the hourly price of so many nodes."""
         return nodes * self.node_usd + self.fixed_usd

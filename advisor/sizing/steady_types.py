@@ -60,6 +60,7 @@ def choose_steady_types(layout: GroupLayout, limits: TypeLimits) -> NodeTypes:
     if not layout.design.workload.shapes:
         rungs, pods = _list_rungs(layout, limits, None)
         rung, usual = choose_rung(rungs, pods)
+        rung = _find_fit_beside_system_group(layout, limits, rung, usual, pods) or rung
         return _describe_types(layout, rung, usual, None)
     best = _simulate_ladder(layout, limits, None)
     for split in layout.iter_splits():
@@ -68,6 +69,24 @@ def choose_steady_types(layout: GroupLayout, limits: TypeLimits) -> NodeTypes:
             if divided.usd < best.usd * float(split.most_cost):
                 best = divided
     return best.types
+
+
+def _find_fit_beside_system_group(
+    layout: GroupLayout, limits: TypeLimits, chosen: Rung, usual: Rung, pods: int
+) -> Rung | None:
+    """Return an exact fit with the add-ons on small nodes, if that costs less than ``chosen``.
+
+    On full workers, the add-ons take a further large node, and its spare for an AZ outage.
+    """
+    if limits.for_spot or limits.below_vcpus or not _can_add_system_group(layout):
+        return None
+    usual_fit = usual.fit(pods)
+    if not may_fit_much_better(usual.drop_addons().fit(pods), usual_fit):
+        return None  # which spares most sizes a second layout
+    rungs = _iter_rungs_beside_system_group(layout, limits, None)
+    fits = {rung: rung.fit(pods) for rung in rungs}
+    exact = select_exact_fit(fits, usual_fit)
+    return exact if exact and fits[exact].usd < chosen.fit(pods).usd else None
 
 
 def _simulate_ladder(layout: GroupLayout, limits: TypeLimits, split: Split | None) -> _Trial:
@@ -138,14 +157,22 @@ def _list_rungs(
     """Return the rungs, and the number of pods that they must hold."""
     rungs = list(_iter_rungs(layout, limits, split))
     # A few small nodes can run the add-ons for less than large On-Demand workers do.
-    is_node_pool = layout.templates.workers.kind in NODE_POOL_KINDS
-    if limits.for_spot and layout.system is None and not is_node_pool:
-        with_system = layout.vary(adds_system_group=True)
-        beside_system = _iter_rungs(with_system, limits, split)
-        rungs += (replace(rung, adds_system_group=True) for rung in beside_system)
+    if limits.for_spot and _can_add_system_group(layout):
+        rungs += _iter_rungs_beside_system_group(layout, limits, split)
     smaller = [rung for rung in rungs if rung.vcpus < limits.below_vcpus]
     group = split.rest if split else layout.first
     return smaller or rungs, RungBuilder(layout, group, for_spot=False).pods
+
+
+def _can_add_system_group(layout: GroupLayout) -> bool:
+    return layout.system is None and layout.templates.workers.kind not in NODE_POOL_KINDS
+
+
+def _iter_rungs_beside_system_group(
+    layout: GroupLayout, limits: TypeLimits, split: Split | None
+) -> Iterator[Rung]:
+    for rung in _iter_rungs(layout.vary(adds_system_group=True), limits, split):
+        yield replace(rung, adds_system_group=True)
 
 
 def _iter_rungs(layout: GroupLayout, limits: TypeLimits, split: Split | None) -> Iterator[Rung]:
