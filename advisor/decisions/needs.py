@@ -49,10 +49,10 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "GPU pods come on top of the size. A GPU that is sold with 24 GB has 22.3 GiB."
+_GPU_WHY: Final = "GPU pods are added to the pod count. A 24 GB GPU has 22.3 GiB."
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
-    "Scratch space for further pods, or for all if you enter their number. They select their nodes "
+    "NVMe space for additional pods, or for all pods if you enter their count. Pods select it "
     "with the label instance-store=nvme."
 )
 _DISK_ROW: Final = Row("Local disk", _DISK_WHY)
@@ -444,7 +444,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "AZ failure",
-                "Survive keeps spare nodes for the peak load, unless the next row sets another "
+                '"Survive" keeps spare nodes for the peak load, unless the next row sets another '
                 "level. By default, development and part-time clusters accept an outage.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
@@ -494,8 +494,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "Availability",
-                "The target is 99.9% by default, or 99% in development. It rules out designs that "
-                "cannot reach it.",
+                "The target is 99.9% by default, or 99% in development. Designs that cannot reach "
+                "the target are left out.",
             ),
             placeholder="default",
         ),

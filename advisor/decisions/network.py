@@ -367,7 +367,7 @@ _ADDRESSES: Final = (
         in_dialogue=True,
         title="VPC CIDR",
         why=(
-            "Enter the CIDR that you were allocated: subnets are planned for a /16 to a /24. "
+            "Enter the CIDR that you were allocated, with a size from /16 to /24. "
             "Networks with overlapping CIDRs cannot be routed to each other, and changing the "
             "CIDR requires a new cluster."
         ),
@@ -411,8 +411,8 @@ _ADDRESSES: Final = (
         in_dialogue=True,
         title="Connected network CIDRs",
         why=(
-            "The CIDRs of offices, other VPCs and data centers that must stay reachable, and so "
-            "must not overlap with this cluster. Planning them together avoids renumbering later."
+            "Enter the CIDRs of the offices, VPCs and data centers that the cluster must reach. "
+            "They must not overlap with its own. Planning them together avoids renumbering later."
         ),
         input=Input.RANGES,
         source="EKS user guide networking/network-reqs",

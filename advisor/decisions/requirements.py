@@ -358,7 +358,7 @@ _RELEASED_WORKLOAD_DECISIONS: Final = (
         "east-west-traffic",
         "east_west_gb_month",
         "Pod-to-pod traffic",
-        "Enter roughly how many GB a month your pods send to each other (1 MB/s is about 2,600), "
+        "Enter roughly how many GB a month your pods send to each other (1 MB/s is 2,600 GB), "
         "or keep the estimate. With three AZs, two thirds of it crosses AZs at {cross_az_gb}/GB "
         "in each direction. 10 TB of cross-AZ traffic costs {cross_az_10_tb}/month.",
         "GB/month",

@@ -35,8 +35,8 @@ ZONE_COUNT: Final = Decision(
     title="Number of Availability Zones",
     why=(
         "To survive an AZ outage, the other AZs must take over its pods. Without new nodes, "
-        "that takes 100% spare capacity with two AZs, and 50% with three. A self-managed etcd "
-        "cluster keeps its quorum only with three. Each option includes the nodes that it needs."
+        "that takes 100% spare capacity with two AZs, and 50% with three. Self-managed etcd "
+        "needs three to keep quorum if one fails. Each option includes the nodes that it needs."
     ),
     input=Input.CHOICE,
     one_way=(

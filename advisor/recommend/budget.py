@@ -66,7 +66,7 @@ def iter_entries(deriver: Deriver, ideal: Draft) -> Iterator[Entry]:
 def explain_concession(ideal: Draft) -> str:
     """Return the reason for an answer that the budget decided."""
     budget = format_dollars(ideal.design.goals.monthly_budget_usd or 0)
-    return f"It lowers the cost, which would otherwise exceed your budget of {budget}."
+    return f"This option lowers the cost, which would otherwise exceed your budget of {budget}."
 
 
 def _iter_architectures(deriver: Deriver, ideal: Draft) -> Iterator[Entry]:

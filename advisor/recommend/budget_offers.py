@@ -79,6 +79,15 @@ def list_offers_for_design(design: Design, context: DerivationContext) -> list[O
 
 def iter_offers(given: Given, closest: Derivation, context: DerivationContext) -> Iterator[Offer]:
     """Yield the offers that fit: cheaper capacity, then each goal, then a smaller workload."""
+    yield from iter_offers_for_same_pods(given, closest, context)
+    if smaller := find_size_offer(given, closest, context):
+        yield smaller
+
+
+def iter_offers_for_same_pods(
+    given: Given, closest: Derivation, context: DerivationContext
+) -> Iterator[Offer]:
+    """Yield the offers that fit with cheaper capacity, or without one goal."""
     design = closest.design
     relaxations = list(_iter_goal_relaxations(given, design))
     if closest.exceeds_budget:
@@ -93,12 +102,19 @@ def iter_offers(given: Given, closest: Derivation, context: DerivationContext) -
             continue  # giving up the goal would save nothing more
         totals[wish] = total
         yield Offer(wish, title, explanation, derivation)
-    can_shrink = closest.exceeds_budget and has_only_totals(design.workload.shapes)
-    if can_shrink and (smaller := _find_fitting_size(given, closest, context)):
-        pods, vcpus = smaller.design.workload.pods, smaller.design.workload.cpu_requests_vcpus
-        title = f"{pods:,} pod{'s' * (pods != 1)} instead of {design.workload.pods:,}"
-        explanation = f"The budget is enough for pods that request {vcpus:,g} vCPUs in all."
-        yield Offer(Wish.SIZE, title, explanation, smaller)
+
+
+def find_size_offer(given: Given, closest: Derivation, context: DerivationContext) -> Offer | None:
+    """Return the offer with the most pods that a missed budget is enough for, if there is one."""
+    workload = closest.design.workload
+    can_shrink = closest.exceeds_budget and has_only_totals(workload.shapes)
+    smaller = _find_fitting_size(given, closest, context) if can_shrink else None
+    if smaller is None:
+        return None
+    pods, vcpus = smaller.design.workload.pods, smaller.design.workload.cpu_requests_vcpus
+    title = f"{pods:,} pod{'s' * (pods != 1)} instead of {workload.pods:,}"
+    explanation = f"The budget is enough for pods that request {vcpus:,g} vCPUs in total."
+    return Offer(Wish.SIZE, title, explanation, smaller)
 
 
 def _iter_capacity_relaxations(given: Given, design: Design) -> Iterator[_Relaxation]:
@@ -140,7 +156,7 @@ def _iter_goal_relaxations(given: Given, design: Design) -> Iterator[_Relaxation
         yield _Relaxation(
             Wish.AVAILABILITY,
             "Without the availability target",
-            f"It meets every requirement except the {goals.availability_percent:g}% target.",
+            f"This design meets every requirement but the {goals.availability_percent:g}% target.",
             given.add({"goals.availability_percent": 90.0}),
         )
     if goals.survive_zone_loss:
@@ -154,14 +170,14 @@ def _iter_goal_relaxations(given: Given, design: Design) -> Iterator[_Relaxation
         yield _Relaxation(
             Wish.SCENARIOS,
             "Without the required scenarios",
-            "It meets every requirement except the further failure scenarios.",
+            "This design meets every requirement except the further failure scenarios.",
             given.remove(["goals.required_scenarios"]),
         )
     if TOOL in given.fields:
         yield _Relaxation(
             Wish.TOOL,
             "Without the tool choice",
-            "It meets every requirement with another provisioning tool.",
+            "This design meets every requirement with another provisioning tool.",
             given.remove([TOOL]),
         )
 

@@ -32,6 +32,16 @@ _ABSENCES = {
     "internet egress": "the nodes must do without internet egress",
     "node autoscaler": "no autoscaler adds nodes",
 }
+_BRIEF_LOSSES = {
+    "load balancer": "No traffic from outside",
+    "HTTP routing": "No HTTP routing",
+    "internet egress": "Pods cannot reach the internet",
+    "node autoscaler": "No new nodes under load",
+    "control_plane.endpoint.public": "API faces the internet",
+    "load_balancing.scheme": "Applications face the internet",
+    "network.node_subnets": "Nodes face the internet",
+    INTERNET_EGRESS: "Pods can reach the internet",
+}
 
 
 def list_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
@@ -41,13 +51,23 @@ def list_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
     return tuple(dict.fromkeys(names))
 
 
+def describe_losses_briefly(before: Design, after: Design) -> list[str]:
+    """Return a table cell's phrase for each property of ``before`` that ``after`` lacks."""
+    return [_BRIEF_LOSSES[key] for key in _list_removed_properties(before, after)]
+
+
 def describe_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
     """Return a clause about ``after`` for each property of ``before`` that it lacks."""
-    kept, clauses = _list_capabilities(after), _ABSENCES | list_internet_exposures(after)
+    clauses = _ABSENCES | list_internet_exposures(after)
+    return tuple(clauses[key] for key in _list_removed_properties(before, after))
+
+
+def _list_removed_properties(before: Design, after: Design) -> list[str]:
+    kept = _list_capabilities(after)
     removed = [key for key in _list_capabilities(before) if key not in kept]
     if "load balancer" in removed and "HTTP routing" in removed:
         removed.remove("HTTP routing")
-    return tuple(clauses[key] for key in removed)
+    return removed
 
 
 def _list_capabilities(design: Design) -> dict[str, str]:

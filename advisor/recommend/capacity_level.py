@@ -27,7 +27,7 @@ def advise_on_capacity_level(decision: Decision, rows: Sequence[OptionRow]) -> A
     goals = rows[0].baseline.design.goals
     if goals.environment is Environment.PRODUCTION:
         rival = possible.get(ZoneLossCapacity.WAIT)
-        reason = "EC2 launches can fail in an AZ outage, so production should not depend on them"
+        reason = "EC2 launches can fail in an AZ outage, so production keeps spare nodes running"
         other = 'Choose "Peak load" if users must not notice an outage even at the busiest time.'
     else:
         rival = possible.get(ZoneLossCapacity.NORMAL)

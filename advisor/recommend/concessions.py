@@ -72,7 +72,7 @@ _SOME_SPOT: Final = Adjustment(spot_share=SOME_SPOT, summary="uses Spot Instance
 _MOST_SPOT: Final = Adjustment(spot_share=MOST_SPOT, summary="uses Spot Instances")
 _NO_SPOT: Final = Adjustment(spot_share=0, summary="uses On-Demand nodes")
 _OWN_PROMETHEUS: Final = Adjustment(
-    {"metrics": "prometheus"}, summary="runs self-managed Prometheus"
+    {"metrics": "prometheus"}, summary="stores metrics in self-managed Prometheus"
 )
 _TWO_ZONES: Final = Adjustment({"zone-count": 2}, summary="has 2 AZs instead of 3")
 _ONE_GATEWAY: Final = Adjustment(
@@ -81,7 +81,7 @@ _ONE_GATEWAY: Final = Adjustment(
 _PUBLIC_NODES: Final = Adjustment(
     {"node-subnets": "public"},
     accepted_rules=frozenset({"SEC-004"}),
-    summary="uses public nodes instead of NAT",
+    summary="avoids NAT charges with public nodes",
 )
 _SELF_MANAGED: Final = Adjustment(
     {"control-plane": False}, summary="runs a self-managed control plane"
@@ -169,7 +169,7 @@ def _may_store_own_metrics(design: Design) -> bool:
 
 
 def _switch_platform(old: NodeAutoscaler, new: NodeAutoscaler) -> Adjustment:
-    summary = f"uses {_PLATFORM_NAMES[new]}"
+    summary = f"switches to {_PLATFORM_NAMES[new]}"
     if old in _PLATFORM_NAMES:
-        summary += f" instead of {_PLATFORM_NAMES[old]}"
+        summary = f"replaces {_PLATFORM_NAMES[old]} with {_PLATFORM_NAMES[new]}"
     return Adjustment({"autoscaler": new.value}, summary=summary)

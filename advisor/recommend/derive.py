@@ -58,8 +58,7 @@ def derive_design(
     """
     deriver = _start_deriver(given, context, is_new=is_new, spot_share=spot_share)
     ideal = deriver.build_ideal()
-    has_budget = ideal.design.goals.monthly_budget_usd is not None
-    if not has_budget or ideal.candidate.missed_goals:
+    if ideal.design.goals.monthly_budget_usd is None:
         draft = deriver.confirm(ideal) if confirms else ideal
         return _describe(Entry(draft, ()), draft)
     entry = select_for_budget(deriver, ideal)

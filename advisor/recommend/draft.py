@@ -26,12 +26,16 @@ from advisor.plan.kubernetes_version import apply_newest_version
 from advisor.plan.node_pools import apply_launched_counts
 from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.automatic_fixes import fix_new_problems
-from advisor.recommend.break_even import add_break_even
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.etcd_size import size_etcd
 from advisor.recommend.given import MANAGED, TOOL, Given, cluster_exists
 from advisor.recommend.needed_resources import remove_unused_addons
-from advisor.recommend.nodes import NodeRequest, choose_control_plane_instances, size_nodes
+from advisor.recommend.nodes import (
+    NodeRequest,
+    choose_control_plane_instances,
+    size_nodes,
+    size_nodes_again,
+)
 from advisor.recommend.obstacles import RuledOut, name_obstacle
 from advisor.recommend.ordering import Candidate, Criterion, list_problems
 from advisor.recommend.patches import apply_patch
@@ -143,7 +147,6 @@ class DraftBuilder:
             self._decide(question, choose_by_size(self._design, most_nodes))
         evaluation = self._finish()
         if choice := self._choices.get("autoscaler"):
-            choice = add_break_even(choice, evaluation)
             detail = f"{choice.detail} {explain_eviction_settings(self._design)}".strip()
             self._choices["autoscaler"] = choice._replace(detail=detail)
         # An import keeps the counts that its files state, and not those that a NodePool launches.
@@ -173,7 +176,8 @@ class DraftBuilder:
             for_shortage = choose_subnets(apply_choices(design, choices), given.values, catalog)
             choices |= for_shortage
             if POD_VPC_CIDR in for_shortage:  # a node has one ENI less for pods
-                design = size_nodes(apply_choices(self._design, choices), given, request, catalog)
+                with_pod_cidr = apply_choices(self._design, choices)
+                design = size_nodes_again(with_pod_cidr, design, given, request, catalog)
         self._design = apply_choices(design, choices)
         choices.setdefault(CUSTOM_NETWORKING, explain_custom_networking(self._design))
         for path, choice in choices.items():

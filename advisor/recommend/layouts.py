@@ -15,6 +15,8 @@ from advisor.model.vocabulary import Architecture, OperatingSystem, PoolKind
 from advisor.plan.node_claims import list_priced_types
 from advisor.plan.node_groups import place_desired_nodes
 
+SPOT_TOLERANCE: Final = 0.05
+"""Rounding to whole nodes shifts the Spot share by about this much."""
 _MAX_LISTED_TYPES: Final = 3
 _PLANNED_NAMES: Final = frozenset({"workers", "system", "spot", "general-purpose"})
 _GENERAL_TYPE: Final = re.compile(r"[cmrt]\d+[aig]?(-flex)?\..+")

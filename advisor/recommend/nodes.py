@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.catalog import Catalog
@@ -22,7 +23,7 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.vocabulary import EtcdTopology
 from advisor.plan.addresses import count_missing_addresses
-from advisor.plan.pod_subnets import get_added_pod_cidr, list_pod_subnets
+from advisor.plan.pod_subnets import list_pod_subnets
 from advisor.plan.simulation import CONFIRMING_ORDERS, list_size_checks, simulate_design
 from advisor.recommend.given import Given
 from advisor.recommend.layouts import (
@@ -36,7 +37,7 @@ from advisor.recommend.stages import Choice
 from advisor.recommend.stages.choice import apply_choices
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR, choose_subnets
 from advisor.sizing.allowances import SAMPLE_PODS
-from advisor.sizing.counts import resize_node_groups, with_node_groups
+from advisor.sizing.counts import price_node_groups, resize_node_groups, with_node_groups
 from advisor.sizing.group_roles import list_workers_first
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ if TYPE_CHECKING:
 _LARGER_VCPUS: Final = (4, 8, 16, 32, 48, 64)
 """The node sizes to try, in order, while the subnets have too few addresses."""
 _STEADY_TYPE: Final = (
-    "It runs these pods at a low cost, and stays a good fit as their number changes."
+    "This type runs your pods at a low cost, and stays a good fit as their number changes."
 )
 
 
@@ -92,6 +93,21 @@ def size_nodes(design: Design, given: Given, request: NodeRequest, catalog: Cata
         if _can_fit_network(larger, given, catalog):
             return larger
     return planned  # a rule reports the shortage
+
+
+def size_nodes_again(
+    design: Design, earlier: Design, given: Given, request: NodeRequest, catalog: Catalog
+) -> Design:
+    """Size the nodes for another network, on the types of ``earlier`` unless others cost less."""
+    planned = size_nodes(design, given, request, catalog)
+    if given.holds_groups or given.holds_types:
+        return planned
+    if _read_node_types(planned) == _read_node_types(earlier):
+        return planned
+    holding = replace(given, design=earlier, held=given.held | {HELD_TYPES})
+    kept = size_nodes(design, holding, request, catalog)
+    is_cheaper = price_node_groups(kept, catalog) < price_node_groups(planned, catalog)
+    return kept if is_cheaper and _can_fit_network(kept, given, catalog) else planned
 
 
 def _can_fit_network(design: Design, given: Given, catalog: Catalog) -> bool:
@@ -204,9 +220,7 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
             "Fewer, larger nodes fit."
         )
     if name != own and design.goals.monthly_budget_usd is not None:
-        return (
-            f"For the budget, it is the cheapest type at exactly this size. Otherwise, use {name}."
-        )
+        return f"This type is the cheapest for exactly these pods. Without a budget, use {name}."
     if name == own and usual_type:
         return (
             f"At exactly this size, it costs over 10% less than {usual_type}, which suits these "
@@ -220,11 +234,7 @@ def find_type_without_addresses(design: Design, catalog: Catalog) -> str:
     groups = list_workers_first(design, catalog)
     if not groups:
         return ""
-    # Custom networking takes a network interface from the pods, which can favor larger nodes.
-    plain = design
-    if get_added_pod_cidr(design):
-        plain = paths.replace(design, {"network.custom_networking": False, POD_VPC_CIDR: None})
-    steady = _plan_steady_type(plain, groups[0], catalog)
+    steady = _plan_steady_type(design, groups[0], catalog)
     own, other = map(catalog.instance_type, (groups[0].instance_types[0], steady.name))
     is_smaller = own and other and other.vcpus < own.vcpus
     return steady.name if steady.lacks_addresses and is_smaller else ""

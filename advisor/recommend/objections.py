@@ -15,7 +15,7 @@ from advisor.model.team_addons import list_team_addons
 from advisor.recommend.answers import Answer, AnswerContext
 from advisor.recommend.capabilities import find_outside_need, list_removed_capabilities
 from advisor.recommend.cost_change import is_sized_by_placeholder
-from advisor.recommend.layouts import compute_spot_share
+from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Objection
 from advisor.scenarios import ScenarioId
@@ -26,8 +26,6 @@ _NOT_FOR_A_SAVING: Final = frozenset(
      LossKind.ARCHITECTURE, LossKind.PERFORMANCE}
 )  # fmt: skip
 """Losses that are accepted only to meet a goal or to resolve an error or a warning."""
-_SPOT_TOLERANCE: Final = 0.05
-"""Rounding to whole nodes shifts the Spot share by about this much."""
 _MAY_CHANGE_TOOL: Final = frozenset({"control-plane", "tool", "etcd-topology"})
 
 
@@ -43,7 +41,7 @@ def find_objection(
     if sentence := _explain_other_purpose(decision, before, after):
         return Objection(sentence)
     if decision.id == "pool-types" and (
-        compute_spot_share(after, catalog) > compute_spot_share(before, catalog) + _SPOT_TOLERANCE
+        compute_spot_share(after, catalog) > compute_spot_share(before, catalog) + SPOT_TOLERANCE
     ):
         return Objection("{name} would {cost}, but moves more of the workload to Spot Instances.")
     losses = list_losses(before, after, catalog)

@@ -24,6 +24,7 @@ from advisor.recommend.cost_change import (
     compute_own_cost_change,
     format_dollars,
 )
+from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
@@ -134,7 +135,8 @@ class OptionRow:
         if round(change.nodes_usd):
             own = self._compare_cost(self.baseline).whole_dollars
             nodes = change.whole_dollars - own  # so that the rounded parts add up
-            return _describe_split(format_dollar_change(own), nodes)
+            split = _describe_split(format_dollar_change(own), nodes)
+            return f"{split}: the budget now allows less Spot" if self._needs_less_spot else split
         if self.with_prerequisite is not None:
             later = compute_cost_change(self.baseline, self.with_prerequisite).describe("/month")
             return later and f"{later} once it has {self.needs}"
@@ -154,6 +156,16 @@ class OptionRow:
             return False
         old, new = ([pool.instance_types for pool in d.nodes.pools] for d in (before, after))
         return old == new and self.node_count != self.baseline.plan.facts["nodes_desired"]
+
+    @property
+    def _needs_less_spot(self) -> bool:
+        """Whether the option saves enough for the budget to be met with more On-Demand nodes."""
+        before, after = self.baseline, self._result
+        budget, catalog = after.design.goals.monthly_budget_usd, after.scenarios.catalog
+        if budget is None or after.bill.total > budget or self.cost_change.nodes_usd < 0:
+            return False
+        old, new = (compute_spot_share(each.design, catalog) for each in (before, after))
+        return new < old - SPOT_TOLERANCE
 
     @property
     def monthly_usd(self) -> Decimal | None:

@@ -24,7 +24,7 @@ from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.workloads import get_default_pod_requests
 from advisor.recommend.alternatives import Alternatives
-from advisor.recommend.budget_offers import Offer, Wish, iter_offers
+from advisor.recommend.budget_offers import Offer, Wish, find_size_offer, iter_offers_for_same_pods
 from advisor.recommend.concessions import join_concessions
 from advisor.recommend.confirmation import confirm_scheduling
 from advisor.recommend.context import DerivationContext
@@ -41,6 +41,7 @@ from advisor.recommend.needs import (
 )
 from advisor.recommend.ordering import Candidate
 from advisor.recommend.platform_names import AUTO_MODE, label_platform, name_proposal_platform
+from advisor.recommend.price_gap import explain_price_gap
 from advisor.recommend.reasons import lower_first_word
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.recommend.stages.subnets import summarize_addresses
@@ -149,6 +150,12 @@ class Proposals:
         return next((c.proposal for c in self.compromises if c.wishes == (Wish.BUDGET,)), None)
 
     @property
+    def affordable_pods(self) -> int | None:
+        """If the budget is missed: the most pods that it is enough for. None if not known."""
+        sizes = (c.proposal for c in self.compromises if c.wishes == (Wish.SIZE,))
+        return next((each.design.workload.pods for each in sizes), None)
+
+    @property
     def contradiction(self) -> tuple[str, ...]:
         """The constraints that conflict with each other. Relaxing any one resolves the conflict."""
         alone = [each.wishes[0] for each in self.compromises if len(each.wishes) == 1]
@@ -172,7 +179,8 @@ def propose(
 
     ``compare_graviton`` derives one more design. ``confirms`` gives the alternatives the full
     number of arrival orders, as they need before they are saved. ``show_first`` gets the
-    recommended or closest design alone, before any other is derived.
+    recommended or closest design alone, before any other is derived. For a missed budget, it is
+    called again with the size that fits.
 
     Raises:
         UnschedulableWorkloadError: No platform can run one of the workloads.
@@ -190,11 +198,17 @@ def propose(
     confirm = partial(propose, wishes, context, compare_graviton=compare_graviton, confirms=True)
     best = alternatives.recommended
     _require_every_price(best)
-    if show_first:
-        show_first(_propose_alone(wishes, best, catalog))
+    alone = _propose_alone(wishes, best, catalog) if show_first else None
+    if show_first and alone:
+        show_first(alone)
     progress(1, 2)
+    stop_if_cancelled()
+    size_offer = find_size_offer(given, best, context)
+    smaller = (_build_compromise(size_offer, catalog),) if size_offer else ()
+    if show_first and alone and smaller:
+        show_first(replace(alone, compromises=(*alone.compromises, *smaller)))
     fitting = _select_proposals(alternatives, catalog)
-    compromises = () if fitting else tuple(_iter_compromises(alternatives, context))
+    compromises = () if fitting else (*_iter_compromises(alternatives, context), *smaller)
     has_graviton_saving = fitting and compare_graviton
     proposals = _assemble_proposals(wishes, best, fitting, compromises, catalog)
     return replace(
@@ -324,7 +338,7 @@ def _explain_design(derivation: Derivation) -> str:
         is not derivation.without_budget.design.autoscaling.engine
     ):
         settings = explain_eviction_settings(derivation.design)
-        return f"It is the best design within the budget. {settings}".rstrip()
+        return f"This is the best design within your budget. {settings}".rstrip()
     return " ".join(choices[question].full_reason for question in questions)
 
 
@@ -333,7 +347,8 @@ def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
     has_spot = uses_spot(best.design) or any(uses_spot(each.design) for each in fitting)
     cost = describe_spot_interruption(best.design) if has_spot else ""
     selection = describe_spot_selection(best.design.workload)
-    return " ".join(filter(None, (_describe_savings(best, fitting), selection, cost)))
+    gap = explain_price_gap(best.evaluation, (each.evaluation for each in fitting))
+    return " ".join(filter(None, (gap, _describe_savings(best, fitting), selection, cost)))
 
 
 def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
@@ -341,13 +356,14 @@ def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
     if best.concessions:
         listed = join_concessions(best.concessions)
         ideal = format_dollars(best.without_budget.bill.total)
-        return f"To fit the budget, it {listed}. Otherwise it would cost {ideal}/month."
+        aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
+        return f"{aim}, this design {listed}. Without a budget, it would cost {ideal}/month."
     if uses_spot(best.design):
         is_production = best.design.goals.environment == "production"
         if is_production and best.design.workload.hours_per_week >= HOURS_PER_WEEK:
             return ""  # its pods select Spot
         case = "For part-time work" if is_production else "Outside production"
-        return f"{case}, the saving of Spot is worth its interruptions."
+        return f"{case}, the lower price of Spot is worth the interruptions."
     if fitting and uses_spot(fitting[0].design):
         return "On-Demand nodes avoid Spot interruptions."
     return ""
@@ -468,7 +484,11 @@ def _iter_compromises(
     yield first
     if not closest.exceeds_budget and TOOL not in alternatives.given.fields:
         return  # only the price and the tool set one goal against another
-    for offer in iter_offers(alternatives.given, best, context):
+    for offer in iter_offers_for_same_pods(alternatives.given, best, context):
         if (offer.wish,) != first.wishes:
-            proposal = _build_proposal(_measure(offer.derivation), catalog)
-            yield Compromise((offer.wish.value,), proposal, offer=offer)
+            yield _build_compromise(offer, catalog)
+
+
+def _build_compromise(offer: Offer, catalog: Catalog) -> Compromise:
+    proposal = _build_proposal(_measure(offer.derivation), catalog)
+    return Compromise((offer.wish.value,), proposal, offer=offer)

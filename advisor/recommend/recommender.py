@@ -524,7 +524,7 @@ def _is_requirement(decision: Decision) -> bool:
 
 def _explain_no_recommendation(decision: Decision) -> str:
     if _is_requirement(decision) and decision.id != "name":
-        return "This is a requirement. Changing it can change the recommendations."
+        return "Your answer is a requirement, and can change later recommendations."
     if decision.id == "region":
         return "Choose by your users' location and by data residency rules."
     if decision.input in (Input.CHOICE, Input.MANY, Input.NUMBER):

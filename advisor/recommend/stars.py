@@ -13,7 +13,9 @@ from advisor.model.existing_egress import list_fixed_subnets
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.option_rows import OptionRow
+from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import find_reason_to_choose
+from advisor.recommend.price_gap import explain_price_gap
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.reasons import lower_first_word
 from advisor.recommend.stages import Choice
@@ -42,6 +44,7 @@ def recommend_choice(
             if decision.path in CONTROL_PLANE_FIELDS:
                 alternative = f"{alternative} {_explain_lower_total(row, winner)}".rstrip()
             break
+    gap = _explain_dearer_platform(decision, choice, winner, others)
     return Recommendation(
         value=winner.option.value,
         label=winner.name,
@@ -49,10 +52,20 @@ def recommend_choice(
         runner_up=alternative,
         criterion=choice.criterion,
         source=choice.source,
-        detail=choice.detail,
+        detail=f"{gap} {choice.detail}".strip(),
         is_current=winner.is_current,
         runner_up_value=rival.option.value if rival else None,
     )
+
+
+def _explain_dearer_platform(
+    decision: Decision, choice: Choice, winner: OptionRow, others: Sequence[OptionRow]
+) -> str:
+    """A platform that a goal or the workload requires has no price to justify."""
+    is_preferred = decision.id == "autoscaler" and choice.criterion is Criterion.PREFERENCE
+    if not is_preferred or winner.evaluation is None:
+        return ""
+    return explain_price_gap(winner.evaluation, filter(None, (row.evaluation for row in others)))
 
 
 def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:

@@ -115,15 +115,15 @@ def find_drawback(
     nodes = f"{own.pool.desired:,} whole node{'s' * (own.pool.desired != 1)}"
     more = f"{format_dollars(extra)}/month more"
     return Drawback(
-        "Higher total", f"{needs} takes {nodes}, for {more} than {best.node.instance.name}."
+        "Higher total", f"{needs} needs {nodes}, and costs {more} than {best.node.instance.name}."
     )
 
 
 def _explain_steady_type(best: TypeOption, saving: int) -> Drawback:
     return Drawback(
-        "Only at this size",
-        f"It saves {format_dollars(saving)}/month by rounding. {best.node.instance.name} stays a "
-        "good fit as the number of pods changes.",
+        "Saves by rounding",
+        f"It saves {format_dollars(saving)}/month only at this pod count. "
+        f"{best.node.instance.name} stays a good fit as the count changes.",
     )
 
 
@@ -133,8 +133,8 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"It takes {nodes}, in case the pods need a third more memory than estimated."
-    return Drawback("Nodes for memory", sentence)
+    sentence = f"With 33% headroom on the estimated memory, this type needs {nodes}."
+    return Drawback("Needs more nodes", sentence)
 
 
 def _explain_saving(own: RankedType, other: RankedType, catalog: Catalog) -> Drawback | None:

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from advisor.actions.new_design import Suggestion, Suggestions
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.open_needs import OpenNeedKind
 from advisor.plan.pod_subnets import get_added_pod_cidr
-from advisor.recommend.break_even import compute_needed_saving_percent
-from advisor.recommend.layouts import uses_spot
 from advisor.recommend.platform_names import label_platform
+from advisor.recommend.price_gap import find_counterpart
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.text import format_count
@@ -33,6 +31,8 @@ def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> tuple[
     name = name_design(evaluation, first.evaluation.design)
     if suggestion is first and suggestions.proposals.fitting:
         return name, "Recommended"
+    if suggestion.proposal is suggestions.proposals.closest:
+        return name, f"As specified, {describe_excess(evaluation)}"
     if suggestion is first:
         return name, ", ".join(filter(None, ("Closest", describe_excess(evaluation))))
     if suggestion.proposal is suggestions.proposals.lean:
@@ -52,11 +52,18 @@ def describe_shortfall(suggestions: Suggestions) -> str:
     if closest is None or not closest.relaxed:
         return "No design meets your requirements, even without any one or two of them."
     if closest.proposal is suggestions.proposals.closest:
-        total = format_dollars(closest.evaluation.bill.total)
-        budget = suggestions.requirements.budget_usd
-        return f"No design fits your budget of ${budget:,}. The closest costs {total}/month."
+        return _describe_missed_budget(closest, suggestions)
     relaxed = label_requirements(closest.relaxed)
     return f"No design meets all requirements. The closest gives up {relaxed}."
+
+
+def _describe_missed_budget(closest: Suggestion, suggestions: Suggestions) -> str:
+    budget, pods = suggestions.requirements.budget_usd, suggestions.requirements.pods
+    lead = f"No design fits your budget of ${budget:,}."
+    if affordable := suggestions.proposals.affordable_pods:
+        lead = f"Your budget of ${budget:,} is enough for {format_count(affordable, 'pod')}."
+    total = format_dollars(closest.evaluation.bill.total)
+    return f"{lead} As specified, {format_count(pods, 'pod')} would cost {total}/month."
 
 
 def describe_suggestion_needs(suggestion: Suggestion, suggestions: Suggestions) -> list[str]:
@@ -68,18 +75,15 @@ def describe_suggestion_needs(suggestion: Suggestion, suggestions: Suggestions) 
 
 
 def describe_address_fit(suggestions: Suggestions) -> str:
-    """Say that the first design outgrows the VPC, or which CIDR it adds; empty if neither."""
+    """Say that the first design outgrows the VPC, or what it does to fit; empty if neither."""
     if suggestions.address_shortage or not suggestions.designs:
         return suggestions.address_shortage
-    cidr = get_added_pod_cidr(suggestions.designs[0].evaluation.design)
-    return f"EKS pods need more addresses, so {cidr} is added to the VPC." if cidr else ""
-
-
-def describe_larger_nodes(suggestions: Suggestions) -> str:
-    """Say that the VPC decided the node size of the first design; empty if it did not."""
+    sentences = []
+    if cidr := get_added_pod_cidr(suggestions.designs[0].evaluation.design):
+        sentences.append(f"EKS pods need more IP addresses, so {cidr} is added to the VPC.")
     if name := suggestions.type_without_addresses:
-        return f"To fit these subnets, the first design needs larger nodes than {name}."
-    return ""
+        sentences.append(f"The subnets are too small for {name} nodes, so the nodes are larger.")
+    return " ".join(sentences)
 
 
 def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
@@ -88,14 +92,15 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
     if suggestion.offer:
         savings = describe_network_savings(suggestion.evaluation.design, first.evaluation.design)
         return join_sentences(suggestion.offer.explanation, savings)
+    if suggestion.proposal is suggestions.proposals.closest:
+        cheapest = "This is the cheapest design found that keeps your other requirements."
+        return join_sentences(cheapest, suggestions.proposals.trade_off)
     if suggestion.relaxed:
-        return f"It meets every requirement except {label_requirements(suggestion.relaxed)}."
-    if suggestion is first:
-        return join_sentences(
-            suggestion.proposal.reason,
-            _describe_break_even(suggestions),
-            suggestions.proposals.trade_off,
+        return (
+            f"This design meets every requirement except {label_requirements(suggestion.relaxed)}."
         )
+    if suggestion is first:
+        return join_sentences(suggestion.proposal.reason, suggestions.proposals.trade_off)
     before, after = first.evaluation, suggestion.evaluation
     cost = describe_cost_change(before, after)
     if suggestion.proposal is suggestions.proposals.lean:
@@ -113,35 +118,15 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
     )
 
 
-def _describe_break_even(suggestions: Suggestions) -> str:
-    """Say what a recommended Karpenter must save to match the node groups in the list."""
-    first, *others = (each.evaluation for each in suggestions.designs)
-    if not uses_karpenter(first.design):
-        return ""
-    wanted = (first.design.control_plane.managed, uses_spot(first.design))
-    for other in others:
-        design = other.design
-        has_node_groups = not (uses_karpenter(design) or uses_auto_mode(design))
-        if has_node_groups and (design.control_plane.managed, uses_spot(design)) == wanted:
-            percent = compute_needed_saving_percent(first, other)
-            if percent is None:
-                return ""
-            return f"To cost no more than node groups, it must save {percent}% of its worker cost."
-    return ""
-
-
 def _compare_with_eks(suggestion: Suggestion, suggestions: Suggestions) -> str:
     """A self-managed design can look cheap only because it also has another autoscaler."""
-    design, first = suggestion.evaluation.design, suggestions.designs[0]
-    if design.control_plane.managed:
+    design = suggestion.evaluation.design
+    listed = [each.evaluation for each in suggestions.designs]
+    eks = find_counterpart(design, listed, design.autoscaling.engine, is_eks=True)
+    if design.control_plane.managed or eks is None or eks is listed[0]:
         return ""
-    nodes = (design.autoscaling.engine, uses_spot(design))
-    for other in suggestions.designs:
-        eks = other.evaluation.design
-        if eks.control_plane.managed and (eks.autoscaling.engine, uses_spot(eks)) == nodes:
-            cost = describe_cost_change(other.evaluation, suggestion.evaluation)
-            return "" if other is first else f"Against {label_platform(eks)}, it {cost}."
-    return ""
+    cost = describe_cost_change(eks, suggestion.evaluation)
+    return f"Compared with {label_platform(eks.design)}, it {cost}."
 
 
 def list_suggestion_notes(suggestions: Suggestions) -> list[str]:

@@ -68,7 +68,7 @@ def test_a_small_development_budget_says_what_it_gives_up(run):
     text = " ".join(result.out.split())
     assert result.code == 0
     assert (
-        "it uses public nodes instead of NAT and runs one small self-managed control plane node"
+        "avoids NAT charges with public nodes and runs one small self-managed control plane node"
         in text
     )
     assert "Backups are copied" not in text

@@ -19,7 +19,6 @@ from advisor.recommend.answers import get_question
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
-    describe_larger_nodes,
     explain_suggestion,
     label_suggestion,
 )
@@ -203,7 +202,7 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
     )
     suggestions = suggest_designs(answers, get_context().judgement)
     text = explain_suggestion(suggestions.designs[0], suggestions)
-    found = re.search(r"must save (\d+)% of its worker cost", text)
+    found = re.search(r"or (\d+)% of its worker cost", text)
     assert bool(found) is has_karpenter
     if found:
         karpenter, groups = (each.evaluation.bill for each in suggestions.designs[:2])
@@ -213,13 +212,17 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("cidr", "is_small"), [("10.20.0.0/16", False), ("10.20.0.0/23", True)])
-def test_the_first_screen_says_if_the_cidr_decides_the_node_size(cidr, is_small):
-    answers = build_answers(
-        Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC, vpc_cidr=cidr
+def test_a_cidr_for_the_pods_leaves_the_nodes_as_they_are():
+    needs = (Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC)
+    large, small = (
+        suggest_designs(build_answers(*needs, vpc_cidr=cidr), get_context().judgement)
+        for cidr in ("10.20.0.0/16", "10.20.0.0/23")
     )
-    notice = describe_larger_nodes(suggest_designs(answers, get_context().judgement))
-    assert ("needs larger nodes than m6a.2xlarge" in notice) is is_small
+    assert describe_address_fit(large) == ""
+    assert describe_address_fit(small).endswith("so 100.64.0.0/16 is added to the VPC.")
+    assert small.designs[0].evaluation.design.nodes == large.designs[0].evaluation.design.nodes
+    notice = describe_address_fit(small._replace(type_without_addresses="m6a.xlarge"))
+    assert notice.endswith("too small for m6a.xlarge nodes, so the nodes are larger.")
 
 
 @pytest.mark.slow

@@ -71,7 +71,9 @@ def choose_etcd_members(design: Design, most_nodes: int) -> Iterator[Choice]:
         reason = f"With up to {most_nodes:,} nodes, etcd should tolerate 2 failed members."
         yield prefer(5, "five-members-when-large", reason, rival=3)
     elif must_survive_zone(design) and count_zones(design) >= 3:
-        reason = "The API must survive an AZ outage. Three etcd members in 3 AZs keep their quorum."
+        reason = (
+            "The API must survive an AZ outage. With 1 etcd member per AZ, the other 2 keep quorum."
+        )
         yield Choice(3, reason, rival=5)
     elif needs_redundant_control_plane(design):
         reason = "The API stays up during upgrades and when 1 member fails."
@@ -90,7 +92,7 @@ def choose_etcd_topology(design: Design, most_nodes: int) -> Iterator[Choice]:
         reason = f"With up to {most_nodes:,} nodes, etcd needs its CPU and memory to itself."
         yield prefer("dedicated", "external-etcd-when-large", reason, rival="stacked")
     else:
-        reason = f"This cluster grows to {most_nodes:,} nodes, which stacked etcd can serve."
+        reason = f"Stacked etcd is enough for this cluster's maximum of {most_nodes:,} nodes."
         yield prefer("stacked", "stacked-etcd", reason, rival="dedicated")
 
 

@@ -87,7 +87,8 @@ def _choose_by_traffic(design: Design) -> Iterator[Choice]:
     elif balancing.ingress is IngressController.NONE:
         yield Choice(_NLB, "Without an ingress controller, each Service gets an NLB.", rival=_ALB)
     elif design.mesh.kind is MeshKind.ISTIO:
-        yield Choice(_NLB, "Istio's gateway routes HTTP behind an NLB.", rival=_ALB)
+        reason = f"Istio's gateway routes {_name_routed_protocols(design)} behind an NLB."
+        yield Choice(_NLB, reason, rival=_ALB)
     elif balancing.tls is Tls.CERT_MANAGER:
         yield Choice(_NLB, "An ALB cannot use certificates from cert-manager.", rival=_ALB)
     elif count_zones(design) == 1:
@@ -104,9 +105,12 @@ def _find_proxy_class(design: Design) -> str:
     return next((name for name in classes if CONTROLLERS_BY_CLASS.get(name) in proxies), "")
 
 
+def _name_routed_protocols(design: Design) -> str:
+    return "HTTP and gRPC" if TrafficProtocol.GRPC in design.workload.protocols else "HTTP"
+
+
 def _explain_alb(design: Design) -> str:
-    routed = "HTTP and gRPC" if TrafficProtocol.GRPC in design.workload.protocols else "HTTP"
-    reason = f"An ALB routes {routed} with no proxy pods to operate."
+    reason = f"An ALB routes {_name_routed_protocols(design)} with no proxy pods to operate."
     if design.workload.needs_client_ip:
         reason += " It passes the client's address in X-Forwarded-For."
     if needs_layer_4_nlb(design):
@@ -137,11 +141,11 @@ def _choose_by_ingress_class(design: Design) -> Iterator[Choice]:
 
 
 def _choose_by_load_balancer(design: Design) -> Iterator[Choice]:
-    balancing = design.load_balancing
+    balancing, routed = design.load_balancing, _name_routed_protocols(design)
     if balancing.ingress is IngressController.NONE:
         yield keep(balancing.ingress.value, "Each Service has a load balancer.", rival=_ENVOY)
     elif balancing.kind is LoadBalancerKind.ALB:
-        reason = f"The ALB routes HTTP with no proxy pods to operate. {_GATEWAY_API}"
+        reason = f"The ALB routes {routed} with no proxy pods to operate. {_GATEWAY_API}"
         yield prefer(_ALB_GATEWAY, "gateway-api", reason, rival=_ENVOY)
         reason = "Auto Mode creates ALBs from Ingress resources, with no proxy pods to operate."
         choice = prefer(IngressController.ALB.value, "alb-for-http", reason, rival=_ENVOY)
@@ -149,7 +153,7 @@ def _choose_by_load_balancer(design: Design) -> Iterator[Choice]:
     elif design.mesh.kind is MeshKind.ISTIO:
         yield Choice(IngressController.ISTIO.value, "Istio already runs as your service mesh.")
     else:
-        reason = f"An NLB needs a proxy to route HTTP. {_GATEWAY_API}"
+        reason = f"An NLB needs a proxy to route {routed}. {_GATEWAY_API}"
         yield prefer(_ENVOY, "gateway-api", reason, rival=IngressController.TRAEFIK.value)
 
 

@@ -24,8 +24,8 @@ from advisor.recommend.stages.choice import (
 DECIDED_BY_SUBNETS: Final = ("node-subnets", "nat")
 """The questions that existing subnets answer, since no export changes their routes."""
 _OWN_EGRESS: Final = {
-    NatMode.NONE: "It keeps the cluster private: nodes reach AWS through VPC endpoints.",
-    NatMode.EXTERNAL: "It uses the egress route that you already have.",
+    NatMode.NONE: "Nodes reach AWS through VPC endpoints, so the cluster stays private.",
+    NatMode.EXTERNAL: "The nodes use the egress route that you already have.",
 }
 
 
@@ -50,7 +50,7 @@ def choose_ip_family(design: Design) -> Iterator[Choice]:
     if design.network.ip_family is IpFamily.IPV6:
         yield keep("ipv6", "Pods take no IPv4 addresses.", rival="ipv4")
     else:
-        yield keep("ipv4", "Every application and network supports it.", rival="ipv6")
+        yield keep("ipv4", "All applications and networks support IPv4.", rival="ipv6")
 
 
 def choose_nat(design: Design) -> Iterator[Choice]:
@@ -87,7 +87,7 @@ def choose_nat(design: Design) -> Iterator[Choice]:
 def choose_cni(design: Design) -> Iterator[Choice]:
     """Choose the default CNI of the platform."""
     if design.control_plane.managed:
-        reason = "It is the EKS default, which AWS supports and updates."
+        reason = "The Amazon VPC CNI is the EKS default, and AWS supports and updates it."
         yield prefer(Cni.AMAZON_VPC.value, "vpc-cni-on-eks", reason, rival=Cni.CILIUM.value)
     else:
         merit = (
@@ -95,5 +95,5 @@ def choose_cni(design: Design) -> Iterator[Choice]:
             if uses_kops(design)
             else "enforces network policies"
         )
-        reason = f"It {merit}. Pods use no VPC addresses."
+        reason = f"Cilium {merit}. Pods use no VPC addresses."
         yield prefer(Cni.CILIUM.value, "cilium-by-default", reason, rival=Cni.CALICO.value)

@@ -59,9 +59,8 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            f"{requests}, and demand varies. The estimate leaves out what Karpenter saves by "
-            f"consolidating nodes. From {threshold:g} vCPUs, those savings can exceed the cost "
-            "of its system nodes."
+            f"{requests}, and demand varies. At {threshold:g} vCPUs or more, Karpenter can "
+            "save money by consolidating nodes. The estimate does not include that saving."
         ),
     }
     demand = classify_demand(design, threshold)

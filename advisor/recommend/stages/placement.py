@@ -25,7 +25,7 @@ from advisor.recommend.stages.choice import (
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.scheduling.cluster import ZONE_LABELS
 
-_NO_THIRD_ZONE: Final = "Your requirements do not call for a third."
+_NO_THIRD_ZONE: Final = "Your requirements do not need a third AZ."
 
 
 def choose_region_mode(design: Design) -> Iterator[Choice]:
@@ -58,7 +58,7 @@ def _choose_zone_count_for_goals(design: Design) -> Iterator[Choice]:
     has_replicas = any(application.replicated for application in design.workload.applications)
     if must_survive_zone(design) and (is_self_managed or has_replicas):
         subject = "etcd" if is_self_managed else "A replicated database"
-        reason = f"{_describe_zone_goal(design)} {subject} keeps its quorum only in 3 AZs."
+        reason = f"{_describe_zone_goal(design)} {subject} needs 3 AZs to keep quorum if one fails."
         yield prefer(3, "three-zones-for-quorum", reason, rival=2)
     elif must_survive_zone(design):
         reason = f"{_describe_zone_goal(design)} Losing 1 of 3 AZs leaves two thirds of the nodes."

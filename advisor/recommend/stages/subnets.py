@@ -41,7 +41,7 @@ IPV6_ALTERNATIVE: Final = (
 _POD_CIDR_LENGTHS: Final = range(LARGEST_VPC, 23)
 _LEAST_GAIN: Final = 1.1
 """Pod subnets that are no larger than the node subnets are not worth their setup."""
-_USES_POD_SUBNETS: Final = Choice(True, "It places the pods in the pod subnets.")
+_USES_POD_SUBNETS: Final = Choice(True, "Custom networking places the pods in the pod subnets.")
 
 
 def complete_pod_subnets(design: Design, given: Collection[str]) -> dict[str, Choice]:
@@ -133,7 +133,11 @@ def _choose_layout(design: Design, given: Collection[str], catalog: Catalog) -> 
     if LAYOUT in given or network.subnets or network.subnet_layout is not SubnetLayout.EIGHTHS:
         return {}
     if _needs_public_subnets(design, catalog):
-        return {LAYOUT: Choice(SubnetLayout.COMPACT.value, "Eighths of the VPC are too small.")}
+        return {
+            LAYOUT: Choice(
+                SubnetLayout.COMPACT.value, "Subnets of one eighth of the VPC would be too small."
+            )
+        }
     return {LAYOUT: Choice(SubnetLayout.PRIVATE.value, "Nothing needs a public subnet.")}
 
 
@@ -174,6 +178,6 @@ def _explain_shortage(plan: AddressPlan) -> str:
     assert zone is not None  # a cluster without nodes has its reserve
     return (
         f"With headroom, nodes and pods would need {plan.count_recommended(zone):,} addresses in "
-        f"{zone.zone}, which has {zone.free:,}. Pods in a secondary CIDR take none of those. "
-        f"{IPV6_ALTERNATIVE}"
+        f"{zone.zone}, which has {zone.free:,}. Pods in a secondary CIDR need none of those "
+        f"addresses. {IPV6_ALTERNATIVE}"
     )

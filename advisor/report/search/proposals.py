@@ -132,8 +132,12 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
     if found.closest is None or wishes.budget_usd is None:
         return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]
     bill = found.closest.evaluation.bill
+    budget = f"budget of ${wishes.budget_usd:,}/month"
+    lead = f"No design fits the {budget}."
+    if found.affordable_pods:
+        lead = f"The {budget} is enough for {format_count(found.affordable_pods, 'pod')}."
     headline = (
-        f"No design fits the budget of ${wishes.budget_usd:,}/month. The closest is "
+        f"{lead} As specified, the cheapest design is "
         f"{format_dollars(bill.total - wishes.budget_usd)} over it, at "
         f"{append_exclusions(format_monthly_total(bill, format_dollars), bill)}."
     )
@@ -176,7 +180,7 @@ def _format_all_proposals(named: Sequence[tuple[str, Proposal]], screen: Screen)
 
 def _title_compromise(compromise: Compromise, found: Proposals) -> str:
     if compromise.proposal is found.closest:
-        return "Closest"
+        return "As specified"
     if compromise.offer:
         return compromise.offer.title
     return f"Without {label_requirements(compromise.wishes, 'or')}"

@@ -100,7 +100,7 @@ def describe_backends(design: Design) -> str:
 def describe_network_savings(design: Design, first: Design) -> str:
     """Return ``list_network_savings`` as a sentence; empty if there are none."""
     savings = [lowercase_first(saving) for saving in list_network_savings(design, first)]
-    return f"It has {join_words(savings)}." if savings else ""
+    return f"This design has {join_words(savings)}." if savings else ""
 
 
 def list_network_savings(design: Design, first: Design) -> list[str]:

@@ -13,6 +13,7 @@ from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
 from advisor.model.vocabulary import EtcdTopology, Tool
+from advisor.recommend.capabilities import describe_losses_briefly
 from advisor.recommend.given import MANAGED, TOOL
 from advisor.report.wording.scenarios import name_failure
 from advisor.rules import Finding, Severity
@@ -47,10 +48,12 @@ def list_consequences(
     is_grave = [c.scenario.id in required and c.after.outcome is not Outcome.UNKNOWN for c in worse]
     advice = [finding for finding in row.caused_problems if finding.severity is Severity.ADVICE]
     price_note = row.price_note[:1].upper() + row.price_note[1:]
-    removed = () if row.option.written else row.removes  # the written drawback says it more exactly
+    losses = []
+    if row.removes and row.design and not row.option.written:  # a written drawback is more exact
+        losses = describe_losses_briefly(row.baseline.design, row.design)
     phrases = [
         *[Content.styled(NO_EXTERNAL_ETCD, WARNING)] * gives_up_external_etcd(row),
-        *(Content.styled(f"▲ Removes {capability}", WARNING) for capability in removed),
+        *(Content.styled(f"▲ {loss}", WARNING) for loss in losses),
         *map(_render_scenario_change, compress(worse, is_grave)),
         *(_render_finding(each) for each in row.caused_problems if each.severity is Severity.ERROR),
         *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),

@@ -198,5 +198,5 @@ class NodesLayout:
             return ["None of these types costs less per pod."]
         name = self._options[cheapest].node.instance.name
         if drawback := self._previews.drawbacks.get(cheapest):
-            return [f"Why not {name}, at less per pod? {drawback.sentence}"]
+            return [f"Why not {name}, which costs less per pod? {drawback.sentence}"]
         return [f"{name} costs the least per pod."]

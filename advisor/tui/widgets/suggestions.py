@@ -20,7 +20,6 @@ from advisor.recommend.layouts import describe_instances
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
-    describe_larger_nodes,
     describe_shortfall,
     describe_suggestion_needs,
     explain_suggestion,
@@ -145,11 +144,7 @@ class SuggestionPane(Vertical):
 
     def show(self, suggestions: Suggestions) -> None:
         """List the designs so far, with the cursor on the first one."""
-        notices = (
-            describe_shortfall(suggestions),
-            describe_address_fit(suggestions),
-            describe_larger_nodes(suggestions),
-        )
+        notices = (describe_shortfall(suggestions), describe_address_fit(suggestions))
         text = "\n".join(f"▲ {notice}" for notice in notices if notice)
         self._replace(suggestions, Content.styled(text, WARNING))
         self._draw_title("Searching for alternatives…")

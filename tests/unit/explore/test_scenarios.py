@@ -64,8 +64,8 @@ def test_the_closest_design_is_shown_if_none_fits_the_budget():
     total = found.closest.evaluation.bill.total
     assert (found.recommended, total) == (None, found.by_platform[0].evaluation.bill.total)
     assert describe_outcome(required, found)[0] == (
-        f"No design fits the budget of $100/month. The closest is ${total - 100:,.0f} over it, "
-        f"at ${total:,.0f}/month, excluding monitoring and pod logs."
+        f"No design fits the budget of $100/month. As specified, the cheapest design is "
+        f"${total - 100:,.0f} over it, at ${total:,.0f}/month, excluding monitoring and pod logs."
     )
 
 

@@ -75,7 +75,7 @@ def test_heavy_egress(mode, outbound, expected):
 TWO, ONE_GATEWAY, PUBLIC = (
     "has 2 AZs instead of 3",
     "shares one NAT gateway",
-    "uses public nodes instead of NAT",
+    "avoids NAT charges with public nodes",
 )
 SELF_MANAGED = "runs a self-managed control plane"
 SMALL = "runs one small self-managed control plane node"
@@ -145,8 +145,8 @@ def test_node_concessions_in_order(design, expected):
 @named_cases(
     "engine, summary",
     {
-        "Karpenter": ("karpenter", "uses node groups instead of Karpenter"),
-        "no autoscaler": ("none", "uses node groups"),
+        "Karpenter": ("karpenter", "replaces Karpenter with node groups"),
+        "no autoscaler": ("none", "switches to node groups"),
     },
 )
 def test_a_switch_of_platform_names_the_former_one(engine, summary):

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 import pytest
 
-from advisor.actions.new_design import suggest_designs
+from advisor.actions.new_design import NewDesignAnswers, suggest_designs
 from advisor.actions.problems import iter_problem_lists
 from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.vocabulary import Environment, NetworkAccess
@@ -13,7 +13,7 @@ from advisor.recommend.answers import get_question
 from advisor.recommend.derive import derive_design
 from advisor.recommend.given import read_given
 from advisor.recommend.layouts import uses_spot
-from advisor.report.new_design import explain_suggestion, label_suggestion
+from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
 from advisor.report.problems import format_price, name_fix, name_problem
 from advisor.savings import SavingsList
 from advisor.session import Session
@@ -160,3 +160,26 @@ def test_the_reason_names_no_concession_that_an_answer_overrules():
     concessions = derive_design(given, wizard.recommender.derivation_context).concessions
     assert "uses Spot Instances" in concessions
     assert not any("node groups" in each for each in concessions)
+
+
+@pytest.mark.slow
+def test_the_size_that_fits_is_shown_before_the_other_offers():
+    answers, shown = NewDesignAnswers({"region": "us-east-1", "pods": 30, "budget_usd": 500}), []
+    found = suggest_designs(answers, get_context().judgement, show_first=shown.append)
+    pods = found.proposals.affordable_pods
+    assert [len(each.designs) for each in shown] == [1, 2]
+    assert describe_shortfall(shown[0]).startswith("No design fits your budget of $500. As spec")
+    assert describe_shortfall(shown[1]) == describe_shortfall(found)
+    assert describe_shortfall(found).startswith(f"Your budget of $500 is enough for {pods} pods.")
+    assert "To get closer to the budget" in explain_suggestion(found.designs[0], found)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("budget", "adds_on_demand"), [(1150, False), (1300, True)])
+def test_an_option_that_misses_a_goal_stays_within_the_budget(budget, adds_on_demand):
+    design, context = suggest("production", 100, budget).designs[0].evaluation.design, get_context()
+    wizard = Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
+    row = wizard.preview(get_question("nat"), "single")
+    assert row.evaluation.bill.total <= budget
+    assert (row.change_usd > 0) is adds_on_demand
+    assert ("the budget now allows less Spot" in row.price_note) is adds_on_demand

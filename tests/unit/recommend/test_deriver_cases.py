@@ -351,7 +351,7 @@ def derive(monkeypatch):
         "no budget": ({}, "unaffected", True, 1200, 1200),
         "an alternative is not confirmed": ({}, "unaffected", False, 1100, 1100),
         "a budget": ({BUDGET: 1000}, "unaffected", True, 900, 1200),
-        "a budget and a missed goal": ({BUDGET: 1000}, "down", True, 1200, 1200),
+        "a budget and a missed goal": ({BUDGET: 1000}, "down", True, 900, 1200),
     },
 )
 def test_when_the_budget_selects(derive, changes, outcome, confirms, total, without_budget):

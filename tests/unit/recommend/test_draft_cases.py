@@ -312,7 +312,7 @@ def test_draft(answers, choices, settings, expected):
             {"workload.pods": 200},
             "autoscaler",
             "karpenter",
-            "to the cost of the workers",
+            "by consolidating nodes",
         ),
     },
 )
@@ -324,7 +324,6 @@ def test_recorded_choice(answers, question, value, because):
 def test_what_to_do_for_jobs_stays_out_of_the_reason_for_the_autoscaler():
     choice = build(give({"workload.pods": 200, "workload.runs": ["jobs"]})).choices["autoscaler"]
     assert len(choice.reason.split()) <= 35
-    assert choice.detail.startswith("Those nodes add")
     assert choice.detail.endswith("with the annotation karpenter.sh/do-not-disrupt.")
 
 

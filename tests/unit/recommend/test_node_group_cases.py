@@ -324,14 +324,14 @@ def beside_spot(name, other, usd):
         "both do": (
             typed("m6a.xlarge", 12, 900, TINY_VPC),
             typed("m6i.xlarge", 12, 1000, TINY_VPC),
-            "Only at this size",
+            "Saves by rounding",
         ),
         "crowded nodes": (typed("m6a.4xlarge", 3, 900, MANY_SMALL_PODS), BEST, "Over 110 pods"),
         "no node in one AZ": (typed("m6a.xlarge", 2, 900), BEST, "Too few nodes"),
         "neither has one": (
             typed("m6a.xlarge", 2, 900),
             typed("m6i.xlarge", 2, 1000),
-            "Only at this size",
+            "Saves by rounding",
         ),
         "a third of the capacity on one node": (
             typed("m6a.4xlarge", 3, 900),
@@ -339,15 +339,15 @@ def beside_spot(name, other, usd):
             "Too few nodes",
         ),
         "the same price is no excuse": (typed("m6i.4xlarge", 3, 1000), BEST, "Too few nodes"),
-        "a quarter of it": (typed("m6a.2xlarge", 4, 900), BEST, "Only at this size"),
+        "a quarter of it": (typed("m6a.2xlarge", 4, 900), BEST, "Saves by rounding"),
         "a third, on nodes of the same size": (
             typed("m6a.xlarge", 3, 900),
             BEST,
-            "Only at this size",
+            "Saves by rounding",
         ),
         "13 small nodes": (typed("m6a.large", 13, 900), BEST, "Many nodes"),
-        "12 small nodes": (typed("m6a.large", 12, 900), BEST, "Only at this size"),
-        "13 larger nodes": (typed("m6a.xlarge", 13, 900), BEST, "Only at this size"),
+        "12 small nodes": (typed("m6a.large", 12, 900), BEST, "Saves by rounding"),
+        "13 larger nodes": (typed("m6a.xlarge", 13, 900), BEST, "Saves by rounding"),
         "96 vCPUs": (
             typed("m6a.24xlarge", 4, 900, CAPPED),
             typed("m6i.xlarge", 96, 1000),
@@ -356,24 +356,24 @@ def beside_spot(name, other, usd):
         "64 vCPUs": (
             typed("m6a.16xlarge", 4, 900, CAPPED),
             typed("m6i.xlarge", 96, 1000),
-            "Only at this size",
+            "Saves by rounding",
         ),
         "96 vCPUs with GPUs": (
             typed("g5.24xlarge", 4, 900, CAPPED),
             typed("g6.xlarge", 96, 1000),
-            "Only at this size",
+            "Saves by rounding",
         ),
         "2 GiB for each vCPU": (typed("c6i.xlarge", 12, 900), BEST, "Little memory"),
         "enough for these pods": (
             typed("c6i.xlarge", 12, 900, LITTLE_MEMORY),
             BEST,
-            "Only at this size",
+            "Saves by rounding",
         ),
         "burstable": (typed("t3.xlarge", 12, 900), BEST, "Burstable"),
         "both are burstable": (
             typed("t3a.xlarge", 12, 900),
             typed("t3.xlarge", 12, 1000),
-            "Only at this size",
+            "Saves by rounding",
         ),
         "an older generation": (typed("m5a.xlarge", 12, 900), BEST, "Older"),
         "older and dearer": (typed("m5.xlarge", 15, 1100), BEST, None),
@@ -388,9 +388,9 @@ def beside_spot(name, other, usd):
         "cheaper either way": (
             typed("m6a.xlarge", 12, 900, SPOT),
             typed("m6i.xlarge", 12, 1000, SPOT),
-            "Only at this size",
+            "Saves by rounding",
         ),
-        "a dearer type without Spot": (typed("m7i.xlarge", 12, 900), BEST, "Only at this size"),
+        "a dearer type without Spot": (typed("m7i.xlarge", 12, 900), BEST, "Saves by rounding"),
         "another type than the Spot group": (
             beside_spot("m6a.xlarge", "m6i.xlarge", 900),
             beside_spot("m6i.xlarge", "m6i.xlarge", 1000),
@@ -400,7 +400,7 @@ def beside_spot(name, other, usd):
         "more nodes for the memory margin": (
             typed("c7i.xlarge", 15, 1100),
             BEST,
-            "Nodes for memory",
+            "Needs more nodes",
         ),
         "cheaper for each pod": (
             typed("m6i.2xlarge", 9, 1100, per_pod=Decimal(6)),
@@ -425,15 +425,15 @@ def test_drawback(own, best, summary):
     {
         "rounding": (
             typed("m6a.xlarge", 12, 930),
-            "It saves $70/month by rounding. m6i.xlarge stays",
+            "It saves $70/month only at this pod count. m6i.xlarge stays",
         ),
         "spare nodes": (
             typed("m6i.2xlarge", 9, 1100, per_pod=Decimal(6)),
-            "With AZ outage headroom, it takes 9 whole nodes, for $100/month more than m6i.xlarge.",
+            "With AZ outage headroom, it needs 9 whole nodes, and costs $100/month more than m6i",
         ),
         "no spare nodes": (
             typed("m6i.2xlarge", 9, 1100, NO_ZONE_GOAL, per_pod=Decimal(6)),
-            "It takes 9 whole",
+            "It needs 9 whole",
         ),
     },
 )

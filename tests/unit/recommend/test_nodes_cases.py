@@ -118,6 +118,24 @@ def test_larger_nodes_for_a_small_network(sizer, lacks, held, chosen):
     assert (sizer.calls[0].rule[2] is not None) is bool(held)
 
 
+@named_cases(
+    "earlier, planned, lacks, chosen",
+    {
+        "the earlier type costs less": ("2", "4", [], "2"),
+        "it costs more": ("4", "2", [], "2"),
+        "it no longer fits": ("2", "4", m6a(2), "4"),
+    },
+)
+def test_nodes_for_an_added_pod_cidr(sizer, monkeypatch, earlier, planned, lacks, chosen):
+    before, after = (eks(workers(instance_types=m6a(name))) for name in (earlier, planned))
+    sizer.lacks = lacks
+    monkeypatch.setattr(
+        nodes, "size_nodes", lambda _, given, *__: given.design if given.holds_types else after
+    )
+    sized = nodes.size_nodes_again(eks(), before, give(), NodeRequest(), CATALOG)
+    assert list(sized.nodes.pools[0].instance_types) == m6a(chosen)
+
+
 POD_SUBNET = {"zone": A, "cidr": "100.64.0.0/20"}
 
 

@@ -4,11 +4,7 @@ from decimal import Decimal
 
 from advisor.cost.charges import Charge
 from advisor.recommend.answers import get_question
-from advisor.recommend.break_even import (
-    add_break_even,
-    compute_needed_saving_percent,
-    compute_system_node_percent,
-)
+from advisor.recommend.capabilities import describe_losses_briefly
 from advisor.recommend.cost_change import (
     CostChange,
     compute_cost_change,
@@ -19,18 +15,19 @@ from advisor.recommend.cost_change import (
 from advisor.recommend.option_findings import select_caused_findings
 from advisor.recommend.option_previews import assume_shared_gateway, price_on_same_nodes
 from advisor.recommend.option_rows import iter_field_changes
-from advisor.recommend.ordering import Criterion
+from advisor.recommend.price_gap import explain_price_gap
 from advisor.recommend.routing_offer import estimate_routing_saving
-from advisor.recommend.stages import Choice
 from tests.support.tables import named_cases, sizes, workers
 from tests.unit.recommend.records import (
     ADVICE,
+    AUTO_MODE,
     BUDGET,
     CATALOG,
     ERROR,
     KARPENTER,
     MANAGED,
     NAT,
+    SPOT,
     TOOL,
     UNREAD_MODULE,
     WARNING,
@@ -45,8 +42,8 @@ from tests.unit.recommend.records import (
     mark,
     node_line,
     option_row,
+    pods,
     reject_workload,
-    requests,
     sketch,
 )
 
@@ -496,67 +493,50 @@ WITH_SYSTEM = {"autoscaling.engine": "karpenter"} | groups(
 
 
 @named_cases(
-    "lines, percent",
+    "other_usd, lines, saving",
     {
-        "exactly 4%": ([node_line(40, "system"), node_line(600), node_line(400)], 4),
-        "just over 4%": ([node_line(21, "system"), node_line(20, "system"), node_line(1000)], 5),
-        "no system nodes": ([node_line(1000)], None),
-        "no workers": ([node_line(40, "system")], None),
-        "a missing price": ([node_line(40, "system"), node_line(1000), node_line(None)], None),
+        "8.5% of the workers": (45, [node_line(40, "system"), node_line(1000)], "$85/month, or 9%"),
+        "exactly 4%": (0, [node_line(40, "system"), node_line(1000)], "$40/month, or 4%"),
+        "the same total": (0, [node_line(1000)], ""),
+        "cheaper already": (100, [node_line(800)], ""),
+        "no workers": (1085, [node_line(40, "system")], ""),
+        "a missing price": (100, [node_line(1000), node_line(None)], ""),
     },
 )
-def test_system_node_percent(lines, percent):
-    assert compute_system_node_percent(sketch(500, eks(WITH_SYSTEM), lines=lines)) == percent
-
-
-@named_cases(
-    "other_usd, lines, percent",
-    {
-        "8.5% of the workers": (45, [node_line(40, "system"), node_line(1000)], 9),
-        "the same total": (0, [node_line(1000)], None),
-        "cheaper already": (100, [node_line(800)], None),
-        "no workers": (1085, [node_line(40, "system")], None),
-    },
-)
-def test_saving_that_matches_node_groups(other_usd, lines, percent):
+def test_saving_that_matches_node_groups(other_usd, lines, saving):
     karpenter = sketch(other_usd, eks(WITH_SYSTEM), lines=lines)
-    assert compute_needed_saving_percent(karpenter, sketch(1000)) == percent
+    sentence = f"To break even with node groups, Karpenter must save {saving} of its worker cost."
+    assert explain_price_gap(karpenter, [sketch(1000)]) == (saving and sentence)
 
 
-PAYS = "Why. Those nodes add 4% to the cost of the workers."
+PACKING = "less, because these pods happen to pack better on its nodes."
+ROUNDING = "less at this pod count, because of rounding to whole nodes."
 
 
 @named_cases(
-    "changes, criterion, system_usd, reason",
+    "own, others, sentence",
     {
-        "40 vCPUs": (requests(200), Criterion.PREFERENCE, 40, PAYS),
-        "99 vCPUs": (requests(495), Criterion.PREFERENCE, 40, PAYS),
-        "100 vCPUs": (
-            requests(500),
-            Criterion.PREFERENCE,
-            40,
-            f"{PAYS} Node groups of this size need system nodes too.",
+        "no other": ({}, [], ""),
+        "within 2%": ({}, [(990, eks(KARPENTER))], ""),
+        "Karpenter": ({}, [(900, eks(KARPENTER))], f"Karpenter costs $100/month {ROUNDING}"),
+        "the cheapest of two": (
+            {},
+            [(900, eks(KARPENTER)), (800, eks(AUTO_MODE))],
+            f"Auto Mode costs $200/month {ROUNDING}",
         ),
-        "part-time work": (
-            requests(200) | {"workload.hours_per_week": 60},
-            Criterion.PREFERENCE,
-            40,
-            "Why.",
+        "listed pods": (
+            pods(),
+            [(900, eks(KARPENTER))],
+            f"Karpenter costs $100/month {PACKING}",
         ),
-        "a repair": (requests(200), Criterion.REQUIREMENTS, 40, "Why."),
-        "no figure": (requests(200), Criterion.PREFERENCE, None, "Why."),
-        "node groups": (
-            requests(200) | {"autoscaling.engine": "cluster-autoscaler"},
-            Criterion.PREFERENCE,
-            40,
-            "Why.",
-        ),
+        "only with Spot": ({}, [(900, eks(KARPENTER, SPOT))], ""),
+        "another control plane": ({}, [(900, kops(KARPENTER))], ""),
+        "a budget": ({BUDGET: 2000}, [(900, eks(KARPENTER))], ""),
+        "Karpenter without node groups": (KARPENTER, [(900, eks(AUTO_MODE))], ""),
     },
 )
-def test_break_even_in_the_reason(changes, criterion, system_usd, reason):
-    lines = [node_line(system_usd, "system"), node_line(1000)]
-    evaluation = sketch(500, eks(WITH_SYSTEM, changes), lines=lines)
-    assert add_break_even(Choice("karpenter", "Why.", criterion), evaluation).full_reason == reason
+def test_why_another_node_platform_costs_less(own, others, sentence):
+    assert explain_price_gap(sketch(1000, eks(own)), [sketch(*o) for o in others]) == sentence
 
 
 ROUTING = "network.zone_aware_routing"
@@ -579,3 +559,16 @@ def test_topology_aware_routing(design, is_offered):
     saving = estimate_routing_saving(evaluate(design), CATALOG)
     assert (saving is not None) is is_offered
     assert saving is None or 0 < saving < 2000 * 0.02  # at most every GB, in both directions
+
+
+@named_cases(
+    "before, after, phrases",
+    {
+        "nothing": ({}, {}, []),
+        "public nodes": ({}, {"network.node_subnets": "public"}, ["Nodes face the internet"]),
+        "egress": ({"network.nat.mode": "none"}, {}, ["Pods can reach the internet"]),
+        "ingress": ({}, {"load_balancing.kind": "none"}, ["No traffic from outside"]),
+    },
+)
+def test_what_an_option_takes_away_is_named(before, after, phrases):
+    assert describe_losses_briefly(eks(before), eks(after)) == phrases

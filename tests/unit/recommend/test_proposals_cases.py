@@ -290,7 +290,8 @@ def run(monkeypatch):
             )
 
         monkeypatch.setattr(proposals, "Alternatives", build)
-        monkeypatch.setattr(proposals, "iter_offers", lambda *_: offers)
+        monkeypatch.setattr(proposals, "iter_offers_for_same_pods", lambda *_: offers)
+        monkeypatch.setattr(proposals, "find_size_offer", lambda *_: None)
         monkeypatch.setattr(proposals, "confirm_scheduling", lambda *_, is_full: is_full)
         return propose(needs, get_derivation_context(), **options or {})
 
@@ -390,7 +391,7 @@ def test_notes_name_a_region_with_two_azs_and_a_secondary_cidr(run):
         ),
         "the budget chose the platform": (
             {"ideal": NODE_POOL},
-            "It is the best design within the budget.",
+            "This is the best design within your budget.",
         ),
     },
 )
@@ -401,17 +402,18 @@ def test_reason_for_the_recommended_design(run, best, reason):
     assert found.recommended is found.fitting[1]
 
 
-WITHOUT = "Otherwise it would cost $1,200/month."
+TO_FIT = "To fit the budget, this design"
+WITHOUT = "Without a budget, it would cost $1,200/month."
 PART_TIME = {"workload.hours_per_week": 167}
-WORTH = "the saving of Spot is worth its interruptions."
+WORTH = "the lower price of Spot is worth the interruptions."
 
 
 @named_cases(
     "design, concessions, variant, sentence",
     {
         "nothing to say": (GROUPS, (), None, ""),
-        "one concession": (GROUPS, ("a",), None, f"To fit the budget, it a. {WITHOUT}"),
-        "three": (GROUPS, ("a", "b", "c"), None, f"To fit the budget, it a, b and c. {WITHOUT}"),
+        "one concession": (GROUPS, ("a",), None, f"{TO_FIT} a. {WITHOUT}"),
+        "three": (GROUPS, ("a", "b", "c"), None, f"{TO_FIT} a, b and c. {WITHOUT}"),
         "Spot in production": (SPOT_GROUPS, (), None, ""),
         "part-time Spot": (eks(SPOT, PART_TIME), (), None, f"For part-time work, {WORTH}"),
         "Spot in development": (eks(SPOT, DEVELOPMENT), (), None, f"Outside production, {WORTH}"),

@@ -165,7 +165,7 @@ def test_neither_the_lean_design_nor_a_concession_gives_up_a_control(frameworks)
     assert ("network.flow_logs" in lean) == (not frameworks)
     development = paths.replace(design, {"goals.environment": "development"})
     summaries = [each.summary for each in list_architecture_concessions(development)]
-    assert ("uses public nodes instead of NAT" in summaries) == (not frameworks)
+    assert ("avoids NAT charges with public nodes" in summaries) == (not frameworks)
 
 
 def test_a_saving_that_shortens_the_retention_breaks_the_goal():

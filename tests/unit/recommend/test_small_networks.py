@@ -3,7 +3,7 @@
 import pytest
 
 from advisor.catalog import bundled
-from advisor.recommend.nodes import choose_instance_types
+from advisor.recommend.nodes import choose_instance_types, find_type_without_addresses
 from tests.unit.recommend.start_answers import derive
 
 SMALL_VPC = {"network.vpc_cidr": "10.0.0.0/24"}
@@ -27,6 +27,8 @@ def test_larger_nodes_are_taken_and_explained(tool):
     assert choose_workers(tight).value[0] == "m6a.4xlarge"
     assert "too few IP addresses for m6a.2xlarge" in choose_workers(tight).reason
     assert "addresses" not in choose_workers(usual).reason
+    given_up = [find_type_without_addresses(each.design, bundled()) for each in (usual, tight)]
+    assert given_up == ["", "m6a.2xlarge"]
 
 
 @pytest.mark.parametrize(("vcpus", "errors"), [(100, []), (200, []), (3000, ["NET-008"])])

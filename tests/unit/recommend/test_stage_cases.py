@@ -158,8 +158,8 @@ def test_region_mode(changes, modes, because):
 @named_cases(
     "design, counts, because",
     {
-        "an AZ goal on kops": (kops(), [3], "etcd keeps its quorum"),
-        "an AZ goal with a database": (eks(DATABASE), [3], "database keeps its quorum"),
+        "an AZ goal on kops": (kops(), [3], "etcd needs 3 AZs"),
+        "an AZ goal with a database": (eks(DATABASE), [3], "database needs 3 AZs"),
         "an AZ goal on EKS": (eks(), [3], "two thirds"),
         "an AZ goal in a Region with two AZs": (eks(CALIFORNIA), [2], "us-west-1"),
         "no AZ goal in a Region with two AZs": (eks(CALIFORNIA, DEVELOPMENT), [2], "EKS needs"),
@@ -435,3 +435,9 @@ def test_fixed_stateful_vcpus(changes, fixed):
 )
 def test_autoscaler(changes, engines):
     check(node_platform.choose_autoscaler(eks(vcpus(40), changes)), engines, "")
+
+
+@named_cases("kind", {"an ALB": "alb", "an NLB": "nlb"})
+def test_the_reason_for_the_ingress_controller_names_grpc(kind):
+    design = eks({"workload.protocols": ["http", "grpc"], "load_balancing.kind": kind})
+    assert "HTTP and gRPC" in next(ingress.choose_ingress_controller(design)).reason

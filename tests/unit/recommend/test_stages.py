@@ -112,7 +112,7 @@ def test_a_budget_takes_only_the_concessions_that_it_needs_in_order():
     ideal = derive(**needs).evaluation.bill.total
     assert derive(**needs, budget_usd=int(ideal) + 1).concessions == ()
     node_groups = derive(**needs, budget_usd=int(ideal) - 1)
-    assert node_groups.concessions == ("uses node groups instead of Karpenter",)
+    assert node_groups.concessions == ("replaces Karpenter with node groups",)
     with_spot = derive(**needs, budget_usd=int(node_groups.evaluation.bill.total) - 1)
     assert with_spot.concessions == (*node_groups.concessions, "uses Spot Instances")
     closest = derive(**needs, budget_usd=1)

@@ -1,5 +1,7 @@
 """The instance type changes rarely as pods are added, and never for an add-on."""
 
+import random
+from decimal import Decimal
 from itertools import pairwise
 
 import pytest
@@ -7,12 +9,15 @@ import pytest
 from advisor import decisions
 from advisor.decisions import Input, Step
 from advisor.model import paths
+from advisor.model.derived_fields import update_origin
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.recommend.answers import get_question
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
+from advisor.recommend.layouts import uses_spot
 from advisor.recommend.needs import DesignRequirements, convert_to_given
 from advisor.session import Session
+from advisor.sizing import fleets, steady_types
 from advisor.sizing.counts import price_node_groups
 from advisor.sizing.fleets import TypeRule, plan_fleets
 from advisor.sizing.standard_addons import apply_standard_addons
@@ -101,11 +106,35 @@ def test_the_pods_that_decide_the_type_are_the_same_after_every_add_on_answer(to
 
 
 @pytest.mark.parametrize(
-    ("pods", "sentences"),
-    [
-        (200, "add 8% to the cost of the workers."),
-        (600, "3% to the cost of the workers. Node groups of this size need system nodes too."),
-    ],
+    ("pods", "groups"), [(140, ["workers"]), (150, ["system", "workers"]), (160, ["workers"])]
 )
-def test_the_reason_for_karpenter_prices_its_system_nodes(pods, sentences):
-    assert derive(pods).choices["autoscaler"].detail.endswith(sentences)
+def test_the_add_ons_get_small_nodes_if_that_saves_two_large_ones(pods, groups):
+    assert list(list_types(derive(pods).design)) == groups
+
+
+def test_a_stored_design_keeps_the_add_ons_on_its_workers(monkeypatch):
+    with monkeypatch.context() as earlier:
+        earlier.setattr(steady_types, "_find_fit_beside_system_group", lambda *_: None)
+        stored = update_origin(derive(149).design, rules_version=5)
+    steady_types.choose_steady_types.cache_clear()
+    fleets._get_planner.cache_clear()
+    assert "system" in list_types(derive(149).design)
+    edited = open_wizard(stored).preview(get_question("nat"), "regional").design
+    assert edited.nodes == stored.nodes
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("environment", ["production", "development"])
+def test_the_reason_names_any_platform_that_clearly_costs_less(environment):
+    totals = []
+    for pods in sorted({150, 190, *random.Random(environment).sample(range(10, 601), 4)}):
+        found = propose({"pods": pods, "environment": environment}).proposals
+        best = found.recommended
+        total, own = best.evaluation.bill.total, uses_spot(best.design)
+        alike = [p for p in found.fitting if p.design.control_plane.managed]
+        lowest = min(p.evaluation.bill.total for p in alike if uses_spot(p.design) == own)
+        if lowest < total * Decimal("0.97"):
+            assert f"${round(total) - round(lowest):,}/month" in found.trade_off, pods
+        assert lowest > total * Decimal("0.85"), pods
+        totals.append(total)
+    assert all(more > less * Decimal("0.96") for less, more in pairwise(totals))

@@ -45,7 +45,9 @@ def test_what_the_network_gives_up(own, first, savings):
 
 def test_the_savings_make_one_sentence():
     lean = paths.replace(FIRST, TWO_ZONES | ONE_GATEWAY)
-    assert describe_network_savings(lean, FIRST) == "It has only 2 AZs and one NAT gateway."
+    assert (
+        describe_network_savings(lean, FIRST) == "This design has only 2 AZs and one NAT gateway."
+    )
     assert describe_network_savings(FIRST, FIRST) == ""
 
 

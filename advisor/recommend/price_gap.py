@@ -1,0 +1,91 @@
+"""Says why a recommended node platform costs more than another that meets the same needs."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from decimal import Decimal
+from typing import Final
+
+from advisor.evaluate import Evaluation
+from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
+from advisor.model.shapes import has_only_totals
+from advisor.model.vocabulary import NodeAutoscaler
+from advisor.plan.node_groups import is_reserved_for_addons
+from advisor.plan.resources import ResourceRole
+from advisor.recommend.cost_change import (
+    compute_cost_change,
+    format_dollars,
+    is_materially_cheaper,
+)
+from advisor.recommend.layouts import uses_spot
+
+_PLATFORM_NAMES: Final = {
+    NodeAutoscaler.KARPENTER: "Karpenter",
+    NodeAutoscaler.AUTO_MODE: "Auto Mode",
+}
+
+
+def find_counterpart(
+    design: Design, others: Iterable[Evaluation], engine: NodeAutoscaler, *, is_eks: bool
+) -> Evaluation | None:
+    """Return the one of ``others`` on this platform that uses Spot if ``design`` does."""
+    for other in others:
+        own = other.design
+        is_platform = own.autoscaling.engine is engine and own.control_plane.managed == is_eks
+        if is_platform and uses_spot(own) == uses_spot(design):
+            return other
+    return None
+
+
+def explain_price_gap(chosen: Evaluation, others: Iterable[Evaluation]) -> str:
+    """Say what a cheaper node platform among ``others`` means for ``chosen``; empty if none is."""
+    design, others = chosen.design, list(others)
+
+    def find(engine: NodeAutoscaler) -> Evaluation | None:
+        return find_counterpart(design, others, engine, is_eks=design.control_plane.managed)
+
+    if uses_karpenter(design):
+        node_groups = find(NodeAutoscaler.CLUSTER_AUTOSCALER)
+        return _describe_break_even(chosen, node_groups) if node_groups else ""
+    rivals = filter(None, map(find, _PLATFORM_NAMES))
+    cheaper = [rival for rival in rivals if is_materially_cheaper(rival, chosen)]
+    # A budget gives each platform its own share of Spot, which then causes the gap.
+    if not cheaper or design.goals.monthly_budget_usd is not None:
+        return ""
+    cheapest = min(cheaper, key=lambda rival: rival.bill.total)
+    name = _PLATFORM_NAMES[cheapest.design.autoscaling.engine]
+    saving = f"{name} costs {_format_gap(chosen, cheapest)} less"
+    if has_only_totals(design.workload.shapes):
+        return f"{saving} at this pod count, because of rounding to whole nodes."
+    return f"{saving}, because these pods happen to pack better on its nodes."
+
+
+def _describe_break_even(karpenter: Evaluation, node_groups: Evaluation) -> str:
+    change = compute_cost_change(node_groups, karpenter)
+    workers_usd = _sum_worker_cost(karpenter)
+    if not workers_usd or change.usd is None or change.whole_dollars <= 0:
+        return ""
+    percent = math.ceil(100 * change.usd / workers_usd)
+    return (
+        f"To break even with node groups, Karpenter must save "
+        f"{_format_gap(karpenter, node_groups)}, or {percent}% of its worker cost."
+    )
+
+
+def _format_gap(dearer: Evaluation, cheaper: Evaluation) -> str:
+    return f"{format_dollars(compute_cost_change(cheaper, dearer).whole_dollars)}/month"
+
+
+def _sum_worker_cost(evaluation: Evaluation) -> Decimal | None:
+    """Return the cost of the nodes apart from the system nodes; None if a price is missing."""
+    design, total = evaluation.design, Decimal(0)
+    system = {pool.name for pool in design.nodes.pools if is_reserved_for_addons(pool, design)}
+    for line in evaluation.bill.lines:
+        if line.role is not ResourceRole.WORKERS or line.group in system:
+            continue
+        if line.amount is None:
+            return None
+        total += line.amount
+    return total
