@@ -1,0 +1,28 @@
+id: CP-036
+title: Production design exports a CloudFormation stack that is meant for learning
+severity: advice
+area: cp
+applies_to: [any]
+since: 0.1.0
+when: >-
+  design.goals.environment == "production" && design.provisioner.tool == "cloudformation"
+  && !design.control_plane.managed && !has(design.origin.tool)
+message: >-
+  This production design exports a self-managed CloudFormation stack that is meant for learning.
+why: >-
+  The stack runs kubeadm from the scripts of k8s-advisor, which no upstream project maintains. You
+  would maintain those scripts yourself. This advice never changes the exit code of `check`.
+remedy: >-
+  Use kops with stacked etcd (design: `provisioner.tool: kops`), or use EKS (design:
+  `control_plane.managed: true`). If you need external etcd, test upgrades and restores first.
+decision: provisioner.tool
+sources:
+  - {ref: "k8s-advisor manual, Export a self-managed cluster to CloudFormation", seen: 2026-12-30}
+examples:
+  fires:
+    - {preset: ha-kops, set: {provisioner.tool: cloudformation}}
+  quiet:
+    - {preset: ha-kops, set: {provisioner.tool: cloudformation, goals.environment: development}}
+    - {preset: ha-kops, set: {provisioner.tool: cloudformation, origin.tool: cloudformation}}
+    - {preset: ha-kops}
+    - {preset: eks-standard, set: {provisioner.tool: cloudformation}}
