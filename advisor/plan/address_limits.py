@@ -20,14 +20,12 @@ from advisor.plan.layout import (
     pool_zones,
     zones_in_use,
 )
-from advisor.plan.pod_sets import count_peak_pods
 
 
 class AddressCapacity(NamedTuple):
     """The largest cluster that has addresses, with the design's mix of nodes and pods at peak."""
 
     nodes: int
-    pods: int
     limit: ZoneAddresses | None
     """The subnets that run out first. None if the overlay's pod CIDR does."""
 
@@ -47,7 +45,7 @@ def compute_address_capacity(
         for_workers = max(0, blocks - len(control_plane_zones(design)))
         if for_workers < nodes:
             nodes, limit = for_workers, None
-    return AddressCapacity(nodes, nodes * count_peak_pods(design) // most, limit)
+    return AddressCapacity(nodes, limit)
 
 
 def fit_subnet_length(addresses: int, catalog: Catalog) -> int:

@@ -28,9 +28,9 @@ RANGE_HEADINGS: Final = ("Purpose", "CIDR", "Routing")
 SUBNET_HEADINGS: Final = ("AZ", "Subnet", "CIDR", "Used", "Maximum", "Free")
 NUMBER_COLUMNS: Final = (3, 4, 5)
 METHOD: Final = (
-    "The counts include the addresses that nodes keep warm, the control plane, load balancers and "
-    "VPC endpoints. The maximum has every node group at its limit during a rolling update, and "
-    "the free addresses are those left then."
+    "The counts include the control plane, load balancers, VPC endpoints and the addresses that "
+    "nodes keep warm. Maximum and Free assume that every node group is at its maximum size during "
+    "a rolling update."
 )
 _REQUIRED_FIELDS: Final = ("network.vpc_cidr", "network.cni", "placement.zones", "workload.pods")
 _ESTIMATED_FIELDS: Final = ("workload.peak_factor", "load_balancing.kind", "load_balancing.count")
@@ -138,10 +138,7 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
         first = f"The {role} subnet in {capacity.limit.zone} runs out first."
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
-    return (
-        f"The CIDRs hold {nodes} (planned: up to {most:,}), or about {capacity.pods:,} pods at the "
-        f"planned pods per node. {first}"
-    )
+    return f"The CIDRs hold {nodes} with their pods, and this design grows to {most:,}. {first}"
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

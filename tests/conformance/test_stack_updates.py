@@ -13,6 +13,7 @@ from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.result import Command
+from advisor.formats.exporting.steps import summarize_steps
 from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.call import ToolError
@@ -224,6 +225,22 @@ def test_empty_change_set_is_not_executed(account, tmp_path):
     done = paste(folder, export_again(folder, {}))
     assert done.find("--no-execute-changeset")
     assert not done.find("execute-change-set")
+
+
+def test_the_check_of_an_unchanged_stack_applies_only_an_edit_of_the_template(account, tmp_path):
+    folder = account.deploy(tmp_path / "cluster", {})
+    steps = export_again(folder, {"load_balancing.domain": "other.acme.test"})
+    assert "2. Check the stack (asks if outdated)" in summarize_steps(steps)
+    script = folder.path / "change.sh"
+    script.write_text(script.read_text().partition("begin_step 3")[0])
+    done = folder.run_shell("./change.sh")
+    assert (done.code, "This is already done." in done.output) == (0, True), done.output
+    assert "Review the change set" not in done.output
+    assert not done.find("execute-change-set")
+    edited = answer_preset(NAME, FIRST | {"network.flow_logs": False})
+    exported = writing.export("cloudformation", edited, bundled())
+    (folder.path / exported.file).write_text(exported.text)
+    assert folder.run_shell("./change.sh").find("execute-change-set")
 
 
 def test_upgrade_of_a_design_can_be_repeated(account, tmp_path):

@@ -30,7 +30,7 @@ class FileEffects(NamedTuple):
     nodes: Count | None = None
     """The nodes that all groups start with, if that changes."""
     placeholders: Count | None = None
-    """The placeholder pods, if their number or size changes."""
+    """The placeholder pods, if only their number changes."""
     deleted_stores: tuple[str, ...] = ()
     unread_files: tuple[str, ...] = ()
     """The files whose effects are unknown."""
@@ -42,6 +42,8 @@ class FileEffects(NamedTuple):
     """The nodes of the design, and those with the edits."""
     addon_releases: tuple[str, ...] = ()
     """Each add-on that gets another release, with both versions."""
+    resizes_placeholders: bool = False
+    """Whether the placeholder pods get other requests. Their numbers then compare nothing."""
 
     @property
     def has_effects(self) -> bool:
@@ -77,6 +79,7 @@ def find_file_effects(
         _join(each.unread_files for each in found),
         next((each.older_version for each in found if each.older_version), ""),
         addon_releases=_join(_compare_addon_releases(old, new) for old in earlier if old != new),
+        resizes_placeholders=any(each.resizes_placeholders for each in found),
     )
 
 
@@ -99,6 +102,8 @@ def describe_file_effects(effects: FileEffects) -> Iterator[str]:
         yield f"the node groups go from {nodes.before} to {nodes.after} nodes"
     if pods := effects.placeholders:
         yield _describe_placeholders(pods)
+    if effects.resizes_placeholders:
+        yield "the pods that reserve spare capacity change in size, which can add or remove nodes"
     if effects.unread_files:
         names = printable(", ".join(effects.unread_files), 400)
         yield f"the effect on nodes and data is unknown, because of errors in {names}"
@@ -117,7 +122,7 @@ def _describe_placeholders(pods: Count) -> str:
         return f"{change}, which can add nodes"
     if pods.after < pods.before:
         return f"{change}, which can remove nodes"
-    return "the pods that reserve spare capacity change in size, which can add or remove nodes"
+    return "the pods that reserve spare capacity move, which can add or remove nodes"
 
 
 def _join(parts: Iterable[Iterable[str]]) -> tuple[str, ...]:
@@ -176,6 +181,10 @@ def _compare(
     added = (names.find(group.name) for group in new.groups.values())
     nodes = Count(*(sum(group.nodes for group in each.groups.values()) for each in (old, new)))
     pods = Count(*(sum(d.replicas for d in each.placeholders.values()) for each in (old, new)))
+    is_resized = any(
+        each.requests != new.placeholders.get(name, each).requests
+        for name, each in old.placeholders.items()
+    )
     # A NodePool has no number of nodes, so the totals would mislead if one comes or goes.
     node_pools = [{key for key, g in each.groups.items() if g.requirements} for each in (old, new)]
     is_comparable = node_pools[0] == node_pools[1]
@@ -184,9 +193,10 @@ def _compare(
         tuple(replaced),
         tuple(name + place for name in added if name not in earlier_names),
         nodes if is_comparable and nodes.before != nodes.after else None,
-        pods if old.placeholders != new.placeholders else None,
+        pods if old.placeholders != new.placeholders and not is_resized else None,
         tuple(store + place for store in deleted),
         older_version=new.version if _is_older(new.version, old.version) else "",
+        resizes_placeholders=is_resized,
     )
 
 

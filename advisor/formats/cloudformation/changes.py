@@ -88,6 +88,9 @@ _ROLLING_ORDER: Final = (
     "starts new ones. Only a termination handler drains them."
 )
 _HOLD_VERSIONS: Final = Step("Build a template that keeps the launch template versions")
+_CHECK_STACK: Final = Step(
+    "Check the stack", mode=Mode.IF_NEEDED, done_if=('echo "$CHANGE_SET"', "")
+)
 _REPLACE_INSTANCES: Final = Step(
     "Replace the etcd and control plane instances", TERMINATE_INSTANCE, Mode.FOR_EACH, ("INSTANCE",)
 )
@@ -117,6 +120,15 @@ def plan_change(
     access = plan_access_update(design, template, stack, history)
     overrides = require_values(added) | overrides | access.overrides
     closing = plan_export_closing(design, history)
+    update = [
+        *_preview_file(stack, template, file, lookups, overrides, held, tags),
+        describe_review(template),
+        *access.before_execution,
+        stack.execute(),
+    ]
+    has_changed = history.track("setting", "template", [template, tags])
+    if not (has_changed or held or access.before_execution):
+        update = _reduce_to_check(update)
     steps = [
         *describe_regrouped_counts(history.previous, design),
         *describe_template_bucket(flags, region),
@@ -125,10 +137,7 @@ def plan_change(
         *([Note(KEEPS_LIVE_COUNTS)] if lookups else []),
         *([Note(SCALE_IN_WARNING)] if lookups or may_scale_in(history.previous, design) else []),
         *access.before,
-        *_preview_file(stack, template, file, lookups, overrides, held, tags),
-        describe_review(template),
-        *access.before_execution,
-        stack.execute(),
+        *update,
         *access.after,
         *closing.after,
     ]
@@ -154,6 +163,15 @@ def plan_change(
         undrained_groups=list(describe_move_to_node_pools(design, history)),
         guard=CreationGuard(DEPLOY_COMMAND, f'[ "$({stacks})" = 0 ]'),
     )
+
+
+def _reduce_to_check(update: Sequence[str]) -> list[str]:
+    """Make one step of an update that is empty unless the user has edited the template."""
+    *preview, review, execute = update
+    return [
+        *(as_setup(line) if isinstance(line, Command) else line for line in preview),
+        *as_step(_CHECK_STACK, [review, Command(execute)]),
+    ]
 
 
 def _owns_stack_tags(design: Design) -> bool:

@@ -90,7 +90,9 @@ def list_change_steps(export: Export, plan: ChangePlan, history: History) -> tup
         *plan.notes,
         *plan.retirement.notes,
         *insert_first_steps(first, plan.apply),
-        *run_scripts("Update the add-ons", "addons/install.sh"),
+        *run_scripts(
+            f"Update the add-ons{' and NodePools' * bool(node_pools)}", "addons/install.sh"
+        ),
         *_change_dns(dns_steps),
         *as_step(WAIT_FOR_NODE_POOLS, () if has_own_wait else wait),
         *plan.clean_up,

@@ -10,6 +10,8 @@ class Mode(Enum):
     """How a script runs a step. The value follows the title in the list."""
 
     AUTOMATIC = ""
+    IF_NEEDED = "asks if outdated"
+    """Automatic, for a step whose ``done_if`` is expected to hold."""
     OPTIONAL = "you can skip it"
     MANUAL = "manual"
     """The commands are only shown, because they run on another host."""

@@ -135,7 +135,7 @@ def _render_step(planned: PlannedStep) -> list[str]:
     step, _, lines = planned
     if step.mode is Mode.MANUAL:
         return [*_say(format_steps(lines, _wrap_prose)), "confirm 'Have you done that?'"]
-    if step.mode is Mode.AUTOMATIC:
+    if step.mode in (Mode.AUTOMATIC, Mode.IF_NEEDED):
         body = _render_lines(lines)
     else:
         # The step's own question follows the prose that introduces it.

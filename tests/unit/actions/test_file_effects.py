@@ -136,13 +136,20 @@ def test_a_node_pool_drifts_only_if_its_nodes_no_longer_match(old, new, expected
     [
         ("replicas: 3", "replicas: 5", Count(3, 5), "go from 3 to 5, which can add nodes"),
         ("replicas: 3", "replicas: 2", Count(3, 2), "go from 3 to 2, which can remove nodes"),
-        ("500m", "900m", Count(3, 3), "change in size"),
     ],
 )
 def test_placeholder_pods_count_as_nodes(old, new, expected, words):
     effects = compare({"addons/manifests.yaml": PLACEHOLDERS}, old, new)
     assert effects == FileEffects(placeholders=expected)
     assert words in next(describe_file_effects(effects))
+
+
+def test_placeholder_pods_of_another_size_are_not_counted():
+    old = {"addons/manifests.yaml": PLACEHOLDERS}
+    new = PLACEHOLDERS.replace("500m", "100m").replace("replicas: 3", "replicas: 15")
+    effects = compare(old, PLACEHOLDERS, new)
+    assert effects == FileEffects(resizes_placeholders=True)
+    assert "change in size" in next(describe_file_effects(effects))
 
 
 def test_nodes_that_move_to_a_node_pool_are_not_counted_as_removed():

@@ -94,9 +94,7 @@ def build_karpenter_verdicts(design: Design) -> dict[str, PoolVerdictFunction]:
     return {
         "instance_types": lambda _, at: expressed(_get_requirements_path(at)),
         "zones": lambda _, at: expressed(_get_requirements_path(at)),
-        "max": lambda pool, at: expressed(
-            f"{at}: spec.limits.{'cpu' if pool.instance_categories else 'nodes'}"
-        ),
+        "max": lambda pool, at: expressed(get_limit_path(pool, at)),
         "min": lambda *_: not_expressible(
             "Karpenter has no minimum node count; it scales with pod demand"
         ),
@@ -172,6 +170,11 @@ def _build_node_class_verdicts(private: bool) -> dict[str, PoolVerdictFunction]:
         "imds.tokens": lambda _, at: expressed(f"{at}: {metadata}.httpTokens"),
         "imds.hops": lambda _, at: expressed(f"{at}: {metadata}.httpPutResponseHopLimit"),
     }
+
+
+def get_limit_path(pool: NodePool, at: str) -> str:
+    """Return where the maximum size is. A NodePool that chooses its instances counts vCPUs."""
+    return f"{at}: spec.limits.{'cpu' if pool.instance_categories else 'nodes'}"
 
 
 def _get_requirements_path(at: str) -> str:

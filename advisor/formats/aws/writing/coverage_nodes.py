@@ -8,7 +8,10 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.writing.auto_mode import is_built_in
-from advisor.formats.aws.writing.coverage_karpenter import build_node_settings_coverage
+from advisor.formats.aws.writing.coverage_karpenter import (
+    build_node_settings_coverage,
+    get_limit_path,
+)
 from advisor.formats.aws.writing.features import ComputeForm, has_node_auto_repair
 from advisor.formats.aws.writing.pools import get_fargate_profile_name
 from advisor.formats.coverage import (
@@ -241,10 +244,10 @@ class _ExportedNodeGroup(NamedTuple):
             )
         if self.form == ComputeForm.AUTO:
             note = (
-                "when this NodePool reaches its node limit, Auto Mode can still launch On-Demand "
+                "when this NodePool reaches its limit, Auto Mode can still launch On-Demand "
                 "nodes from the built-in general-purpose NodePool"
             )
-            return approximated(f"{self.at}: spec.limits.nodes", note)
+            return approximated(get_limit_path(self.pool, self.at), note)
         return self._assess_by_form(self.words.maximum, ": spec.limits")
 
     def zones(self) -> Verdict:
