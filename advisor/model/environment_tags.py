@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from typing import Final
 
 from advisor.model.vocabulary import Environment
@@ -24,6 +25,17 @@ def names_environment(key: str, value: str) -> bool:
         return True
     is_name = any(value.lower() in names for names in _SPELLINGS.values())
     return is_name and not _OWNER_KEY.search(key)
+
+
+def find_environment_tag(tags: Mapping[str, str]) -> tuple[str, Environment] | None:
+    """Return the key of a tag that names the environment, and that; None if none or several do."""
+    found = [
+        (key, environment)
+        for key, value in tags.items()
+        for environment, names in _SPELLINGS.items()
+        if _KEY.fullmatch(key) and value.lower() in names
+    ]
+    return found[0] if len({environment for _, environment in found}) == 1 else None
 
 
 def rename_environment(key: str, value: str, old: Environment, new: Environment) -> str:

@@ -149,9 +149,11 @@ def _name_lost_gateways(cluster: RunningCluster) -> str:
     """The VPC can have further gateways, in AZs without nodes."""
     if len(set(cluster.nat_routes.values())) > 1:
         return "every NAT gateway of the nodes is lost"
-    if len(nat_zones(cluster.design)) > 1:
-        return "the NAT gateway that all nodes use is lost"
-    return "the only NAT gateway is lost"
+    if len(nat_zones(cluster.design)) <= 1:
+        return "the only NAT gateway is lost"
+    if len(set(cluster.worker_zones)) == 1:
+        return "all nodes are in one AZ and use only its NAT gateway"
+    return "the NAT gateway that all nodes use is lost"
 
 
 def _compute_request_share(cluster: RunningCluster, zones: Collection[str]) -> float:

@@ -148,9 +148,17 @@ class Ask(Dialog[str]):
         Binding("pageup", "read(-1)", show=False, priority=True, id="list.back"),
     ]
 
-    def __init__(self, title: str, text: str | Content, answers: Sequence[DialogChoice]) -> None:
+    def __init__(
+        self,
+        title: str,
+        text: str | Content,
+        answers: Sequence[DialogChoice],
+        *,
+        selected: str | None = None,
+    ) -> None:
+        """``selected`` is the ID of the choice with the cursor, by default the first."""
         super().__init__(title)
-        self._text, self._answers = text, tuple(answers)
+        self._text, self._answers, self._selected = text, tuple(answers), selected
 
     def compose_body(self) -> ComposeResult:
         """Create the message and the choices."""
@@ -158,7 +166,10 @@ class Ask(Dialog[str]):
             with VerticalScroll(classes="dialog-text", can_focus=False):
                 yield Static(Content("") + self._text)
         labels = (Content.assemble((f" {a.key} ", KEY), f" {a.label}") for a in self._answers)
-        yield OptionList(*labels, compact=True)
+        choices = OptionList(*labels, compact=True)
+        if self._selected is not None:
+            choices.highlighted = [answer.id for answer in self._answers].index(self._selected)
+        yield choices
 
     def on_resize(self) -> None:
         """Say so if the message is longer than its place."""

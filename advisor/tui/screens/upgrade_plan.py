@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from textual.app import ComposeResult
 from textual.containers import VerticalScroll
 from textual.content import Content
 from textual.geometry import Size
 from textual.widget import Widget
+from textual.widgets import Static
 
 from advisor.actions.upgrade.plan import UpgradeResult, plan_design_upgrade, plan_upgrade
 from advisor.availability import Parameters
@@ -16,10 +17,16 @@ from advisor.errors import AdvisorError
 from advisor.report.layout.screen import Screen
 from advisor.report.upgrade import upgrade_text
 from advisor.tui.screens.dialogs import Reading
+from advisor.tui.theme import WARNING
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
+
+_OMITS_CHANGES: Final = (
+    "▲ This plan leaves out your pending changes, so it names the node groups as your files do "
+    "now. Write and apply the changes first."
+)
 
 
 class _PlanText(Widget):
@@ -35,7 +42,7 @@ class _PlanText(Widget):
     def _wrap_plan(self, width: int) -> Content:
         if width not in self._texts:
             screen = Screen(width, has_details=True)
-            lead = screen.wrap(f"The flags below belong to `{self._result.upgrade_command()}`.")
+            lead = screen.wrap(f"On the command line: {self._result.upgrade_command()}")
             self._texts[width] = Content("\n".join((*lead, "", upgrade_text(self._result, screen))))
         return self._texts[width]
 
@@ -49,12 +56,14 @@ class _PlanText(Widget):
 class UpgradePlanDialog(Reading):
     """The plan of ``k8s-advisor upgrade``, with its details."""
 
-    def __init__(self, result: UpgradeResult) -> None:
+    def __init__(self, result: UpgradeResult, *, omits_changes: bool) -> None:
         super().__init__("Kubernetes upgrade plan", Content())
-        self._result = result
+        self._result, self._omits_changes = result, omits_changes
 
     def compose_body(self) -> ComposeResult:
         """Create the plan."""
+        if self._omits_changes:
+            yield Static(Content.styled(_OMITS_CHANGES, WARNING))
         yield VerticalScroll(_PlanText(self._result))
 
 
@@ -74,4 +83,4 @@ def build_upgrade_plan_dialog(
         return Reading(
             "Cannot plan a Kubernetes upgrade", Content(f"{problem.message}\n{problem.hint}")
         )
-    return UpgradePlanDialog(result)
+    return UpgradePlanDialog(result, omits_changes=bool(work.cluster) and not work.is_saved)

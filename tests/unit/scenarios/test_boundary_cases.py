@@ -389,18 +389,22 @@ def test_egress(changes, failed, outcome):
 @named_cases(
     "changes, zones, cause",
     {
-        "one gateway": (SINGLE_NAT, [A], "the only NAT gateway"),
+        "one gateway": (SINGLE_NAT, [A], "the only NAT gateway is lost"),
         "three gateways, and nodes in one AZ": (
             workers(zones=[A]),
             [A],
-            "the NAT gateway that all nodes use",
+            "all nodes are in one AZ and use only its NAT gateway",
         ),
-        "nodes in two AZs": (workers(zones=[A, B]), [A, B], "every NAT gateway of the nodes"),
+        "nodes in two AZs": (
+            workers(zones=[A, B]),
+            [A, B],
+            "every NAT gateway of the nodes is lost",
+        ),
     },
 )
 def test_the_lost_gateway_is_the_only_one_only_if_there_is_no_other(changes, zones, cause):
     failed = [f"nat:{zone}" for zone in zones]
-    assert get_impact(changes, failed, EGRESS).cause == f"{cause} is lost"
+    assert get_impact(changes, failed, EGRESS).cause == cause
 
 
 @named_cases(
