@@ -9,6 +9,7 @@ from advisor.model.design import Design
 EXAMPLE_HOSTED_ZONE: Final = "example.com"
 _EXAMPLE_BUCKET: Final = "example-com"
 """The part of a bucket name that rule STO-016 reports."""
+EXAMPLE_DISCOVERY_STORE: Final = f"s3://{_EXAMPLE_BUCKET}-oidc"
 
 
 def is_example_bucket(location: str | None) -> bool:

@@ -14,6 +14,7 @@ from advisor.catalog import Catalog
 from advisor.decisions.decision import Value
 from advisor.decisions.needs import list_implied_settings
 from advisor.decisions.offers import Provisioner
+from advisor.decisions.placeholders import EXAMPLE_DISCOVERY_STORE, is_example_bucket
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS
@@ -82,7 +83,7 @@ def build_starting_design(given: Given, catalog: Catalog, first: str | None = No
     values = {path: value for path, value in given.values.items() if path not in excluded}
     environment = Environment(values.get("goals.environment", Environment.PRODUCTION))
     region = values.get(_REGION, given.design.placement.region)
-    design = _adapt_preset(provisioner, environment, region)
+    design = _keep_example_bucket(_adapt_preset(provisioner, environment, region), given.design)
     needs = {path: value for path, value in values.items() if _is_plain_need(path)}
     commitments = _list_commitments(given, managed=provisioner.managed)
     design = apply_changes(design, commitments | list_default_goals(values) | needs)
@@ -96,6 +97,14 @@ def build_starting_design(given: Given, catalog: Catalog, first: str | None = No
         design = apply_changes(design, patch)
     own = {name: getattr(given.design, name) for name in (*DESCRIPTIVE_FIELDS, "origin")}
     return Start(design.model_copy(update=own), excluded | overridden)
+
+
+def _keep_example_bucket(design: Design, stored: Design) -> Design:
+    """A design that has another example name keeps it, so that its export stays the same."""
+    bucket = stored.identity.discovery_store
+    if design.identity.discovery_store in (None, bucket) or not is_example_bucket(bucket):
+        return design
+    return paths.replace(design, {"identity.discovery_store": bucket})
 
 
 def _asks_for_one_zone(given: Given) -> bool:
@@ -112,6 +121,8 @@ def _adapt_preset(provisioner: Provisioner, environment: Environment, region: st
         changes |= _OUTSIDE_PRODUCTION
     if environment is Environment.DEVELOPMENT:
         changes |= _IN_DEVELOPMENT | ({} if provisioner.managed else _SELF_MANAGED_IN_DEVELOPMENT)
+    if not provisioner.managed:
+        changes["identity.discovery_store"] = EXAMPLE_DISCOVERY_STORE
     design = paths.replace(
         presets.load("eks-standard" if provisioner.managed else "ha-kops"), changes
     )

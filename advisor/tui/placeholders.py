@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor import decisions, presets
 from advisor.actions.export.addon_checklist import map_addons_by_required_field
@@ -18,6 +18,8 @@ if TYPE_CHECKING:
     from advisor.formats.writing import Export
     from advisor.model.design import Design
 
+_SUBNETS: Final = "network.subnets"
+
 
 class Placeholder(NamedTuple):
     """A value to replace. ``path`` is empty if no design field holds it."""
@@ -28,19 +30,20 @@ class Placeholder(NamedTuple):
 
 
 def list_placeholders(
-    evaluation: Evaluation, export: Export | None, catalog: Catalog, *, needs_name: bool
+    evaluation: Evaluation, export: Export | None, catalog: Catalog
 ) -> list[Placeholder]:
     """List the placeholders of a design and, if it could be generated, of its export."""
     unset = export.placeholders if export else ()
     reasons = dict(_find_example_values(evaluation))
-    if needs_name:
-        reasons["name"] = f'The cluster would be named "{evaluation.design.name}".'
+    if export is not None:  # its README lists only the values that the files use
+        used = {each.field for each in unset} | {_SUBNETS}
+        reasons = {path: reason for path, reason in reasons.items() if path in used}
     for each in unset:
-        stand_in = f"The export uses {each.text} in its place."
+        stand_in = f"The files say {each.text} until you set a value."
         reasons.setdefault(each.field, stand_in if each.text else each.advice)
     addons = map_addons_by_required_field(evaluation.design, catalog)
     for path in addons.keys() & reasons.keys():
-        reasons[path] += f" Only {addons[path]} needs it, which you can leave out under Add-ons."
+        reasons[path] += f" To do without one, untick {addons[path]} under Add-ons."
     known = {each.text for each in unset}
     tokens = (
         [each for each in find_placeholder_tokens(export) if each not in known] if export else []
@@ -76,4 +79,4 @@ def _find_example_values(evaluation: Evaluation) -> Iterator[tuple[str, str]]:
     if design.control_plane.dns_zone == EXAMPLE_HOSTED_ZONE:
         yield "control_plane.dns_zone", f"{EXAMPLE_HOSTED_ZONE} is an example. Use your domain."
     if design.network.vpc_id and not design.network.subnets:
-        yield "network.subnets", f"The subnets of {design.network.vpc_id} are not listed yet."
+        yield _SUBNETS, f"The subnets of {design.network.vpc_id} are not listed yet."

@@ -197,3 +197,9 @@ def test_a_stored_design_keeps_its_system_nodes_and_what_runs_on_them(run, tmp_p
     run("ask", path, "--recommended")
     system, karpenter, dns = describe_system(read_stored("large-singapore", tmp_path))
     assert (len(system.taints), karpenter.memory_mib, dns.replicas) == (1, 8192, 8)
+
+
+def test_a_stored_design_keeps_its_example_bucket():
+    wizard = open_stored("kops")
+    wizard.answer(get_question("log-retention"), 14)
+    assert wizard.design.identity.discovery_store == "s3://example-com-ha-kops-oidc"

@@ -67,7 +67,7 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.wait_for("Fill in 5 placeholders")
+        await user.wait_for("Fill in 4 placeholders")
         await user.press("w", then="Name the cluster")
         await user.press("enter", then="Export for")
         await user.press("enter", then="Files written")
@@ -78,4 +78,4 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
         text = await user.press("enter", then="Next steps for a running cluster")
         assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
         assert "Step 2: Create the cluster" in text
-        assert "to fill in" not in text
+        assert "Fill in" not in text

@@ -87,7 +87,7 @@ async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
             assert expected in screen
 
         await user.move_to("addon-service-dns")
-        await user.press("space", then="The chosen tool cannot install it")
+        await user.press("space", then="The chosen tool cannot install this")
         assert app.work.is_saved, "kops needs a hosted zone for it, and a tick keeps the tool"
 
         await user.move_to("departure-control-plane-count-None")

@@ -9,7 +9,7 @@ from advisor.formats.exporting.result import Command, Heading
 from advisor.formats.exporting.steps import name_command, summarize_steps
 from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens.export_comparisons import Comparisons
-from advisor.tui.screens.export_steps import iter_step_rows, preview_steps
+from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps
 from advisor.tui.widgets.row_page import PageRow
 
 SUMMARY = PageRow("tool", Content("Tool"))
@@ -137,3 +137,10 @@ def test_a_step_does_not_repeat_its_title():
 )
 def test_the_preview_has_the_prose_as_comments(guide, title):
     assert preview_steps(["First:", Command("plan")], guide)[:2] == (title, "# First:\n\nplan")
+
+
+def test_the_result_names_the_script_but_no_command_to_paste():
+    steps = [name_command("Apply", "eksctl", "eksctl apply")]
+    listed = [Command("cd out"), *summarize_steps(steps, "./change.sh")]
+    assert describe_script(listed) == "To change the running cluster, run ./change.sh"
+    assert describe_script(steps) == ""

@@ -20,7 +20,6 @@ from tests.tui.typing_text import type_text
 MAX_KEYS = 35
 PLACEHOLDER = re.compile(r"YOUR-|example[-.]com|203\.0\.113\.")
 VALUES = {
-    "Design name": "shop",
     "State store bucket": "s3://acme-state",
     "API allowlist": "52.28.10.0/24",
     "Application domain": "apps.acme.test",
@@ -134,7 +133,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
         announced = int(re.search(r"Fill in (\d) placeholders", page)[1])
 
         await user.move_to("placeholders")
-        form = await user.press("enter", then="An empty row stays")
+        form = await user.press("enter", then="An empty row keeps")
         titles = sorted((title for title in VALUES if title in form), key=form.index)
         assert len(titles) == len(app.screen.query(Input)) == announced
         for title in titles:
@@ -142,7 +141,10 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
             await user.press("enter")
         await user.wait_for("Before you deploy", without="placeholder")
 
-        await user.press("w", then=f"Export for {name_tool(Tool(target))}")
+        await user.press("w", then="Name the cluster")
+        app.screen.query_one(Input).clear()
+        await user.type("shop")
+        await user.press("enter", then=f"Export for {name_tool(Tool(target))}")
         await user.press("enter", then="Written")
         assert command in user.export.current_row.source().text
         design = app.work.design

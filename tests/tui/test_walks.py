@@ -80,9 +80,11 @@ class User:
         self.app.screen.query_one("#export").select(row_id)
         return await self.press("enter", then=then)
 
-    async def write_export(self, folder):
+    async def write_export(self, folder, name=None):
         assert "placeholder" not in await until(self.pilot, lambda text: "placeholder" not in text)
-        await self.press("w", then="Export for")
+        await self.press("w", then="Name the cluster" if name else "Export for")
+        if name:
+            await self.enter(name, then="Export for")
         await self.enter(str(folder), then="Written")
         written = "\n".join(file.read_text() for file in folder.rglob("*") if file.is_file())
         assert PLACEHOLDER.findall(written) == []
@@ -117,16 +119,15 @@ def start(wizard, catalog, rules):
 
 async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
     async with start("ha-kops") as user:
-        await user.press("4", then="Fill in 7 placeholders")
-        await user.choose("placeholders", then="Used as the file name")
-        await user.enter("prod-kops", then="in which kops keeps")
+        await user.press("4", then="Fill in 6 placeholders")
+        await user.choose("placeholders", then="in which kops keeps")
         await user.enter("acme", then="expected an S3 URI")
         await user.enter("s3://acme-state", then="CIDRs that may connect")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then="bucket that publishes")
         await user.enter("s3://acme-oidc", then=ASKS_BACKUP_BUCKET)
         await user.enter_backup_bucket_and_git_url()
-        written = await user.write_export(tmp_path / "out")
+        written = await user.write_export(tmp_path / "out", name="prod-kops")
     assert "configBase: s3://acme-state/prod-kops" in written
     assert all(f"zone: eu-central-1{letter}" in written for letter in "abc")
     assert presets.load("ha-kops").title not in written
@@ -178,13 +179,12 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         await user.type("g5.xlarge")
         await user.press("down " * 6, then="Pods select these nodes")
         await user.enter("workload=gpu", then="1 x g5.xlarge")
-        await user.run("view('export')", then="Fill in 5 placeholders")
-        await user.choose("placeholders", then="Used as the file name")
-        await user.enter("prod-eks", then="CIDRs that may connect")
+        await user.run("view('export')", then="Fill in 4 placeholders")
+        await user.choose("placeholders", then="CIDRs that may connect")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then=ASKS_BACKUP_BUCKET)
         await user.enter_backup_bucket_and_git_url()
-        written = await user.write_export(tmp_path / "out")
+        written = await user.write_export(tmp_path / "out", name="prod-eks")
         assert user.design.nodes.pools[1].instance_types == ("g5.xlarge",)
     for expected in ("eksctl.io/", VPC, "subnet-0123456789abcdef6", "key: nvidia.com/gpu"):
         assert expected in written

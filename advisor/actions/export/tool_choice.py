@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.actions.export.design import ExportResult, export_and_check_design
-from advisor.decisions import Option
+from advisor.decisions import Decision, Option
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
@@ -27,21 +27,21 @@ from advisor.session import Session
 
 TOOL_QUESTION: Final = get_question("tool")
 LEARNING_STACK_WARNING: Final = (
-    "This CloudFormation stack is meant for learning; production is safer on kops or EKS."
+    "This CloudFormation stack is meant for learning. For production, use kops or EKS."
 )
 
 _MERITS: Final = {
     Tool.KOPS: "kops creates the instances, replaces failed ones and backs up etcd.",
-    Tool.CLOUDFORMATION: "CloudFormation creates {resources} with one stack, and AWS keeps its "
-    "state.",
+    Tool.CLOUDFORMATION: "CloudFormation creates {resources} with one stack, and needs no state "
+    "file.",
     Tool.EKSCTL: "eksctl creates {resources} from one short config file.",
     Tool.TERRAFORM: "Terraform creates {resources} from plain resources.",
     Tool.CAPA: "Cluster API creates the instances and replaces failed ones.",
     Tool.KUBEADM: "kubeadm sets up this control plane on instances that you create.",
 }
 """Why to use each tool. Among equivalent tools, the first has the least to set up and operate."""
-_NOT_BUILT: Final = frozenset({"ETCD-020"})
-"""Warnings that a tool accepts part of the architecture, but does not create it."""
+_NOT_BUILT: Final = {"ETCD-020": "uses stacked etcd"}
+"""Warnings that a tool accepts part of the architecture, but does not create it, with a summary."""
 
 
 class Obstacle(NamedTuple):
@@ -119,7 +119,11 @@ def _export(tool: ToolOption, design: Design, session: Session) -> ToolOption:
 
 def _explain_errors(errors: Sequence[Finding]) -> Obstacle | None:
     first = next((error for error in errors if error.rule not in PLACEHOLDER_RULES), None)
-    return Obstacle("cannot build it", f"{first.message} {first.remedy}") if first else None
+    if first is None:
+        return None
+    if first.rule in _NOT_BUILT:  # its remedy is to choose another tool, as the user is doing
+        return Obstacle(_NOT_BUILT[first.rule], first.message)
+    return Obstacle("cannot build it", f"{first.message} {first.remedy}")
 
 
 def _find_architecture_change(label: str, before: Design, after: Design) -> Obstacle | None:
@@ -143,13 +147,20 @@ def _find_architecture_change(label: str, before: Design, after: Design) -> Obst
             if old != new and _is_displaced_by_tool(before, decision.path):
                 restored = decisions.label(decision.path, new)
                 explanation = f'Choosing {label} restores your earlier {title}, "{restored}".'
-                return Obstacle(f"earlier {title}", explanation)
+                return Obstacle(_name_change(decision, new), explanation)
             wanted = f'"{decisions.label(decision.path, new)}"' if old != new else "another one"
             return Obstacle(
-                f"other {title}",
+                _name_change(decision, new if old != new else None),
                 f'To use {label}, the {title} would have to change from "{answer}" to {wanted}.',
             )
     return None
+
+
+def _name_change(decision: Decision, new: object) -> str:
+    """Most labels, such as "None", mean nothing without their question, so that is named."""
+    if decision.path == "etcd.topology" and new is not None:
+        return f"uses {decisions.label(decision.path, new).lower()} etcd"
+    return f"changes the {lower_first_word(decision.title)}"
 
 
 def _is_displaced_by_tool(design: Design, path: str) -> bool:
@@ -175,7 +186,9 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
     }
     own = current.design.provisioner.tool
     if is_imported(current.design) and own in candidates.values():
-        reason = "It created this cluster, so your changes can go into the files that you have."
+        reason = (
+            "This tool created the cluster, so your changes can go into the files that you have."
+        )
         return ToolRecommendation(own.value, reason)
     if not candidates:
         return None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -13,11 +13,13 @@ from advisor.actions.export_history.changes import (
     describe_new_cluster,
     read_difference,
 )
+from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
 from advisor.formats.exporting.result import Detail, Heading
 from advisor.formats.exporting.step_script import quote_script_path
 from advisor.formats.exporting.steps import summarize_steps
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.derived_fields import is_derived
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.plan.replication import list_additional_cluster_regions
@@ -30,13 +32,17 @@ if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate
 
 _MAX_FIELDS: Final = 30
+_MAX_FILES: Final = 8
 _DESCRIPTION: Final = ("title", "story", "sources", "notes")
 
 
-def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = str) -> Iterator[str]:
+def describe_changes(
+    update: FolderUpdate, name_field: Callable[[str], str] = str, said: Collection[str] = ()
+) -> Iterator[str]:
     """Yield the warning, the changed fields and their effects, as prose and ``Detail``.
 
-    Without ``name_field``, a field is named by its path in the design file.
+    Without ``name_field``, a field is named by its path in the design file. The effects in
+    ``said`` are left out.
     """
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
@@ -57,9 +63,22 @@ def describe_changes(update: FolderUpdate, name_field: Callable[[str], str] = st
         yield from (Detail(change.describe(name_field)) for change in fields[:_MAX_FIELDS])
         if len(fields) > _MAX_FIELDS:
             yield Detail(f"and {format_count(len(fields) - _MAX_FIELDS, 'more field')}")
-    if not changes.fixed_fields and (effects := list(_describe_effects(changes, update.effects))):
+    effects = [each for each in _describe_effects(changes, update.effects) if each not in said]
+    if effects and not changes.fixed_fields:
         yield "On a running cluster:"
         yield from map(Detail, effects)
+
+
+def describe_changed_files(update: FolderUpdate) -> Iterator[str]:
+    """Yield a line that names the files which differ from the folder's, if it had an export."""
+    names = sorted((name for name, _ in update.new_contents), key=_rank_file)
+    if names and not update.is_first:
+        yield f"Changed files: {join_names(names, _MAX_FILES)}."
+
+
+def _rank_file(name: str) -> tuple[bool, str]:
+    """The files that are deployed come before those that only describe them."""
+    return name.endswith((".md", DESIGN_FILE, CHANGE_SCRIPT)), name
 
 
 def list_changed_needs(update: FolderUpdate) -> list[FieldChange]:

@@ -39,6 +39,8 @@ class Notice(NamedTuple):
     disruption: str
     cost: str
     is_disruptive: bool
+    named_effects: tuple[str, ...] = ()
+    """The effects that ``disruption`` names, which the details need not repeat."""
 
     @property
     def lines(self) -> tuple[tuple[str, str], ...]:
@@ -94,7 +96,8 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
     changed = _name_settings(paths) or own_change
     if releases := update.effects.addon_releases:
         changed += f"; add-on releases: {', '.join(releases)}"
-    return Notice(changed, _join_effects(effects), cost, bool(effects))
+    named = tuple(dict.fromkeys(effects))[:_MAX_EFFECTS]
+    return Notice(changed, _join_effects(effects), cost, bool(effects), named)
 
 
 def build_edit_notice(edit: VerifiedEdit) -> Notice:

@@ -38,7 +38,7 @@ from advisor.tui.screens.dialogs import confirm
 from advisor.tui.screens.export_comparisons import AddonEffects, Comparisons, DesignComparer
 from advisor.tui.screens.export_preview import ExportPreview, build_export_preview
 from advisor.tui.screens.export_sections import Section
-from advisor.tui.screens.export_steps import iter_step_rows, preview_steps
+from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps
 from advisor.tui.screens.irreversible_rows import build_irreversible_section
 from advisor.tui.screens.placeholder_form import fill_placeholders
 from advisor.tui.screens.prompts import prompt_for_answer
@@ -70,7 +70,6 @@ class _Review:
     export: ExportPreview
     placeholders: list[Placeholder]
     addons: AddonChecklist
-    needs_name: bool
     comparisons: Comparisons = field(default_factory=Comparisons)
     addon_effects: AddonEffects | None = None
     """None until the add-ons are shown."""
@@ -132,7 +131,6 @@ class ExportView(RowPage):
         if (
             review.evaluation is not self._work.evaluation
             or review.target != self._work.export_target
-            or review.needs_name != self._work.needs_name
         ):
             self._renew_review()
         self._draw()
@@ -153,13 +151,11 @@ class ExportView(RowPage):
         placeholders = []
         if not export.is_edit:
             evaluation = work.session.evaluation
-            placeholders = list_placeholders(evaluation, files, catalog, needs_name=work.needs_name)
+            placeholders = list_placeholders(evaluation, files, catalog)
         if not export.can_write:  # another tool is the way on
             self._open_folds.add(sections.TOOL)
         addons = build_addon_checklist(work.design, catalog)
-        return _Review(
-            work.evaluation, work.export_target, export, placeholders, addons, work.needs_name
-        )
+        return _Review(work.evaluation, work.export_target, export, placeholders, addons)
 
     # --- comparisons -----------------------------------------------------------------------------
 
@@ -273,7 +269,7 @@ class ExportView(RowPage):
 
     def _render_reminder(self) -> Content:
         left = len(self._placeholder_paths)
-        text = f"✎ The files have {format_count(left, 'placeholder')} to fill in first."
+        text = f"✎ Fill in {format_count(left, 'placeholder')} before you deploy."
         return Content.styled(text if left else "", WARNING)
 
     def _build_write_row(self) -> PageRow:
@@ -312,11 +308,12 @@ class ExportView(RowPage):
         else:
             action = ("go to Problems", partial(self.post_message, ViewChosen("problems")))
         status = Content.styled(outcome.status, SUCCESS)
+        script = describe_script(outcome.steps)
         return PageRow(
             _WRITE,
             Content.styled(f"{DONE} {outcome.headline}", f"bold {SUCCESS}"),
             title=outcome.headline,
-            about=rows.join_lines(status, self._render_reminder(), *outcome.notes),
+            about=rows.join_lines(status, self._render_reminder(), script, *outcome.notes),
             action=action,
             source=partial(preview_steps, outcome.steps, outcome.guide) if outcome.steps else None,
         )
@@ -421,7 +418,7 @@ class ExportView(RowPage):
                 "accept-all",
                 Content("  Accept all recommendations"),
                 title="Accept all recommendations",
-                about=Content("One answer can change the next, so you see all changes first."),
+                about=Content("You see all changes before they are applied."),
                 action=("list the changes", self.action_accept_all),
             )
 
@@ -441,7 +438,7 @@ class ExportView(RowPage):
             )
         if implied := review.addons.implied:
             label = Content.styled(f"    and {len(implied)} that the design needs", MUTED)
-            about = Content(f"These follow from your answers: {', '.join(implied)}.")
+            about = Content(f"Your answers need these add-ons: {', '.join(implied)}.")
             yield PageRow("implied-addons", label, title="Other add-ons", about=about)
 
     def _iter_file_rows(self) -> Iterator[PageRow]:
@@ -532,7 +529,6 @@ class ExportView(RowPage):
         await fill_placeholders(
             self.app, self._work, self._opening.catalog, self._placeholder_paths
         )
-        self.show()  # confirming the name is no edit
 
     @in_background(exclusive=True, group="dialog")
     async def action_accept_all(self) -> None:

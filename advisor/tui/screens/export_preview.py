@@ -69,7 +69,7 @@ def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     files = list_files_with_readme(ready.export)
     return ExportPreview(
         f"Write {format_count(len(files), 'file')} for {label}",
-        "Nothing is deployed. The README has the commands to run.",
+        "Writing deploys nothing. The README has the commands to run.",
         ready,
         preview_file(files[0]),
         _collect_notes(ready, ready.risks),
@@ -89,7 +89,7 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
     unwritten = []
     try:
         if (planned := work.original.preview_write_back(work.design)) is None:
-            about = "You are asked where the cluster's files are."
+            about = "The next dialog asks where the cluster's files are."
         else:
             prefix = "On a running cluster: "
             effects = [text.removeprefix(prefix) for text in describe_rollout_effects(planned)]
@@ -107,7 +107,7 @@ def _collect_notes(
 ) -> dict[str, Sequence[str]]:
     notes = {
         "Effects on the running cluster": effects,
-        "Changes that the files cannot take": unwritten,
+        "Changes that the files cannot hold": unwritten,
         "About your file": [ready.warning] if ready else [],
         "Imported by an earlier release": [describe_outdated_values(ready.outdated)]
         if ready

@@ -20,6 +20,7 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.problems import name_problem
 from advisor.report.wording.departures import describe_extra_cost, title_departure
 from advisor.report.wording.scenarios import describe_unprotected
+from advisor.rules import Severity
 from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
 from advisor.tui.problem_marks import render_problem_counts
 from advisor.tui.problems.rule_text import render_rule_text
@@ -30,6 +31,7 @@ from advisor.tui.theme import (
     MUTED,
     OPEN,
     RECOMMENDED,
+    SEVERITY_SYMBOLS,
     SUCCESS,
     TICKED,
     UNTICKED,
@@ -48,6 +50,7 @@ if TYPE_CHECKING:
 
 _MAX_CHANGES: Final = 2
 _MAX_CHANGES_IN_FULL: Final = 5
+_EXTERNAL_ETCD: Final = ("etcd.topology", "etcd.instance_type")
 _LANGUAGES: Final = {
     ".json": "json", ".md": "markdown", ".sh": "bash", ".tf": "terraform", ".tfvars": "terraform",
     ".yaml": "yaml", ".yml": "yaml",
@@ -85,7 +88,7 @@ def _describe_dependent_changes(row: OptionRow) -> str:
     architecture = {decision.path for decision, _ in list_architecture_questions(design)}
     changes = sorted(row.dependent_changes, key=lambda change: change.path not in architecture)
     if gives_up_external_etcd(row):  # a consequence says so
-        changes = [change for change in changes if change.path != "etcd.topology"]
+        changes = [change for change in changes if not change.path.startswith(_EXTERNAL_ETCD)]
     named = [f"{c.title}: {c.after}" for c in changes if c.title != c.path]
     if len(changes) > _MAX_CHANGES_IN_FULL:
         del named[_MAX_CHANGES:]
@@ -162,7 +165,7 @@ def build_addon_row(
     if price is not None:
         usd = f"${price.usd:,.0f}" if price.usd >= 1 else "<$1" if price.usd > 0 else ""
         figure = usd + "+" * bool(price.unpriced) if usd else "usage" * bool(price.unpriced)
-        cost = f"It adds {usd}/month." if usd else "It adds nothing to the estimate."
+        cost = f"This add-on costs {usd}/month." if usd else "This add-on adds no estimated cost."
         unpriced = f" Not priced: {', '.join(price.unpriced)}." * bool(price.unpriced)
         lines.append(cost + unpriced)
     if consequences := list_consequences(effect, with_unpriced=False) if effect else []:
@@ -181,7 +184,7 @@ def build_addon_row(
 
 def build_blocked_addon_row(addon: OptionalAddon) -> PageRow:
     """Build the row of an add-on that the design's tool cannot install with its other answers."""
-    lead = "The chosen tool cannot install it in this design."
+    lead = "The chosen tool cannot install this add-on in this design."
     row = build_addon_row(addon)
     about = join_lines(lead, row.about)
     return row._replace(note="", value=Content.styled("not available", FAINT), about=about)
@@ -219,17 +222,18 @@ def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]
 def build_learning_stack_row() -> PageRow:
     """Build the warning for a self-managed control plane that CloudFormation creates."""
     title = "Not meant for production"
-    label = Content.assemble(("▲ ", WARNING), title)
+    symbol, style = SEVERITY_SYMBOLS[Severity.ADVICE]  # as in Problems
+    label = Content.assemble((f"{symbol} ", style), title)
     return PageRow("learning-stack", label, title=title, about=Content(LEARNING_STACK_WARNING))
 
 
 def iter_note_rows(export: Export) -> Iterator[PageRow]:
     """Yield the rows of the settings that the files leave to the user, or only approximate."""
     if steps := list_manual_steps(export):
-        about = "The files cannot do these. The README lists them."
+        about = "The export does not do these steps for you. The README lists them too."
         yield _build_note_row("☐ ", "manual step", about, steps)
     if settings := list_approximations(export):
-        about = "The files come as close as the tool allows."
+        about = "The tool has no exact equivalent for these settings. COVERAGE.md lists them too."
         yield _build_note_row("≈ ", "approximated setting", about, settings)
 
 
@@ -239,14 +243,15 @@ def _build_note_row(symbol: str, noun: str, about: str, entries: Sequence[Covera
 
 
 def _list_notes(entries: Sequence[Coverage]) -> list[str]:
-    """Return each note once, after the titles of the settings that it is about."""
-    titles: dict[str, list[str]] = {}
+    """Return one line for each entry, as the README has, so that the counts agree."""
+    lines = []
     for entry in entries:
         group = entry.path.partition("[")[2].partition("]")[0]
         title = name_field(entry.path)
-        is_named = group and title != entry.path
-        titles.setdefault(entry.note, []).append(f"{title} ({group})" if is_named else title)
-    return [f"{', '.join(names)}: {note.removesuffix('.')}." for note, names in titles.items()]
+        if group and title != entry.path:
+            title += f" ({group})"
+        lines.append(f"{title}: {entry.note.removesuffix('.')}.")
+    return lines
 
 
 def preview_file(file: ExportFile) -> Source:

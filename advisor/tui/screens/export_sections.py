@@ -25,7 +25,7 @@ ANSWERS: Final = "departures"
 ADDONS: Final = "addons"
 FILES: Final = "files"
 REPORTS: Final = "reports"
-ABOUT_REPORT: Final = "The decisions with their reasons, the cost and the failure scenarios."
+ABOUT_REPORT: Final = "The report explains the decisions, the cost and the failure scenarios."
 
 
 class Section(NamedTuple):
@@ -71,7 +71,7 @@ def summarize_tool(target: str, found: Comparisons) -> PageRow:
 
 def summarize_answers(found: Comparisons, failure: str) -> PageRow:
     """Count the answers that are not the recommended ones. ``failure`` is why that is unknown."""
-    about = "Each architecture answer is compared with the recommended one."
+    about = "This row compares your architecture answers with the recommendations."
     if failure:
         value, about = Content.styled("▲ not checked", WARNING), failure
     elif found.departures is None:
@@ -79,7 +79,7 @@ def summarize_answers(found: Comparisons, failure: str) -> PageRow:
     elif found.departures:
         value = Content.styled(f"{len(found.departures)} not as recommended", WARNING)
         titles = [title_departure(departure) for departure, _ in found.departures]
-        about = f"Chosen over the recommendation: {join_words(titles)}."
+        about = f"These answers differ from the recommendation: {join_words(titles)}."
     else:
         value = Content.styled("all as recommended", MUTED)
     return PageRow(ANSWERS, Content("Answers"), value, title="Answers", about=Content(about))

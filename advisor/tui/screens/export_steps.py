@@ -5,11 +5,13 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from itertools import dropwhile
 from typing import Final
 
 from textual.content import Content
 
 from advisor.formats.exporting.command_blocks import CONTINUE_ON_SUCCESS, format_steps
+from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import ListedStep
 from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
 from advisor.tui.screens.export_rows import join_lines
@@ -26,6 +28,13 @@ def preview_steps(steps: Sequence[str], guide: str) -> Source:
     """Return all steps as one text. ``guide`` is the file that explains them."""
     title = f"Next commands, explained in {guide}" if guide else "Next commands"
     return Source(title, "\n".join(format_steps(steps, _wrap_as_comment, indent="")), "shell")
+
+
+def describe_script(steps: Sequence[str]) -> str:
+    """Name the script that runs ``steps``; empty if they are commands to paste."""
+    listed = dropwhile(lambda line: not isinstance(line, ListedStep), steps)
+    script = next((line for line in listed if isinstance(line, Command)), None)
+    return f"To change the running cluster, run {script}" if script else ""
 
 
 def _wrap_as_comment(prose: str) -> list[str]:

@@ -28,7 +28,11 @@ from advisor.formats.exporting.folder import README, find_first_step, list_creat
 from advisor.formats.exporting.result import Command
 from advisor.inputs.overlap import list_input_files
 from advisor.recommend.given import cluster_exists
-from advisor.report.changes.export_changes import describe_changes, list_apply_steps
+from advisor.report.changes.export_changes import (
+    describe_changed_files,
+    describe_changes,
+    list_apply_steps,
+)
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.report.wording.fields import name_setting
@@ -126,6 +130,7 @@ async def write_export_to(
             if (update := await write_folder(app, export, path, work)) is None:
                 return None
             export = update.export
+            notes += describe_changed_files(update)
             notes += describe_changes(update, name_setting)
             notes += describe_existing_files(path, update.written)
         else:
@@ -171,7 +176,7 @@ async def _edit_same_cluster(
     # An opened cluster stays with the files that were opened.
     updates_design = bool(write_back.edits) and not (work.cluster or write_back.source.is_copy)
     if write_back.edits:
-        notice = "This path already defines the cluster, so only your changes are made there."
+        notice = "These files already define the cluster, so only the changed lines are written."
         if (
             await app.push_screen_wait(WriteDialog(write_back, notice, offers_export=False))
             != "apply"
@@ -205,7 +210,7 @@ async def _accepts_destination(
 
 
 async def _accepts_existing_file(app: App[Any], path: Path) -> bool:
-    kept = "Replacing keeps a copy of what you wrote in it."
+    kept = "If you replace the file, k8s-advisor keeps a copy of your version."
     return not path.is_file() or await confirm(app, f"{path} already exists.", kept, "Replace")
 
 

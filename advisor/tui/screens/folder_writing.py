@@ -16,7 +16,7 @@ from advisor.actions.export.folder import (
 from advisor.actions.export.node_offers import KeptNodes, offer_keeping_nodes
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.text import printable
-from advisor.report.changes.export_changes import describe_changes
+from advisor.report.changes.export_changes import describe_changed_files, describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.text import format_count
@@ -67,7 +67,7 @@ async def write_folder(
 def _ask_about_edits(conflict: FolderEditsError | EditedFilesError, path: Path) -> Ask:
     if isinstance(conflict, FolderEditsError):
         title = f"Your design would undo edits of {path / DESIGN_FILE}."
-        keep = "To keep them, cancel, open that file, and make your change there."
+        keep = "To keep the edits, cancel, open that file, and make your change there."
         text = "\n".join((*conflict.changes, "", f"{keep} {_COPIES}"))
     else:
         title = f"You wrote or edited {format_count(len(conflict.names), 'file')} in {path}."
@@ -82,10 +82,13 @@ async def _accepts_changes(
     if notice is None:
         return True
     kept = offer_keeping_nodes(preview, work.session.start_variant)
-    details = list(describe_changes(preview, name_setting))
+    details = [
+        *describe_changes(preview, name_setting, notice.named_effects),
+        *describe_changed_files(preview),
+    ]
     if preview.written.copied:
         details.append(
-            f"Replaced, with a copy: {printable(', '.join(preview.written.copied), 400)}"
+            f"{COPIES_FOLDER} keeps a copy of: {printable(', '.join(preview.written.copied), 400)}"
         )
     offer = [describe_kept_nodes(kept), ""] if kept else []
     text = Content("\n").join((render_notice(notice), *map(Content, ("", *offer, *details))))

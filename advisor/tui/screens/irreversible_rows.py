@@ -31,7 +31,7 @@ def build_irreversible_section(design: Design, ask: Callable[[str], object]) -> 
     summary = build_text_row(
         IRREVERSIBLE,
         Content(count),
-        "A running cluster cannot change these, so check them before you deploy.",
+        "Check these answers now, because they are hard or impossible to undo later.",
         [f"{each.title}: {answer}. {each.one_way}" for each, answer in answers.items()],
     )
     summary = summary._replace(title=count, value=Content.styled(ONE_WAY, MUTED))

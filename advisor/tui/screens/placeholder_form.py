@@ -42,7 +42,7 @@ async def fill_placeholders(
 class PlaceholderForm(FormDialog[bool]):
     """A row per placeholder. Returns whether the user reached the end."""
 
-    REMARK = "An empty row stays a placeholder."
+    REMARK = "An empty row keeps its placeholder."
 
     def __init__(self, work: OpenDesign, catalog: Catalog, paths: Sequence[str]) -> None:
         self._work, self._catalog, self._paths = work, catalog, tuple(paths)
@@ -90,8 +90,6 @@ class PlaceholderForm(FormDialog[bool]):
             reason = describe_rejection(problem).removeprefix(f"{self._paths[row]}: ")
             self.show_note(f"✖ {question.title}: {reason}", ERROR)
             return False
-        if self._paths[row] == "name":
-            self._work.is_name_confirmed = True
         self._work.apply(changes, question.title)
         self.labels[row].update(Content.assemble((f"{DONE} ", SUCCESS), question.title))
         return True

@@ -88,9 +88,9 @@ def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
 
 
 async def _ask_for_source(app: App[Any], work: OpenDesign, *, may_be_new: bool) -> Path | None:
-    text = "Enter the file or folder that it was imported from."
+    text = "Enter the file or folder that the design was imported from."
     if may_be_new:
-        text += " Another path gets a full export."
+        text += " Any other path gets a full export."
     question = AskLine(f"Where are the files of {work.design.name}?", text, "", check_output_path)
     answer = await app.push_screen_wait(question)
     return None if answer is None else Path(answer).expanduser()

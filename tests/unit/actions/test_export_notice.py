@@ -21,7 +21,11 @@ from advisor.model.derived_fields import record_estimates, update_origin
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import convert_to_folder_design, list_different_fields
 from advisor.recommend.answers import get_question
-from advisor.report.changes.export_changes import describe_changes, list_apply_steps
+from advisor.report.changes.export_changes import (
+    describe_changed_files,
+    describe_changes,
+    list_apply_steps,
+)
 from advisor.report.changes.node_offers import format_derivation
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.screen import Screen
@@ -308,3 +312,21 @@ def test_the_steps_of_another_region_follow_those_of_the_primary(before, file, s
         before=before, export=export, changes=ExportChanges((NAT,)), regenerated=(file,)
     )
     assert list_apply_steps(update)[-1] == last
+
+
+@pytest.mark.parametrize(("groups", "repeated"), [("a", []), ("abcd", ["d"])])
+def test_the_details_have_only_the_effects_that_the_notice_leaves_out(groups, repeated):
+    effects = FileEffects(tuple(groups))
+    said = notice(effects=effects).named_effects
+    details = list(describe_changes(build_update(effects=effects), str, said))
+    assert [line.split('"')[1] for line in details[1:]] == repeated
+    assert bool(details) == bool(repeated)
+
+
+def test_the_changed_files_are_named_after_the_first_export():
+    contents = (("README.md", b""), ("nodes.yaml", b""))
+    assert list(describe_changed_files(build_update(new_contents=contents))) == [
+        "Changed files: nodes.yaml, README.md."
+    ]
+    assert not list(describe_changed_files(build_update(new_contents=contents, is_first=True)))
+    assert not list(describe_changed_files(build_update()))

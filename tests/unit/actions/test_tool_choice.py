@@ -104,6 +104,8 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
     assert obstacles.keys() == {"kops", "eksctl", "terraform", "capa"}
     assert 'from "External" to "Stacked"' in obstacles["kops"].explanation
     assert obstacles["eksctl"].summary == "needs EKS"
+    assert obstacles["kops"].summary == obstacles["capa"].summary == "uses stacked etcd"
+    assert "switch to CloudFormation" not in obstacles["capa"].explanation
 
 
 @pytest.mark.parametrize("tool", [Tool.CLOUDFORMATION, Tool.EKSCTL, Tool.TERRAFORM])

@@ -1,0 +1,57 @@
+"""What an export tells the user agrees with its files, and with Problems."""
+
+import pytest
+
+from advisor import presets
+from advisor.actions.check.cluster import meets_fail_threshold
+from advisor.actions.export.folder import update_export_directory
+from advisor.catalog.snapshot import bundled
+from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.exporting.steps import summarize_steps
+from advisor.formats.writing import export
+from advisor.tui.placeholders import list_placeholders
+from tests.support.exported_folders import answer_preset
+from tests.support.tables import named_cases
+from tests.unit.recommend.sessions import get_context
+
+STACK = {"provisioner.tool": "cloudformation", "provisioner.version": None}
+
+
+@named_cases(
+    "change, titles",
+    {
+        "only other files": (
+            {"load_balancing.domain": "other.acme.test"},
+            ["2. Check the stack (asks if outdated)", "3. Update the add-ons"],
+        ),
+        "the template": (
+            {"control_plane.logs": ["api"]},
+            ["2. Create and show the change set", "3. Execute the change set (asks you)"],
+        ),
+    },
+)
+def test_the_steps_have_a_change_set_only_if_the_template_changed(tmp_path, change, titles):
+    for changes in (STACK, STACK | change):
+        exported = export("cloudformation", answer_preset("eks-standard", changes), bundled())
+        update = update_export_directory(exported, tmp_path, bundled())
+    steps = summarize_steps(update.export.change_steps)
+    assert [step for step in steps if step.startswith(("2.", "3."))] == titles
+
+
+@pytest.mark.parametrize(
+    ("preset", "target"),
+    [("eks-private", "terraform"), ("ha-kops", "kops"), ("ha-kops", "kubeadm")],
+)
+def test_the_wizard_counts_the_placeholders_that_the_readme_lists(preset, target):
+    design = presets.load(preset)
+    exported = export(target, design, bundled())
+    readme = list_files_with_readme(exported)[-1].text
+    section = readme.split("## Fill in before you start")[1].split("##")[0]
+    listed = list_placeholders(get_context().evaluate(design), exported, bundled())
+    assert sum(bool(each.path) for each in listed) == section.count("\n- ")
+
+
+def test_the_advice_about_the_learning_stack_never_fails_a_check():
+    findings = get_context().evaluate(answer_preset("ha-kops", STACK)).findings.fired
+    ignored = [each.rule for each in findings if not meets_fail_threshold(each, "advice")]
+    assert ignored == ["CP-036"]
