@@ -5,6 +5,7 @@ from decimal import Decimal
 from hypothesis import given
 from hypothesis import strategies as st
 
+from advisor.cost.parts import CostPart
 from advisor.cost.rounding import (
     format_dollar_change,
     round_parts,
@@ -12,6 +13,7 @@ from advisor.cost.rounding import (
     subtract_rounded,
 )
 from tests.support.tables import named_cases
+from tests.unit.recommend.records import line
 
 AMOUNTS = st.integers(0, 500_000).map(lambda cents: Decimal(cents) / 100)
 
@@ -58,3 +60,17 @@ def test_parts_and_changes_add_up_and_stay_within_a_dollar(pairs):
 
 def test_a_change_has_its_sign():
     assert list(map(format_dollar_change, (1406, -3, 0))) == ["+$1,406", "-$3", "$0"]
+
+
+@named_cases(
+    "amounts, dollars, is_partial, differs",
+    {
+        "by dollars": ("10 12", (10, 12), (False, False), True),
+        "by cents": ("10.10 10.20", (10, 10), (False, False), False),
+        "only by rounding": ("10.40 10.40", (10, 11), (False, False), False),
+        "one lacks a price": ("10 10", (10, 10), (False, True), True),
+    },
+)
+def test_a_part_differs_only_if_a_reader_can_see_it(amounts, dollars, is_partial, differs):
+    lines = tuple((line(usd),) for usd in parse(amounts))
+    assert CostPart("Traffic", lines, is_partial, dollars).differs is differs

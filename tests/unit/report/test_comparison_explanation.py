@@ -20,7 +20,7 @@ from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.wording.cost_causes import describe_causes
 from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
-from tests.unit.recommend.records import sketch
+from tests.unit.recommend.records import eks, sketch
 
 POOL = "nodes.pools[0]"
 TWO_AZS = {"placement.zones": ["eu-central-1a", "eu-central-1b"]}
@@ -521,3 +521,10 @@ def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():
     (text,) = explain(KOPS, nodes(30))
     assert text.risks.endswith("other components.")
     assert "must also manage" not in explain(EKS, KOPS)[0].risks
+
+
+def test_an_outage_that_both_designs_fail_is_not_called_survived():
+    three = eks()
+    two = paths.replace(three, {"placement.zones": three.placement.zones[:2]})
+    pair = [sketch(1000, three, zone="degraded"), sketch(1000, two, zone="degraded")]
+    assert "better because an AZ outage takes a third" in choose_design(pair, "ab").reason
