@@ -39,8 +39,9 @@ def write_folder(
     screen, place = view.screen, DesignPlace(request.design_file, request.store)
     run = preview_export_directory if dry_run else update_export_directory
     update = run(result.export, path, request.catalog, overwrite=overwrite, place=place)
-    notice = format_notice(build_folder_notice(update, request.evaluator), screen)
-    changes = list(format_changes(update, screen))
+    lead = build_folder_notice(update, request.evaluator)
+    notice = format_notice(lead, screen)
+    changes = list(format_changes(update, screen, lead.named_effects if lead else ()))
     offer = _format_offer(cluster, update, place.is_in(path), screen)
     if dry_run:
         print_report(join_blocks(notice, changes, offer), stderr=True)

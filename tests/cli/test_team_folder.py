@@ -428,7 +428,7 @@ def test_a_change_of_the_loaded_pods_is_named_and_priced(team):
     edit_design({"workload.shapes": [shape | {"replicas": 120}]})
     assert "has changed since the export, in workload.shapes" in team.say("cost", "infra")
     notice = team.export().partition("Wrote")[0]
-    assert f"+${float(team.total('infra')) - total:,.2f}/month" in notice
+    assert f"+${round(float(team.total('infra'))) - round(total):,}/month" in notice
 
 
 def test_converted_line_endings_and_deleted_files_are_no_change(team):

@@ -5,6 +5,7 @@ import textwrap
 from pathlib import Path
 
 import pytest
+import yaml
 
 from advisor import api, decisions, presets
 from advisor.actions.problems import ProblemKind, iter_problem_lists
@@ -18,6 +19,7 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.table import ProblemTable
+from advisor.tui.screens.upgrade_plan import build_upgrade_plan_dialog
 from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL
 from tests.support.screen import settled, until, wait_for_problems
@@ -51,6 +53,27 @@ def list_problems(opening, design, *, with_savings=False):
         find_savings = opening.build_search_context().search_savings(evaluation).find
     *_, problems = iter_problem_lists(session, evaluation.findings, opening.offer, find_savings)
     return problems, evaluation
+
+
+@pytest.mark.slow
+async def test_a_tag_selects_the_environment_and_an_upgrade_plan_admits_pending_changes(prepare):
+    config = yaml.safe_load(ONE_AZ)
+    config["metadata"] |= {"tags": {"env": "stg"}, "version": "1.34"}
+    Path("shop.yaml").write_text(yaml.safe_dump(config))
+    opening = prepare()
+    app = AdvisorApp(opening)
+    async with app.run_test(size=(120, 40)) as pilot:
+        await until(pilot, lambda text: 'Staging is selected because of the tag "env: stg"' in text)
+        await pilot.press("enter")
+        await wait_for_problems(pilot)
+        assert app.work.design.goals.environment == "staging"
+        for is_pending in (False, True):
+            if is_pending:
+                app.work.apply({"control_plane.logs": ["api"]}, "Logs")
+            await app.push_screen(build_upgrade_plan_dialog(app.work, opening, None))
+            text = await until(pilot, lambda text: "Kubernetes upgrade plan" in text)
+            assert ("leaves out your pending changes" in text) is is_pending
+            await pilot.press("escape")
 
 
 async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):

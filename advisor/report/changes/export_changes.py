@@ -134,9 +134,11 @@ def _iter_region_steps(update: FolderUpdate, folder: Path) -> Iterator[str]:
             yield from summarize_steps(region.change_steps, script)
 
 
-def format_changes(update: FolderUpdate, screen: Screen) -> Iterator[str]:
+def format_changes(
+    update: FolderUpdate, screen: Screen, said: Collection[str] = ()
+) -> Iterator[str]:
     """Yield ``describe_changes`` for a terminal."""
-    for line in describe_changes(update):
+    for line in describe_changes(update, said=said):
         indent = "  " if isinstance(line, Detail) else ""
         yield from screen.wrap(line, indent=indent, hanging=indent)
 

@@ -14,6 +14,7 @@ from advisor.actions.export.folder import (
     update_export_directory,
 )
 from advisor.actions.export.node_offers import KeptNodes, offer_keeping_nodes
+from advisor.formats.exporting.result import Detail
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changed_files, describe_changes
@@ -82,10 +83,9 @@ async def _accepts_changes(
     if notice is None:
         return True
     kept = offer_keeping_nodes(preview, work.session.start_variant)
-    details = [
-        *describe_changes(preview, name_setting, notice.named_effects),
-        *describe_changed_files(preview),
-    ]
+    changes = describe_changes(preview, name_setting, notice.named_effects)
+    details = [f"  {line}" if isinstance(line, Detail) else line for line in changes]
+    details += describe_changed_files(preview)
     if preview.written.copied:
         details.append(
             f"{COPIES_FOLDER} keeps a copy of: {printable(', '.join(preview.written.copied), 400)}"

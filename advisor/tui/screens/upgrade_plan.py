@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from advisor.tui.open_design import OpenDesign
 
 _OMITS_CHANGES: Final = (
-    "▲ This plan leaves out your pending changes, so it names the node groups as your files do "
-    "now. Write and apply the changes first."
+    "▲ This plan leaves out your pending changes, including new node group names. Write and "
+    "apply those changes before you upgrade."
 )
 
 
