@@ -126,8 +126,8 @@ def plan_change(
         *access.before_execution,
         stack.execute(),
     ]
-    has_changed = history.track("setting", "template", [template, tags])
-    if not (has_changed or held or access.before_execution):
+    has_changed = history.track("setting", "template", template)
+    if not (has_changed or access.before_execution):
         update = _reduce_to_check(update)
     steps = [
         *describe_regrouped_counts(history.previous, design),

@@ -36,6 +36,8 @@ def test_the_steps_have_a_change_set_only_if_the_template_changed(tmp_path, chan
         update = update_export_directory(exported, tmp_path, bundled())
     steps = summarize_steps(update.export.change_steps)
     assert [step for step in steps if step.startswith(("2.", "3."))] == titles
+    script = (tmp_path / "change.sh").read_text()
+    assert script.index("Review the change set") < script.index("execute-change-set --stack")
 
 
 @pytest.mark.parametrize(
