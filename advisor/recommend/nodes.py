@@ -211,7 +211,7 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
     if group.spot_percent and not (is_first or group.taints):
         return _STEADY_TYPE  # it follows the On-Demand workers, so another size can cost less
     if group.taints or not is_first:
-        return "Among current instance types, it runs these pods at the lowest cost."
+        return "Among current instance types, this one runs these pods at the lowest cost."
     own = group.instance_types[0]
     name, lacks_addresses, usual_type = _plan_steady_type(design, group, catalog)
     if lacks_addresses:
@@ -223,8 +223,8 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
         return f"This type is the cheapest for exactly these pods. Without a budget, use {name}."
     if name == own and usual_type:
         return (
-            f"At exactly this size, it costs over 10% less than {usual_type}, which suits these "
-            "pods at similar sizes."
+            f"At exactly this size, it costs over 10% less than {usual_type}, which is the better "
+            "fit for slightly more or fewer pods."
         )
     return _STEADY_TYPE
 

@@ -74,8 +74,8 @@ def _describe_break_even(karpenter: Evaluation, node_groups: Evaluation) -> str:
     )
 
 
-def _format_gap(dearer: Evaluation, cheaper: Evaluation) -> str:
-    return f"{format_dollars(compute_cost_change(cheaper, dearer).whole_dollars)}/month"
+def _format_gap(chosen: Evaluation, cheaper: Evaluation) -> str:
+    return f"{format_dollars(compute_cost_change(cheaper, chosen).whole_dollars)}/month"
 
 
 def _sum_worker_cost(evaluation: Evaluation) -> Decimal | None:

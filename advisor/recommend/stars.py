@@ -44,7 +44,7 @@ def recommend_choice(
             if decision.path in CONTROL_PLANE_FIELDS:
                 alternative = f"{alternative} {_explain_lower_total(row, winner)}".rstrip()
             break
-    gap = _explain_dearer_platform(decision, choice, winner, others)
+    gap = _explain_platform_price(decision, choice, winner, others)
     return Recommendation(
         value=winner.option.value,
         label=winner.name,
@@ -58,7 +58,7 @@ def recommend_choice(
     )
 
 
-def _explain_dearer_platform(
+def _explain_platform_price(
     decision: Decision, choice: Choice, winner: OptionRow, others: Sequence[OptionRow]
 ) -> str:
     """A platform that a goal or the workload requires has no price to justify."""

@@ -93,7 +93,7 @@ def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
         savings = describe_network_savings(suggestion.evaluation.design, first.evaluation.design)
         return join_sentences(suggestion.offer.explanation, savings)
     if suggestion.proposal is suggestions.proposals.closest:
-        cheapest = "This is the cheapest design found that keeps your other requirements."
+        cheapest = "This is the cheapest design found that meets your other requirements."
         return join_sentences(cheapest, suggestions.proposals.trade_off)
     if suggestion.relaxed:
         return (
