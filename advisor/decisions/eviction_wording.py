@@ -50,7 +50,7 @@ def explain_eviction_settings(design: Design) -> str:
     elif is_annotated and kinds <= {WorkloadKind.SERVICES, WorkloadKind.JOBS}:
         lead = f"You run {names}, and their annotation protects them from scaling in."
     else:
-        lead = f"Scaling in evicts pods, and you run {names}."
+        lead = f"You run {names}. Removing a node evicts its pods."
     sentences = [lead]
     if WorkloadKind.JOBS in kinds and not is_annotated:
         subject = "those pods" if _has_only_protected_pods(design.workload) else "the jobs"

@@ -334,7 +334,7 @@ def test_manifests_say_which_annotations_protect_the_pods(kind, annotations, nam
 
 
 PROTECTED = job(eviction_annotations=[DO_NOT_DISRUPT])
-JOBS, EVICTS = "You run jobs that must finish", "and scaling in evicts pods."
+JOBS, EVICTS = "You run jobs that must finish", "Removing a node evicts its pods."
 
 
 @pytest.mark.parametrize(
@@ -343,16 +343,16 @@ JOBS, EVICTS = "You run jobs that must finish", "and scaling in evicts pods."
         ([WEB, PROTECTED], f"{JOBS}, and their annotation protects them from scaling in."),
         (
             [PROTECTED, job()],
-            f"{JOBS}, {EVICTS} Protect the jobs with the annotation {DO_NOT_DISRUPT}.",
+            f"{JOBS}. {EVICTS} Protect the jobs with the annotation {DO_NOT_DISRUPT}.",
         ),
         (
             [PROTECTED, DATABASE],
-            f"{JOBS} and databases, {EVICTS} A PDB limits how many replicas move at once.",
+            f"{JOBS} and databases. {EVICTS} A PDB limits how many replicas move at once.",
         ),
         (
             [job(kind="Deployment", eviction_annotations=[SAFE_TO_EVICT])],
             (
-                f"You run pods that must not be evicted, {EVICTS} Protect those pods with the "
+                f"You run pods that must not be evicted. {EVICTS} Protect those pods with the "
                 f"annotation {DO_NOT_DISRUPT}."
             ),
         ),
@@ -424,7 +424,7 @@ def test_the_reason_names_the_need():
     )
     assert explain("eks-standard", "services", "jobs").endswith(f"{SAFE_TO_EVICT}.")
     assert explain("eks-standard", "databases") == (
-        "You run databases, and scaling in evicts pods. A PDB limits how many replicas move at "
+        "You run databases. Removing a node evicts its pods. A PDB limits how many replicas move at "
         "once."
     )
 
