@@ -11,7 +11,7 @@ message: >-
   This production design exports a self-managed CloudFormation stack that is meant for learning.
 why: >-
   The stack runs kubeadm from the scripts of k8s-advisor, which no upstream project maintains. You
-  would maintain those scripts yourself. This advice never changes the exit code of `check`.
+  would maintain those scripts yourself.
 remedy: >-
   Use kops with stacked etcd (design: `provisioner.tool: kops`), or use EKS (design:
   `control_plane.managed: true`). If you need external etcd, test upgrades and restores first.

@@ -21,8 +21,6 @@ if TYPE_CHECKING:
     from advisor.rules.control_status import ControlResult
 
 _ANY = "*"
-_LEARNING_STACK_RULE = "CP-036"
-"""It reports a limit of our own export, not a fault of the design."""
 
 
 class Location(NamedTuple):
@@ -120,7 +118,7 @@ def list_open_problems(result: CheckResult) -> list[RankedProblem]:
 
 def meets_fail_threshold(finding: Finding, fail_on: str) -> bool:
     """Whether ``finding`` fails a check with this ``--fail-on``."""
-    if fail_on == "never" or finding.assumes_production or finding.rule == _LEARNING_STACK_RULE:
+    if fail_on == "never" or finding.assumes_production:
         return False
     order = tuple(Severity)
     return order.index(finding.severity) <= order.index(Severity(fail_on))

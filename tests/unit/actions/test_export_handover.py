@@ -3,7 +3,6 @@
 import pytest
 
 from advisor import presets
-from advisor.actions.check.cluster import meets_fail_threshold
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
@@ -53,7 +52,6 @@ def test_the_wizard_counts_the_placeholders_that_the_readme_lists(preset, target
     assert sum(bool(each.path) for each in listed) == section.count("\n- ")
 
 
-def test_the_advice_about_the_learning_stack_never_fails_a_check():
+def test_production_on_the_learning_stack_gets_advice():
     findings = get_context().evaluate(answer_preset("ha-kops", STACK)).findings.fired
-    ignored = [each.rule for each in findings if not meets_fail_threshold(each, "advice")]
-    assert ignored == ["CP-036"]
+    assert [each.severity for each in findings if each.rule == "CP-036"] == ["advice"]
