@@ -424,8 +424,8 @@ def test_the_reason_names_the_need():
     )
     assert explain("eks-standard", "services", "jobs").endswith(f"{SAFE_TO_EVICT}.")
     assert explain("eks-standard", "databases") == (
-        "You run databases. Removing a node evicts its pods. A PDB limits how many replicas move at "
-        "once."
+        "You run databases. Removing a node evicts its pods. A PDB limits how many replicas move "
+        "at once."
     )
 
 

@@ -5,6 +5,8 @@ A pod of 3 vCPUs takes an xlarge node. A 2xlarge holds two of them, and a 4xlarg
 
 import pytest
 
+from advisor.sizing import steady_types
+from advisor.sizing.ladder import Demand, Rung
 from advisor.sizing.steady_types import TypeLimits, choose_steady_types
 from tests.support.tables import A, named_cases
 from tests.unit.sizing.small_clusters import (
@@ -125,3 +127,31 @@ def test_two_large_nodes_and_three_small_ones_replace_three_large_ones(kind, usd
     workload = manifests(shape(3, 500), shape(2, 14_000, name="large", kind=kind))
     types = choose(workload, {XL: 1, XL4: usd})
     assert dict(types.by_group) == ({"workers": XL, apart: XL4} if apart else {"workers": XL4})
+
+
+def price_rung(node_usd, addons=0):
+    """Return a rung on which 30 pods fill three nodes, and any add-ons take another."""
+    return Rung("type", 4, node_usd, (Demand(1, addons, 10),))
+
+
+@named_cases(
+    "changes, limits, addons, beside_usd, chosen_usd, is_taken",
+    {
+        "the add-ons take a node": ({}, {}, 1, 105, 120, True),
+        "they take none": ({}, {}, 0, 50, 120, False),
+        "it saves under 10%": ({}, {}, 1, 125, 130, False),
+        "another exact fit costs less": ({}, {}, 1, 105, 100, False),
+        "the ladder for Spot has it already": ({}, {"for_spot": True}, 1, 105, 120, False),
+        "smaller nodes are wanted": ({}, {"below_vcpus": 4}, 1, 105, 120, False),
+        "a NodePool": (AUTO_MODE, {}, 1, 105, 120, False),
+        "it has a system group already": (PART_TIME, {}, 1, 105, 120, False),
+    },
+)
+def test_a_system_group_as_an_exact_fit(
+    monkeypatch, changes, limits, addons, beside_usd, chosen_usd, is_taken
+):
+    beside, chosen, usual = price_rung(beside_usd), price_rung(chosen_usd), price_rung(100, addons)
+    monkeypatch.setattr(steady_types, "_iter_rungs_beside_system_group", lambda *_: [beside])
+    layout = lay_out(totals(30, 100) | changes, offer({XL: 1}))
+    find = steady_types._find_fit_beside_system_group
+    assert find(layout, TypeLimits(**limits), chosen, usual, 30) is (beside if is_taken else None)
