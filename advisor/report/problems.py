@@ -145,8 +145,6 @@ def describe_causes(problem: Problem) -> Iterator[str]:
         yield "Your requirements accept this."
     if problem.saving is not None:
         yield f"The change saves ${problem.saving.whole_dollars:,}/month."
-        if conditions := " ".join(problem.saving.confirm):
-            yield f"Confirm first: {printable(conditions, _MAX_TEXT_LENGTH)}"
 
 
 def describe_exceeded_budget(problem: Problem) -> str:

@@ -223,3 +223,9 @@ def test_the_preview_of_a_gateway_that_kops_cannot_create_is_drawn(judge):
     assert row.with_prerequisite is not None
     costs = dict(read_costs(draw(describe_architecture(row.evaluation))))
     assert costs["Total"] == round(row.monthly_usd)
+
+
+@pytest.mark.parametrize(("width", "has_subnets"), [(36, False), (37, True)])
+def test_subnets_are_drawn_only_with_their_whole_titles(describe, width, has_subnets):
+    lines = draw(describe("eks-standard"), width=width, height=32)
+    assert any(line.startswith("Private") for line in lines) is has_subnets

@@ -124,6 +124,7 @@ async def test_enter_applies_the_previewed_fix_and_undo_takes_it_back(wizard: Wi
         text = await open_problems(pilot)
         assert "▸ ✖ No backup of etcd" in text
         assert "Preview: with the fix" in text
+        assert "x Waive" in text
         await pilot.press("enter")
         assert "No backup of etcd" not in await wait_for_problems(pilot)
         assert design_of(app).etcd.backup.enabled
@@ -234,7 +235,9 @@ async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: 
         await pilot.press("slash")
         type_text(app, "NET-904")
         await pilot.press("enter")
-        assert "NET-904 Too many name lookups" in await wait_for_problems(pilot)
+        text = await wait_for_problems(pilot)
+        assert "NET-904 Too many name lookups" in text
+        assert "x Waive" not in text
         await pilot.press("x")
         assert isinstance(app.screen, DesignScreen), "there is no finding to waive"
 

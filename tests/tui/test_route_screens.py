@@ -270,7 +270,7 @@ async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
         await user.open("vpc-range")
         await user.enter("10.9.0.0/16")
         screen = await user.open("vpc-range")
-        hints = ("u Undo", "y reset answer", "b browse", "? details", "more questions")
+        hints = ("u Undo", "y reset answer", "b browse", "? details", "more questions", "/ Find")
         assert [hint for hint in hints if hint not in screen] == []
         screen = await user.press("1", without="y reset answer")
         assert [hint for hint in hints if hint in screen] == []

@@ -66,6 +66,8 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
         chosen = set(details[: details.index(_Detail.SUBNETS)])
         return outcomes + _Layout(picture, width).draw(_select_rows(picture, chosen), chosen)
     room, chosen = height - len(outcomes), set()
+    if not _Layout(picture, width).has_room_for_subnets:
+        details.remove(_Detail.SUBNETS)
     for detail in details:
         if _count_lines(picture, chosen | {detail}) <= room:
             chosen.add(detail)
@@ -142,6 +144,12 @@ class _Layout:
         label = min(widest, max(min(narrowest, room - 5 * count), room - 12 * max(3, count)))
         self._zones = ZoneColumns(picture.columns, min(room - label, count * _MAX_ZONE_WIDTH))
         self._label_width, self._middle_width = max(1, label), room - label
+
+    @property
+    def has_room_for_subnets(self) -> bool:
+        """Whether the titles of the subnets fit whole."""
+        subnets = self._picture.architecture.subnets
+        return all(len(subnet.title) < self._label_width for subnet in subnets)
 
     def draw(self, rows: Sequence[Row], details: set[_Detail]) -> list[Content]:
         """Draw ``rows`` with the optional lines in ``details``."""

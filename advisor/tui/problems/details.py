@@ -109,9 +109,7 @@ def _render_losses(fix: ProblemFix) -> list[Content]:
 
 def render_warnings(problem: Problem, notes: Sequence[str] = ()) -> Content:
     """Render what to know before the fix: its losses, its conditions and the files' ``notes``."""
-    if problem.fix is None:
-        return Content()
-    warnings = _render_losses(problem.fix)
+    warnings = _render_losses(problem.fix) if problem.fix else []
     if conditions := _list_other_conditions(problem):
         text = printable(f"Confirm first: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
         warnings.append(Content.styled(text, WARNING))
@@ -129,11 +127,10 @@ def needs_confirmation(problem: Problem) -> bool:
 
 
 def _list_other_conditions(problem: Problem) -> list[str]:
-    """List the conditions of a saving in a running cluster that none of its losses states."""
-    if problem.fix is None or problem.saving is None or not _is_running(problem.fix):
-        return []
-    stated = " ".join(loss.confirm for loss in problem.fix.losses)
-    return [text for text in problem.saving.confirm if text not in stated]
+    """List the conditions of a saving that its losses, as they are rendered, do not state."""
+    losses = problem.fix.losses if problem.fix and _is_running(problem.fix) else ()
+    stated = " ".join(loss.confirm for loss in losses)
+    return [text for text in problem.saving.confirm if text not in stated] if problem.saving else []
 
 
 def _is_running(fix: ProblemFix) -> bool:
@@ -183,7 +180,7 @@ def render_background(row: ProblemRow) -> Content:
     if problem is None:
         return _join_paragraphs([render_summary(row), render_change(row)])
     summary = render_summary(row)
-    paragraphs = [summary, *(_render_losses(problem.fix) if problem.fix else ())]
+    paragraphs = [summary, render_warnings(problem)]
     paragraphs.append(render_change(row) if problem.fix or problem.manual_fix else Content())
     for outage in problem.outages:
         if result := outage.failure.scenario:

@@ -94,7 +94,9 @@ class ProblemsView(Vertical):
         self._checked: dict[str, CheckedFix] = {}
         self._timer: Handle | None = None
         self._is_unfolded = False
-        self._wanted_rule = self._previewed_row = self._shown_label = ""
+        self._wanted_rule = self._previewed_row = ""
+        self._shown_keys = "", False
+        """What the footer says of Enter, and whether it offers a waiver."""
 
     def compose(self) -> ComposeResult:
         """Create the list, the requirements, the picture and the pane with the change."""
@@ -243,8 +245,8 @@ class ProblemsView(Vertical):
         self._draw_picture(row, fix)
         self._draw_change(row, fix)
         self.list.border_subtitle = _render_row_keys(row)
-        if self.enter_label != self._shown_label:
-            self._shown_label = self.enter_label
+        if (keys := (self.enter_label, bool(row.waiver_rule))) != self._shown_keys:
+            self._shown_keys = keys
             self.refresh_bindings()
         if fix and self._work.original.files and row.id not in self._checked:
             self._timer = call_after(self, _DIFF_SECONDS, self._check_current_fix)
@@ -327,6 +329,10 @@ class ProblemsView(Vertical):
         return self._checked[row.id]
 
     # --- keys ------------------------------------------------------------------------------------
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """Offer a waiver only for a row with a finding."""
+        return action != "waive" or bool((row := self.list.current) and row.waiver_rule)
 
     def on_problem_list_selected(self, event: ProblemList.Selected) -> None:
         """Treat a second click as Enter."""
@@ -430,10 +436,7 @@ class ProblemsView(Vertical):
         """Waive the highlighted finding, or remove its waiver."""
         from advisor.tui.screens.waivers import toggle_waiver  # few sessions ask for it
 
-        if (row := self.current) is None:
-            return
-        if not row.waiver_rule:
-            self._report("Only a finding can be waived, and this row has none.")
+        if (row := self.current) is None or not row.waiver_rule:
             return
         try:
             if done := await toggle_waiver(self.app, self._work, self._opening, row):

@@ -58,6 +58,10 @@ class CostView(RowPage):
     #bill .page-rows { width: 52%; }
     #bill .page-results #requirements { display: none; }
     .-high #bill .page-about { height: 11; }
+    /* The picture repeats the figures, so the names of the line items get its room. */
+    .-narrow #bill .page-rows { width: 62%; }
+    .-narrow #bill .page-results { display: none; }
+    .-narrow #bill .page-about { height: 100%; }
     """
 
     def __init__(self, evaluation: Evaluation, opening: WizardContext) -> None:

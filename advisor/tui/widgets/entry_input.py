@@ -83,6 +83,7 @@ class EntryInput(Input):
 
     def check_consume_key(self, key: str, character: str | None) -> bool:
         """Return whether the key is text rather than a command."""
+        character = "/" if key == "slash" else character  # Textual 8 passes None for this key
         return not self._is_command(character) and super().check_consume_key(key, character)
 
     def on_mount(self) -> None:

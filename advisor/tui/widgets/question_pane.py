@@ -81,7 +81,7 @@ class QuestionPane(Vertical, can_focus=True):
         declare_action("save_defaults", "Save as defaults", "question.save_defaults"),
         declare_action("nudge(1)", "Increase value", "question.more"),
         declare_action("nudge(-1)", "Decrease value", "question.less"),
-        Binding("escape", "leave_input", "Leave the input", id="question.leave"),
+        Binding("escape", "leave_input", "Leave the input", show=False, id="question.leave"),
         declare_action("edge(-1)", "First question", "question.first"),
         declare_action("edge(1)", "Last question", "question.last"),
     ]

@@ -18,12 +18,14 @@ from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_p
 from advisor.tui.widgets.detail_list import ReadingList
 from advisor.tui.widgets.source_view import SourceView
 from advisor.tui.widgets.summary import SummaryPane
-from advisor.tui.wrapping import cut_text
+from advisor.tui.wrapping import wrap_text
 
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation
 
 _NOTHING: Final = Content()
+_MAX_ROW_HEIGHT: Final = 2
+_WRAP_INDENT: Final = 4
 
 
 class Source(NamedTuple):
@@ -188,9 +190,9 @@ class RowPage(Horizontal):
         label, value = Content.assemble((marker, "bold $text-primary"), row.label), row.value
         if row.note and label.cell_length + len(row.note) + value.cell_length + 3 <= width:
             value = Content.assemble((f"{row.note} ", MUTED), value)
-        if not value:
-            return cut_text(label, width)
-        return align_right(cut_text(label, width - value.cell_length - 1), value, width)
+        room = width - value.cell_length - 1 if value else width
+        first, *rest = wrap_text(label, room, _MAX_ROW_HEIGHT, indent=_WRAP_INDENT)
+        return Content("\n").join([align_right(first, value, width) if value else first, *rest])
 
     def draw_panes(self) -> None:
         """Explain and preview the current row."""
