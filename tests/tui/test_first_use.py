@@ -141,7 +141,7 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         await user.press("w", then="Name the cluster")
         await user.enter("kp")
         await user.wait_for("kp-kops")
-        text = await user.press("enter", then="add-ons (pa")
+        text = await user.press("enter", then="(part 2)")
         assert "Step 3: Install the add-ons" in text
         assert "Copy block" not in text
         await user.press("s", then="kp  saved")
