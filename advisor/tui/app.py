@@ -295,7 +295,7 @@ class AdvisorApp(StartingApp):
         # The Region is already answered, so the decisions begin with the number of AZs.
         self._show_design(work, "export" if chosen.skip_to_export else "decide", "zone-count")
 
-    def _schedule_autosave(self, _: OpenDesign) -> None:
+    def _schedule_autosave(self, _: object) -> None:
         if self._autosave is None:
             self._autosave = self.set_timer(_AUTOSAVE_SECONDS, self._write_autosave)
 

@@ -22,8 +22,11 @@ from advisor.store.origins import (
 from advisor.store.recovery import Autosave, RecoveredDesign
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from advisor.actions.editing.design_source import DesignSource
     from advisor.tui import WizardContext
-    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.design_edits import DesignEdits
 
 
 class DesignStorage:
@@ -31,13 +34,15 @@ class DesignStorage:
 
     def __init__(
         self,
-        work: OpenDesign,
+        work: DesignEdits,
         opening: WizardContext,
         digest: str | None,
         recovered: RecoveredDesign | None,
+        get_source: Callable[[], DesignSource | None],
     ) -> None:
         """``digest`` is that of the design's file, and ``recovered`` the work that is resumed."""
         self._work, self._digest, self._recovered = work, digest, recovered
+        self._get_source = get_source
         self._store, self._recoveries = opening.store, opening.recoveries
         self._catalog, self._read_only = opening.catalog, opening.read_only
         self._autosave: Autosave = opening.recoveries.begin()
@@ -123,7 +128,7 @@ class DesignStorage:
     @property
     def is_named_after_file(self) -> bool:
         """Whether Save As renames the cluster. An imported cluster exists and keeps its name."""
-        return self._work.design.origin.tool is None and self._work.original.imported is None
+        return self._work.design.origin.tool is None and self._work.loaded is None
 
     def save(self, reference: str, *, overwrite: bool = False) -> SavedDesignFile:
         """Save under ``reference``; raises ``NameTaken``, ``StorageError`` and the like."""
@@ -165,10 +170,8 @@ class DesignStorage:
 
     def _locate_source_from(self, design: Design, reference: str) -> Design:
         """Return ``design`` with the location of its files as seen from ``reference``."""
-        if (
-            self._work.original.source is None
-            or (location := self._work.original.source.location) is None
-        ):
+        source = self._get_source()
+        if source is None or (location := source.location) is None:
             return design
         if is_path(reference):
             location = make_relative(location, find_design_folder(design, self._locate(reference)))
@@ -177,7 +180,7 @@ class DesignStorage:
 
     def _store_source_copy(self, design: Design, folder: Path) -> Design:
         """Store the source file's text for later exports. Return the design that belongs to it."""
-        loaded = self._work.original.loaded
+        loaded = self._work.loaded
         text = loaded.text if loaded else ""
         if self._work.cluster:
             design, text = self._work.cluster.prepare_for_storage(design)
@@ -202,7 +205,7 @@ class DesignStorage:
             return
         if self.design_file and self.design_file.resolve() == (folder / DESIGN_FILE).resolve():
             self._digest = compute_digest(design_data)
-        elif self._work.origin or self._work.original.source:
+        elif self._work.origin or self._get_source():
             return  # its own file does not have the changes
         self._is_written = True
         self._work.session.mark_saved()

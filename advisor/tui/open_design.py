@@ -1,57 +1,35 @@
-"""The design being edited in the wizard.
-
-All edits go through ``OpenDesign``, which notifies views through its ``changed`` signal.
-"""
+"""Opens a design in the wizard, and joins its edits with its files."""
 
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Final
-
-from textual.signal import Signal
+from typing import TYPE_CHECKING
 
 from advisor import recommend
 from advisor.actions.company_defaults import (
-    CompanyDefaults,
     DefaultsByEnvironment,
     apply_defaults,
-    replace_defaults,
 )
 from advisor.actions.loading.cluster import LoadedCluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
-from advisor.model.derived_fields import (
-    has_derived_architecture,
-    has_given_tool,
-    list_given_fields,
-    record_given_fields,
-)
-from advisor.model.design import Design, is_imported
-from advisor.model.vocabulary import Tool
-from advisor.session import Changes, DesignEvaluator, EditedQuestion, Session, apply_changes
-from advisor.store.origins import (
-    load_original_file,
-)
+from advisor.model.design import Design
+from advisor.store.origins import load_original_file
 from advisor.store.recovery import RecoveredDesign
+from advisor.tui.design_edits import DesignEdits
 from advisor.tui.design_storage import DesignStorage
 from advisor.tui.original_files import OriginalFiles
 
 if TYPE_CHECKING:
     from textual.dom import DOMNode
 
-    from advisor.actions.opened.cluster import OpenedCluster
     from advisor.actions.opened.reading import Reading
-    from advisor.catalog import Catalog
-    from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
-    from advisor.formats.vpc.selection import VpcSelection
     from advisor.tui import WizardContext
 
-_DEFAULTS_NOTE_SECONDS: Final = 15
 
-
-class OpenDesign:
-    """One design with its edits and undo. ``storage`` and ``original`` deal with its files."""
+class OpenDesign(DesignEdits):
+    """A design that ``storage`` saves, and that may have ``original`` files of another tool."""
 
     def __init__(
         self,
@@ -75,43 +53,22 @@ class OpenDesign:
         just imported from, and ``reading`` is set if they can be read again and edited. A new
         design has the ``defaults`` of its environment.
         """
-        self.opened = design = _give_tool(design, opening.export_tool)
-        """The design as it was opened."""
-        self.changed: Signal[OpenDesign] = Signal(owner, "design changed")
-        """Published after each edit, save and price refresh."""
-        self.origin = origin
-        self.made_from = made_from
-        self.is_new = not origin and design.origin.tool is None and made_from != "imported"
-        """Whether the design started from a preset or a proposal and has no file yet."""
-        self.is_name_confirmed = False
-        """Whether an export has asked for the name of the cluster."""
-        self._asked_tool = opening.export_tool
-        is_convertible = opening.export_tool is not None and not is_imported(design)
-        self.other_target = None if is_convertible else opening.export_target
-        """A target that is not the design's tool: a plug-in, or any for an existing cluster."""
-        self.session = Session(
+        super().__init__(
+            owner,
+            opening,
             design,
-            opening.evaluator,
-            saved=saved and recovered is None,
-            catalog=opening.catalog,
-            stored=not self.is_new,
-            rules=opening.rules,
-            chooses_tool_last=not is_imported(design),
-            keeps_answers=True,
-            is_preset=made_from == "preset",
+            origin=origin,
+            made_from=made_from,
+            saved=saved,
+            is_recovered=recovered is not None,
+            loaded=loaded,
+            reading=reading,
+            defaults=defaults,
         )
-        self._inherits_description = self.is_new and recovered is None
-        self._owner, self._defaults = owner, defaults
-        self.storage = DesignStorage(self, opening, digest, recovered)
-        self.original = OriginalFiles(self, opening, loaded)
-        self.cluster: OpenedCluster | None = None
-        """Set if the cluster's own files are open, as opposed to a design."""
-        if reading is None:
-            _ = self.session.evaluation
-        else:
-            from advisor.actions.opened import cluster
-
-            self.cluster = cluster.OpenedCluster(reading, self.session)
+        self.storage: DesignStorage = DesignStorage(
+            self, opening, digest, recovered, lambda: self.original.source
+        )
+        self.original = OriginalFiles(self, opening, self.storage)
 
     @classmethod
     def from_source(
@@ -184,11 +141,6 @@ class OpenDesign:
         )
 
     @property
-    def design(self) -> Design:
-        """The current design."""
-        return self.session.design
-
-    @property
     def evaluation(self) -> Evaluation:
         """The evaluation of the design, or of an opened cluster as it would be written."""
         if self.cluster:
@@ -206,11 +158,6 @@ class OpenDesign:
         return self.cluster is None or self.cluster.has_preview
 
     @property
-    def is_saved(self) -> bool:
-        """Whether the design has no unsaved changes."""
-        return self.session.is_saved
-
-    @property
     def needs_name(self) -> bool:
         """Whether the cluster has a default name that is neither confirmed nor exported."""
         from advisor.recommend.given import cluster_exists
@@ -219,128 +166,3 @@ class OpenDesign:
         if self.is_name_confirmed or self.storage.export_folder or cluster_exists(self.design):
             return False
         return has_default_name(self.design)
-
-    @property
-    def export_target(self) -> str:
-        """The one target that the Export view and ``--export`` write for."""
-        from advisor.formats.writing import targets  # not for the first paint
-
-        own = self.design.provisioner.tool.value
-        return self.other_target or (own if own in targets() else Tool.CLOUDFORMATION.value)
-
-    def leaves_given_tool(self, after: Design) -> bool:
-        """Return whether ``after`` has another tool than the one that the user asked for."""
-        tool = self.design.provisioner.tool
-        is_given = tool is self._asked_tool or has_given_tool(self.design)
-        return is_given and after.provisioner.tool is not tool
-
-    @property
-    def defaults(self) -> CompanyDefaults | None:
-        """The defaults for the environment of a design that is new and has no file yet."""
-        if self._defaults is None or self.origin:
-            return None
-        return self._defaults[self.design.goals.environment]
-
-    def announce_defaults(self) -> None:
-        """Show which answers come from which file, since a file can grant admin access."""
-        for note in self.defaults.list_notes(self.design) if self.defaults else ():
-            self._owner.app.notify(note, timeout=_DEFAULTS_NOTE_SECONDS, markup=False)
-
-    def translate_changes(self, changes: Changes) -> Changes:
-        """Return changes to the design of ``evaluation`` as changes to ``design``."""
-        return self.cluster.translate_changes(changes) if self.cluster else changes
-
-    # --- edits ----------------------------------------------------------------------------------
-
-    def apply(self, changes: Changes, label: str) -> bool:
-        """Apply ``changes`` and return whether the design changed. Raises ``DesignError``."""
-        return self.replace(apply_changes(self.design, changes), label)
-
-    def answer(self, decision: Decision, value: Any, pool: str | None = None) -> bool:
-        """Answer a question and return whether the design changed. Raises ``DesignError``."""
-        before = self.defaults
-        changed = self.session.answer(decision, value, pool)
-        if before and (after := self.defaults) and after != before:
-            self.session.amend(
-                replace_defaults(self.design, before, after, self.session.recommender)
-            )
-            self.announce_defaults()
-        return self._finish_edit(changed=changed)
-
-    def hand_back(self, decision: Decision, pool: str | None = None) -> bool:
-        """Let an answer follow the recommendation again. Raises ``AdvisorError``."""
-        return self._finish_edit(changed=self.session.hand_back(decision, pool))
-
-    def move_into_vpc(self, selection: VpcSelection) -> bool:
-        """Use an existing VPC and return whether the design changed. Raises ``AdvisorError``."""
-        return self._finish_edit(changed=self.session.move_into_vpc(selection.build_answers()))
-
-    def set_environment(self, environment: str) -> None:
-        """Set what an opened cluster is used for. One key says it again, so it needs no saving."""
-        was_saved = self.is_saved
-        self.apply({"goals.environment": environment}, "Environment")
-        if was_saved:
-            self.opened = self.design
-            self.session.mark_saved()
-
-    def accept_resize(self) -> bool:
-        """Resize the nodes for a changed workload, and return whether the design changed."""
-        return self._finish_edit(changed=self.session.accept_resize())
-
-    def _finish_edit(self, *, changed: bool) -> bool:
-        if changed:
-            self.session.amend(self.drop_inherited_description(self.design))
-            self.changed.publish(self)
-        return changed
-
-    def replace(self, design: Design, label: str, question: EditedQuestion | None = None) -> bool:
-        """Replace the whole design as a single undoable edit, and return whether it changed."""
-        if design == self.design:
-            return False
-        self.session.replace(self.drop_inherited_description(design), label, question)
-        self.changed.publish(self)
-        return True
-
-    def drop_inherited_description(self, design: Design) -> Design:
-        """Clear the title, story and sources of a preset or proposal, which edits make untrue."""
-        if not self._inherits_description:
-            return design
-        inherited = {
-            field: empty
-            for field, empty in (("title", ""), ("story", ""), ("sources", ()))
-            if getattr(design, field) == getattr(self.opened, field)
-        }
-        return design.model_copy(update=inherited)
-
-    def undo(self) -> str:
-        """Revert the last edit and return its label, or an empty string if there is none."""
-        return self._publish_history_change(self.session.undo())
-
-    def redo(self) -> str:
-        """Reapply the last undone edit and return its label, or an empty string."""
-        return self._publish_history_change(self.session.redo())
-
-    def _publish_history_change(self, label: str) -> str:
-        if label:
-            self.changed.publish(self)
-        return label
-
-    def set_evaluator(self, evaluator: DesignEvaluator, catalog: Catalog | None = None) -> None:
-        """Replace the evaluation function and notify the views."""
-        self.session.set_evaluator(evaluator, catalog)
-        if self.cluster and catalog:
-            self.cluster.set_catalog(catalog)
-        self.changed.publish(self)
-
-    def refresh_files(self) -> bool:
-        """Read the files of an opened cluster again, and return whether they have changed."""
-        has_changed = self.cluster is not None and self.cluster.refresh()
-        self.changed.publish(self)
-        return has_changed
-
-
-def _give_tool(design: Design, tool: Tool | None) -> Design:
-    """Record the tool of ``--export`` as an answer, so that no budget replaces it."""
-    if design.provisioner.tool is not tool or not has_derived_architecture(design):
-        return design
-    return record_given_fields(design, list_given_fields(design) | {"provisioner.tool"})

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from advisor.errors import AdvisorError
-from advisor.inputs import LoadedDesign
 from advisor.model.design import Design
 from advisor.store.designs import SavedDesignFile
 from advisor.store.files import is_path
@@ -28,22 +27,20 @@ if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.formats.import_result import ImportResult
     from advisor.tui import WizardContext
-    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.design_edits import DesignEdits
+    from advisor.tui.design_storage import DesignStorage
 
 
 class OriginalFiles:
     """The files of another tool behind an open design. A new design has none."""
 
-    def __init__(
-        self, work: OpenDesign, opening: WizardContext, loaded: LoadedDesign | None
-    ) -> None:
-        self.loaded = loaded if loaded and loaded.imported else None
-        """The input that the design was just imported from."""
+    def __init__(self, work: DesignEdits, opening: WizardContext, storage: DesignStorage) -> None:
+        loaded = work.loaded
         self.imported: ImportResult | None = loaded.imported if loaded else None
         """The reading of the files as they were opened; None for a saved design or a preset."""
         self.rollouts: list[tuple[str, ...]] = []
         """For each write to the cluster's files, the steps that apply it."""
-        self._work, self._store = work, opening.store
+        self._work, self._storage, self._store = work, storage, opening.store
         self._catalog, self._environment = opening.catalog, opening.environment
         self._complete_findings = loaded.complete_findings if loaded else None
         self._planned: tuple[Design, WriteBack] | None = None
@@ -57,16 +54,14 @@ class OriginalFiles:
     @cached_property
     def _source(self) -> DesignSource | None:
         origin = self._work.design.origin
-        if not (origin.tool or origin.location or (origin.assumed and self.loaded is None)):
+        if not (origin.tool or origin.location or (origin.assumed and self._work.loaded is None)):
             return None
         from advisor.actions.editing.design_source import (  # not needed for a preset
             find_design_source,
         )
 
         text = self.imported_text().text
-        return find_design_source(
-            self._work.design, text, self._work.storage.design_file, self._store
-        )
+        return find_design_source(self._work.design, text, self._storage.design_file, self._store)
 
     @property
     def files(self) -> ClusterFiles | None:
@@ -80,7 +75,7 @@ class OriginalFiles:
         from advisor.actions.editing.cluster_files import ClusterFiles
         from advisor.actions.editing.design_source import shorten_path
 
-        loaded, evaluate = self.loaded, self._work.session.evaluate
+        loaded, evaluate = self._work.loaded, self._work.session.evaluate
         with suppress(AdvisorError):
             if source.text is not None:
                 name = loaded.name if loaded else Path(self._work.design.origin.file).name
@@ -94,8 +89,8 @@ class OriginalFiles:
         """Return the original source text, which an export can patch."""
         if self._work.cluster:
             return OriginalFileText(self._work.cluster.reading.source.text)
-        if self.loaded is not None and self.loaded.text:
-            return OriginalFileText(self.loaded.text)
+        if self._work.loaded is not None and self._work.loaded.text:
+            return OriginalFileText(self._work.loaded.text)
         folder = (
             find_design_folder(self._work.design, Path(self._work.origin))
             if is_path(self._work.origin)
@@ -122,13 +117,13 @@ class OriginalFiles:
 
     def _read_edited_file(self) -> ImportResult | None:
         """A file that came from a pipe can still be edited in memory."""
-        if self.loaded is None or self.imported is None or not self.loaded.text:
+        if self._work.loaded is None or self.imported is None or not self._work.loaded.text:
             return None
         from advisor.actions.editing.rewrite import open_original_file
 
         try:
-            file = open_original_file(self.loaded.text, self.imported.source, self._catalog)
-            return file.read_edited(self._work.session.evaluation.design, self.loaded.name)
+            file = open_original_file(self._work.loaded.text, self.imported.source, self._catalog)
+            return file.read_edited(self._work.session.evaluation.design, self._work.loaded.name)
         except AdvisorError:
             return None
 
@@ -137,9 +132,7 @@ class OriginalFiles:
         from advisor.actions.export.request import ExportRequest
 
         services = self._catalog, self._work.session.evaluate, self._environment, self._store
-        return ExportRequest(
-            self._work.design, self.source, self._work.storage.design_file, *services
-        )
+        return ExportRequest(self._work.design, self.source, self._storage.design_file, *services)
 
     def preview_write_back(self, design: Design) -> WriteBack | None:
         """Return the edits of ``files`` for ``design``; None without files. Raises on failure."""
@@ -185,14 +178,14 @@ class OriginalFiles:
             saved = self._write_design_to_files(write_back)
         else:
             saved = self._work.cluster.write(write_back, self._store)
-            self._work.storage.mark_written()
+            self._storage.mark_written()
             if self._work.origin:
                 self._work.session.mark_unsaved()  # its file has the base from before this write
                 with suppress(AdvisorError):  # the title then says that it is not saved
-                    self._work.storage.save(self._work.origin)
+                    self._storage.save(self._work.origin)
         steps = list_steps_with_notes(write_back.effects, self._store)
         self.rollouts += [steps] if steps else []
-        self._work.storage.renew_recovery_file()
+        self._storage.renew_recovery_file()
         self._work.changed.publish(self._work)
         return saved
 
@@ -213,7 +206,7 @@ class OriginalFiles:
             write_back.unwritten or differs_outside_files(self._work.opened, self._work.design)
         )
         updated = update_design(write_back)
-        saved = save_write_back(write_back, updated, self._work.storage.saved_file, self._store)
+        saved = save_write_back(write_back, updated, self._storage.saved_file, self._store)
         self._source, self._files, self._planned = updated.source, write_back.edit.after, None
         # An undo must bring back neither the earlier base, nor what the files have changed since.
         names = list_new_names(write_back.renames)
@@ -221,14 +214,13 @@ class OriginalFiles:
         self._work.session.rebase(
             lambda step: reverse_edits(rename_groups(step, names), last, updated.design)
         )
-        if self.loaded is not None:
-            self.loaded = replace(self.loaded, text=updated.source.text or "")
+        if self._work.loaded is not None:
+            self._work.loaded = replace(self._work.loaded, text=updated.source.text or "")
         if saved.design_file is not None:
-            self._work.storage.mark_saved(saved.design_file)
-        elif (
-            is_whole and self.loaded is not None and not self._work.origin
-        ):  # it lives in its files
+            self._storage.mark_saved(saved.design_file)
+        elif is_whole and self._work.loaded is not None and not self._work.origin:
+            # The design lives in the cluster's files, so nothing is left to save.
             self._work.opened = self._work.design
-            self._work.storage.mark_written()
+            self._storage.mark_written()
             self._work.session.mark_saved()
         return saved.files

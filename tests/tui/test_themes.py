@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from rich.style import Style
 from textual.color import Color
-from textual.theme import BUILTIN_THEMES
+from textual.theme import BUILTIN_THEMES, Theme
 
 from advisor.tui.app import AdvisorApp
 from advisor.tui.theme import (
@@ -125,3 +125,7 @@ def test_no_tint_is_opaque(theme) -> None:
         tint = Color.parse(variables[name])
         assert tint.ansi is None
         assert tint.a == 0 if theme.ansi else 0 < tint.a < 0.5
+
+
+def test_a_theme_without_an_error_color_has_no_tint() -> None:
+    assert derive_theme_variables(Theme("plain", primary="red"))["removed-line"] == "transparent"

@@ -46,7 +46,7 @@ class _Detail(Enum):
 
     TOTAL = auto()
     OTHER = auto()
-    """A line of its own for the parts that are left out. Otherwise the bottom border has them."""
+    """A separate line for the parts that are left out. Otherwise the bottom border has them."""
     SOFTWARE = auto()
     MINOR_PARTS = auto()
     SUBNETS = auto()
@@ -218,7 +218,7 @@ class _Layout:
         return Content.styled(f"{model.ASSUMED} assumed", MUTED) if is_used else Content()
 
     def _draw_bottom(self, others: Sequence[Row]) -> Content:
-        if others and self._with_costs:
+        if others:
             return self._align(Content("Other"), self._zones.draw_bottom()) + self._draw_sum(others)
         cells = (cell for row in self._picture.rows for cell in row.cells.values())
         has_spot = any(cell.member.spot for cell in cells)

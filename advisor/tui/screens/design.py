@@ -256,7 +256,7 @@ class DesignScreen(WizardScreen[None]):
 
     # --- what changed ---------------------------------------------------------------------------
 
-    def _design_changed(self, _: OpenDesign) -> None:
+    def _design_changed(self, _: object) -> None:
         """Schedule a redraw, immediately for a single edit and debounced for a burst."""
         if self._watch:
             self._watch.request_preview()
