@@ -36,6 +36,8 @@ _STOP_WORDS: Final = frozenset({
 _FIELD_WEIGHTS: Final = (6.0, 3.0, 1.0)
 """Weights of a match in the title, the keywords and the body."""
 _SYNONYM_WEIGHT: Final = 0.8
+_PREFIX_WEIGHT: Final = 0.5
+"""Weight of a title word that only starts with the word being typed."""
 _SCATTERED_WEIGHT: Final = 0.5
 """Weight of a phrase whose words all occur in a field, but not next to each other."""
 
@@ -63,15 +65,17 @@ class SearchIndex(Generic[T]):
         ]
         self._text = "".join(field for fields in self._fields for field in fields)
 
-    def search(self, query: str) -> list[T]:
+    def search(self, query: str, *, is_typing: bool = False) -> list[T]:
         """Return the items that match every term, best first; all items for an empty query.
 
         If no item matches every term, return those that match the most, and at least half.
+        With ``is_typing``, the last word also matches the start of a word in a title.
         """
         words = _stem_words(_WORD.sub(self._split_unknown_identifier, query))
         if not words:
             return [] if query.strip() else [entry.item for entry in self._entries]
-        terms = [self._score_term(term) for term in _split_terms(words)]
+        *finished, last = _split_terms(words)
+        terms = [*map(self._score_term, finished), self._score_term(last, is_prefix=is_typing)]
         matched = [sum(score > 0 for score in scores) for scores in zip(*terms, strict=True)]
         required = max(max(matched, default=0), math.ceil(len(terms) / 2))
         phrase = self._score_phrase(words)
@@ -89,7 +93,7 @@ class SearchIndex(Generic[T]):
         is_known = _join(stems) in self._text or stems in _load_synonyms()
         return word[0] if is_known else _CAMEL_CASE_BOUNDARY.sub(" ", word[0])
 
-    def _score_term(self, term: Phrase) -> list[float]:
+    def _score_term(self, term: Phrase, *, is_prefix: bool = False) -> list[float]:
         """Score every entry for a term or its best synonym. Rare terms score higher."""
         scores = self._score_phrase(term)
         for synonym in _load_synonyms().get(term, ()):
@@ -97,8 +101,18 @@ class SearchIndex(Generic[T]):
             scores = [max(best, _SYNONYM_WEIGHT * score) for best, score in pairs]
         if not any(scores):  # probably a word that is still being typed
             scores = self._score_pattern(_join(term).rstrip())
+        elif is_prefix:
+            pairs = zip(scores, self._score_title_prefix(term), strict=True)
+            scores = [max(pair) for pair in pairs]
         rarity = math.log(2 + len(scores) / (1 + sum(score > 0 for score in scores)))
         return [score * rarity for score in scores]
+
+    def _score_title_prefix(self, term: Phrase) -> list[float]:
+        prefix, weight = _join(term).rstrip(), _PREFIX_WEIGHT * _FIELD_WEIGHTS[0]
+        return [
+            weight * _measure_prominence(prefix, title) if prefix in title else 0.0
+            for title, *_ in self._fields
+        ]
 
     def _score_phrase(self, phrase: Phrase, *, scattered: bool = True) -> list[float]:
         scores = self._score_pattern(_join(phrase))

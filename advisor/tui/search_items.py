@@ -13,6 +13,7 @@ from textual.content import Content
 from advisor import decisions
 from advisor.decisions import Decision
 from advisor.decisions.options import describe_on_all_platforms
+from advisor.decisions.route import is_on_route
 from advisor.decisions.unmodeled_topics import UNMODELED_TOPICS, UnmodeledTopic
 from advisor.recommend.answers import get_question
 from advisor.rules import State
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
 
 _QUESTION_WEIGHT: Final = 1.3
 """In the wizard, a question that can be answered ranks above a rule on the same topic."""
+_ROUTE_WEIGHT: Final = 1.6
+"""A question that the route asks ranks above the detailed ones on its topic."""
 _COST_WEIGHT: Final = 0.7
 """Cost rows are short, so without this a single word in them would outrank everything."""
 _ACTIONS: Final = "Actions"
@@ -121,13 +124,14 @@ def _index_question(
         title = f"{asked.title} ({pool})" if pool and design.nodes.pools[1:] else asked.title
         draw = partial(_draw_row, title, f"{asked.answer} · {step}")
         item = SearchItem(_QUESTIONS, draw, question=asked, path=decision.path)
+    weight = _ROUTE_WEIGHT if is_on_route(decision, design) else _QUESTION_WEIGHT
     trade_offs = (describe_on_all_platforms(decision, option) for option in decision.options)
     return SearchEntry(
         item=item,
         title=decision.title,
         keywords=" ".join((decision.path, *decision.keywords, *labels)),
         body=" ".join((step, decision.why, *trade_offs)),
-        weight=_QUESTION_WEIGHT if item.question else 1.0,
+        weight=weight if item.question else 1.0,
     )
 
 

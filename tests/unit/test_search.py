@@ -41,6 +41,19 @@ def test_matches_and_their_order(query, expected):
     assert INDEX.search(query) == expected
 
 
+@pytest.mark.parametrize(("is_typing", "expected"), [(True, ["slo", "slow"]), (False, ["slo"])])
+def test_the_word_being_typed_also_starts_a_word_of_a_title(is_typing, expected):
+    assert INDEX.search("slo", is_typing=is_typing) == expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("query", ["etcd", "etcd top"])
+def test_the_question_of_the_route_comes_first(context, query):
+    evaluation = context.evaluate(api.load("ha-kops", context=context).design)
+    index = build_search_index(evaluation, context.catalog, None, [])
+    assert index.search(query, is_typing=True)[0].path == "etcd.topology"
+
+
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("query", "rule"),

@@ -17,13 +17,14 @@ from advisor.tui.questions import WizardQuestion
 from advisor.tui.screens.dialogs import FilterDialog
 from advisor.tui.search_items import SearchItem, put_actionable_first
 from advisor.tui.widgets.detail_list import pad_or_truncate
+from advisor.tui.wrapping import cut_text
 
 if TYPE_CHECKING:
     from advisor.session import Session
 
 _MOST: Final = 120
 """The maximum number of results to show."""
-_EFFECTS: Final = 6
+_LABEL_WIDTH: Final = 34
 
 
 class FindScreen(FilterDialog[SearchItem]):
@@ -42,7 +43,7 @@ class FindScreen(FilterDialog[SearchItem]):
 
     def fill(self, text: str) -> None:
         """Rank the results for ``text``."""
-        found = put_actionable_first(self._index.search(text))
+        found = put_actionable_first(self._index.search(text, is_typing=True))
         width = max(30, self.list.scrollable_content_region.width - 2)
         self._shown = {str(position): item for position, item in enumerate(found[:_MOST])}
         options: list[Option] = []
@@ -79,10 +80,15 @@ class FindScreen(FilterDialog[SearchItem]):
         def near(position: int) -> int:
             return abs(position - given)
 
+        width, height = self._note.content_size
+        shown = sorted(sorted(previews.rows, key=near)[:height])
+        column = min(_LABEL_WIDTH, max((len(choices[at].label) for at in shown), default=0))
         lines = [
-            f"{pad_or_truncate(choices[at].label, 34)} {summarize_option(previews.rows[at])}"
-            for at in sorted(sorted(previews.rows, key=near)[:_EFFECTS])
+            f"{pad_or_truncate(choices[at].label, column)}  {summarize_option(previews.rows[at])}"
+            for at in shown
         ]
+        if sum(len(Content(line).wrap(width)) for line in lines) > height:
+            lines = [cut_text(Content(line), width).plain for line in lines]
         self.show_note("\n".join(lines))
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
