@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
 from advisor.errors import AdvisorError
 from advisor.formats.aws.values import walk_strings
 from advisor.formats.exporting.folder import MANIFESTS
 from advisor.formats.input_files import InputFile, Role
+from advisor.formats.objects.fields import parse_quantity
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import Tree, parse_documents
 
@@ -77,6 +79,8 @@ class Placeholders(NamedTuple):
 
     replicas: int
     requests: Any
+    spare_vcpus: Decimal
+    """What all replicas reserve. 0 for small pods that only keep one node each running."""
 
 
 @dataclass(slots=True)
@@ -119,15 +123,21 @@ def _read_documents(documents: Sequence[Tree], found: WrittenResources) -> None:
         if "Resources" in document:
             _read_template(document, found)
         elif kind == "Deployment" and _is_placeholder(document):
-            spec = document["spec"]
-            requests = spec["template"]["spec"]["containers"][0]["resources"]["requests"]
-            found.placeholders[name] = Placeholders(int(spec["replicas"]), requests)
+            found.placeholders[name] = _read_placeholders(document["spec"])
         elif kind == "Cluster":
             for etcd in get_nested(document, "spec", "etcdClusters") or ():
                 members = (member["name"] for member in etcd["etcdMembers"])
                 found.data_stores.update(f"etcd volume {etcd['name']}/{each}" for each in members)
         for group in _list_groups(document, specs):
             found.groups[f"{kind}/{group.name}"] = group
+
+
+def _read_placeholders(spec: Tree) -> Placeholders:
+    pod, replicas = spec["template"]["spec"], int(spec["replicas"])
+    requests = pod["containers"][0]["resources"]["requests"]
+    if get_nested(pod, "affinity", "podAntiAffinity"):
+        return Placeholders(replicas, requests, Decimal(0))
+    return Placeholders(replicas, requests, replicas * parse_quantity(get_nested(requests, "cpu")))
 
 
 def _is_placeholder(deployment: Tree) -> bool:

@@ -230,7 +230,7 @@ def test_empty_change_set_is_not_executed(account, tmp_path):
 def test_the_check_of_an_unchanged_stack_applies_only_an_edit_of_the_template(account, tmp_path):
     folder = account.deploy(tmp_path / "cluster", {})
     steps = export_again(folder, {"load_balancing.domain": "other.acme.test"})
-    assert "2. Check the stack (asks if outdated)" in summarize_steps(steps)
+    assert "2. Compare stack and template (asks before updating)" in summarize_steps(steps)
     script = folder.path / "change.sh"
     script.write_text(script.read_text().partition("begin_step 3")[0])
     done = folder.run_shell("./change.sh")

@@ -133,7 +133,7 @@ def test_a_step_does_not_repeat_its_title():
 
 @pytest.mark.parametrize(
     ("guide", "title"),
-    [("", "Next commands"), ("README.md", "Next commands, explained in README.md")],
+    [("", "Next commands"), ("out/README.md", "Next commands (see README.md)")],
 )
 def test_the_preview_has_the_prose_as_comments(guide, title):
     assert preview_steps(["First:", Command("plan")], guide)[:2] == (title, "# First:\n\nplan")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.exporting.addon_versions import read_addon_versions
 from advisor.formats.exporting.folder import REGIONS_FOLDER
@@ -12,6 +12,8 @@ from advisor.formats.written_resources import WrittenGroup, WrittenResources, re
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.versions import parse_version
+
+_PLACEHOLDERS: Final = "the placeholder pods that keep spare nodes running"
 
 
 class Count(NamedTuple):
@@ -44,6 +46,8 @@ class FileEffects(NamedTuple):
     """Each add-on that gets another release, with both versions."""
     resizes_placeholders: bool = False
     """Whether the placeholder pods get other requests. Their numbers then compare nothing."""
+    spare_vcpus: Count | None = None
+    """The vCPUs that placeholder pods reserve for an AZ outage, if that is what changes."""
 
     @property
     def has_effects(self) -> bool:
@@ -80,6 +84,7 @@ def find_file_effects(
         next((each.older_version for each in found if each.older_version), ""),
         addon_releases=_join(_compare_addon_releases(old, new) for old in earlier if old != new),
         resizes_placeholders=any(each.resizes_placeholders for each in found),
+        spare_vcpus=next((each.spare_vcpus for each in found if each.spare_vcpus), None),
     )
 
 
@@ -100,10 +105,7 @@ def describe_file_effects(effects: FileEffects) -> Iterator[str]:
         yield f'node group "{printable(name, 200)}" is added'
     if nodes := effects.nodes:
         yield f"the node groups go from {nodes.before} to {nodes.after} nodes"
-    if pods := effects.placeholders:
-        yield _describe_placeholders(pods)
-    if effects.resizes_placeholders:
-        yield "the pods that reserve spare capacity change in size, which can add or remove nodes"
+    yield from _describe_spare_capacity(effects)
     if effects.unread_files:
         names = printable(", ".join(effects.unread_files), 400)
         yield f"the effect on nodes and data is unknown, because of errors in {names}"
@@ -116,13 +118,25 @@ def _compare_addon_releases(old: Mapping[str, str], new: Mapping[str, str]) -> I
             yield f"{addon} {before[addon]} -> {version}"
 
 
+def _describe_spare_capacity(effects: FileEffects) -> Iterator[str]:
+    if vcpus := effects.spare_vcpus:
+        yield (
+            f"the spare capacity for an AZ outage goes from {vcpus.before} to {vcpus.after} vCPUs, "
+            f"which can {'add' if vcpus.after > vcpus.before else 'remove'} nodes"
+        )
+    if pods := effects.placeholders:
+        yield _describe_placeholders(pods)
+    if effects.resizes_placeholders:
+        yield f"{_PLACEHOLDERS} change in size, which can add or remove nodes"
+
+
 def _describe_placeholders(pods: Count) -> str:
-    change = f"the pods that reserve spare capacity go from {pods.before} to {pods.after}"
+    change = f"{_PLACEHOLDERS} go from {pods.before} to {pods.after}"
     if pods.after > pods.before:
         return f"{change}, which can add nodes"
     if pods.after < pods.before:
         return f"{change}, which can remove nodes"
-    return "the pods that reserve spare capacity move, which can add or remove nodes"
+    return f"{_PLACEHOLDERS} move, which can add or remove nodes"
 
 
 def _join(parts: Iterable[Iterable[str]]) -> tuple[str, ...]:
@@ -185,6 +199,8 @@ def _compare(
         each.requests != new.placeholders.get(name, each).requests
         for name, each in old.placeholders.items()
     )
+    vcpus = _compare_spare_vcpus(old, new)
+    has_other_pods = old.placeholders != new.placeholders and vcpus is None
     # A NodePool has no number of nodes, so the totals would mislead if one comes or goes.
     node_pools = [{key for key, g in each.groups.items() if g.requirements} for each in (old, new)]
     is_comparable = node_pools[0] == node_pools[1]
@@ -193,11 +209,20 @@ def _compare(
         tuple(replaced),
         tuple(name + place for name in added if name not in earlier_names),
         nodes if is_comparable and nodes.before != nodes.after else None,
-        pods if old.placeholders != new.placeholders and not is_resized else None,
+        pods if has_other_pods and not is_resized else None,
         tuple(store + place for store in deleted),
         older_version=new.version if _is_older(new.version, old.version) else "",
-        resizes_placeholders=is_resized,
+        resizes_placeholders=has_other_pods and is_resized,
+        spare_vcpus=vcpus,
     )
+
+
+def _compare_spare_vcpus(old: WrittenResources, new: WrittenResources) -> Count | None:
+    """Pods that keep whole nodes running request almost no CPU, so they must be unchanged."""
+    both = (old.placeholders, new.placeholders)
+    per_node = [{name: d for name, d in each.items() if not d.spare_vcpus} for each in both]
+    vcpus = Count(*(round(sum(d.spare_vcpus for d in each.values())) for each in both))
+    return vcpus if per_node[0] == per_node[1] and vcpus.before != vcpus.after else None
 
 
 def _is_older(version: str, other: str) -> bool:

@@ -89,7 +89,10 @@ _ROLLING_ORDER: Final = (
 )
 _HOLD_VERSIONS: Final = Step("Build a template that keeps the launch template versions")
 _CHECK_STACK: Final = Step(
-    "Check the stack", mode=Mode.IF_NEEDED, done_if=('echo "$CHANGE_SET"', "")
+    "Compare stack and template",
+    f"{DEPLOY_COMMAND}--no-execute-changeset",
+    Mode.IF_NEEDED,
+    done_if=('echo "$CHANGE_SET"', ""),
 )
 _REPLACE_INSTANCES: Final = Step(
     "Replace the etcd and control plane instances", TERMINATE_INSTANCE, Mode.FOR_EACH, ("INSTANCE",)

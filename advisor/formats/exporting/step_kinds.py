@@ -10,7 +10,7 @@ class Mode(Enum):
     """How a script runs a step. The value follows the title in the list."""
 
     AUTOMATIC = ""
-    IF_NEEDED = "asks if outdated"
+    IF_NEEDED = "asks before updating"
     """Automatic, for a step whose ``done_if`` is expected to hold."""
     OPTIONAL = "you can skip it"
     MANUAL = "manual"

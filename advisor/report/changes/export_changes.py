@@ -23,6 +23,7 @@ from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.derived_fields import is_derived
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.plan.replication import list_additional_cluster_regions
+from advisor.report.changes.node_pool_counts import omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER
@@ -57,7 +58,8 @@ def describe_changes(
             )
         return
     fixed = {change.path for change in changes.fixed_fields}
-    fields = [*list_changed_needs(update), *(c for c in changes.fields if c.path not in fixed)]
+    deployed = omit_repeated_minimums(changes.fields, update.export.design)
+    fields = [*list_changed_needs(update), *(c for c in deployed if c.path not in fixed)]
     if fields:
         yield "Changed since the last export:"
         yield from (Detail(change.describe(name_field)) for change in fields[:_MAX_FIELDS])

@@ -14,16 +14,17 @@ from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.report.changes.export_changes import list_changed_needs
+from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
-from advisor.report.wording.fields import name_setting
 from advisor.report.wording.totals import explain_unknown_difference, format_total
 from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.editing.verified_edit import VerifiedEdit
     from advisor.actions.export.folder import FolderUpdate
+    from advisor.model.design import Design
     from advisor.session import DesignEvaluator
 
 _MAX_SETTINGS: Final = 3
@@ -72,7 +73,8 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
         effects = [*describe_file_effects(update.effects), "anything else is unknown"]
         cost = f"{format_total(evaluate(after).bill, format_dollars)}/month"
         return Notice(f"{files}; which settings is {unknown}", _join_effects(effects), cost, True)
-    paths = [change.path for change in (*changes.fixed_fields, *changes.fields)]
+    fields = omit_repeated_minimums(changes.fields, after)
+    paths = [change.path for change in (*changes.fixed_fields, *fields)]
     paths += (change.path for change in list_changed_needs(update))
     # Descriptions and estimates change along with other settings, so they count only alone.
     paths = paths or [p for p in list_different_fields(before, after) if p.startswith(NOT_DEPLOYED)]
@@ -93,7 +95,7 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
         cost = f"{total}/month with the new files; the earlier ones are not priced"
     if update.effects.is_overridden:
         cost += ", without the nodes that your edits in the folder set"
-    changed = _name_settings(paths) or own_change
+    changed = _name_settings(paths, after) or own_change
     if releases := update.effects.addon_releases:
         changed += f"; add-on releases: {', '.join(releases)}"
     named = tuple(dict.fromkeys(effects))[:_MAX_EFFECTS]
@@ -123,8 +125,9 @@ def build_edit_notice(edit: VerifiedEdit) -> Notice:
     )
 
 
-def _name_settings(paths: Sequence[str]) -> str:
-    return join_names(list(dict.fromkeys(map(name_setting, paths))), _MAX_SETTINGS)
+def _name_settings(paths: Sequence[str], exported: Design | None = None) -> str:
+    names = (name_exported_setting(exported, path) for path in paths)
+    return join_names(list(dict.fromkeys(names)), _MAX_SETTINGS)
 
 
 def _list_effects(

@@ -6,6 +6,7 @@ import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import dropwhile
+from pathlib import PurePath
 from typing import Final
 
 from textual.content import Content
@@ -26,7 +27,7 @@ _NOT_DEPLOYED: Final = "k8s-advisor deploys nothing. Run these commands yourself
 
 def preview_steps(steps: Sequence[str], guide: str) -> Source:
     """Return all steps as one text. ``guide`` is the file that explains them."""
-    title = f"Next commands, explained in {guide}" if guide else "Next commands"
+    title = f"Next commands (see {PurePath(guide).name})" if guide else "Next commands"
     return Source(title, "\n".join(format_steps(steps, _wrap_as_comment, indent="")), "shell")
 
 

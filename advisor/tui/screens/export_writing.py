@@ -33,9 +33,9 @@ from advisor.report.changes.export_changes import (
     describe_changes,
     list_apply_steps,
 )
+from advisor.report.changes.node_pool_counts import name_exported_setting
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
-from advisor.report.wording.fields import name_setting
 from advisor.store.files import format_path
 from advisor.store.user_files import describe_copy, reject_input, replace_file
 from advisor.tui.screens.dialogs import (
@@ -131,7 +131,7 @@ async def write_export_to(
                 return None
             export = update.export
             notes += describe_changed_files(update)
-            notes += describe_changes(update, name_setting)
+            notes += describe_changes(update, partial(name_exported_setting, export.design))
             notes += describe_existing_files(path, update.written)
         else:
             notes += write_export_file(request, export, path)

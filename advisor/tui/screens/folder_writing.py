@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -19,9 +20,9 @@ from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changed_files, describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes
+from advisor.report.changes.node_pool_counts import name_exported_setting
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.text import format_count
-from advisor.report.wording.fields import name_setting
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
 from advisor.tui.notice import render_notice
 from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
@@ -83,7 +84,8 @@ async def _accepts_changes(
     if notice is None:
         return True
     kept = offer_keeping_nodes(preview, work.session.start_variant)
-    changes = describe_changes(preview, name_setting, notice.named_effects)
+    name_field = partial(name_exported_setting, preview.export.design)
+    changes = describe_changes(preview, name_field, notice.named_effects)
     details = [f"  {line}" if isinstance(line, Detail) else line for line in changes]
     details += describe_changed_files(preview)
     if preview.written.copied:

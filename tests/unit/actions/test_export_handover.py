@@ -21,7 +21,10 @@ STACK = {"provisioner.tool": "cloudformation", "provisioner.version": None}
     {
         "only other files": (
             {"load_balancing.domain": "other.acme.test"},
-            ["2. Check the stack (asks if outdated)", "3. Update the add-ons"],
+            [
+                "2. Compare stack and template (asks before updating)",
+                "3. Update the add-ons",
+            ],
         ),
         "the template": (
             {"control_plane.logs": ["api"]},

@@ -45,6 +45,9 @@ spec:
   replicas: 3
   template: {spec: {containers: [{resources: {requests: {cpu: 500m}}}]}}
 """
+ONE_PER_NODE = PLACEHOLDERS.replace(
+    "{containers", "{affinity: {podAntiAffinity: {a: b}}, containers"
+)
 STACK = """
 Resources:
   Files: {Type: AWS::EFS::FileSystem}
@@ -139,9 +142,26 @@ def test_a_node_pool_drifts_only_if_its_nodes_no_longer_match(old, new, expected
     ],
 )
 def test_placeholder_pods_count_as_nodes(old, new, expected, words):
-    effects = compare({"addons/manifests.yaml": PLACEHOLDERS}, old, new)
+    effects = compare({"addons/manifests.yaml": ONE_PER_NODE}, old, new)
     assert effects == FileEffects(placeholders=expected)
     assert words in next(describe_file_effects(effects))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "words"),
+    [
+        ("replicas: 3", "replicas: 8", "from 2 to 4 vCPUs, which can add nodes"),
+        ("500m", "400m", "from 2 to 1 vCPUs, which can remove nodes"),
+    ],
+)
+def test_spare_capacity_is_stated_in_vcpus(old, new, words):
+    (effect,) = describe_file_effects(compare({"addons/manifests.yaml": PLACEHOLDERS}, old, new))
+    assert effect == f"the spare capacity for an AZ outage goes {words}"
+
+
+def test_pods_that_kept_whole_nodes_are_not_compared_in_vcpus():
+    effects = compare({"addons/manifests.yaml": ONE_PER_NODE}, ONE_PER_NODE, PLACEHOLDERS)
+    assert (effects.spare_vcpus, effects.has_effects) == (None, True)
 
 
 def test_placeholder_pods_of_another_size_are_not_counted():

@@ -12,6 +12,8 @@ from advisor.cost.scaling_range import estimate_cost_at_peak, estimate_scaling_c
 from advisor.formats import writing
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.model import paths
+from advisor.plan.node_pools import apply_launched_counts
+from advisor.plan.simulation import build_scheduling_model
 from advisor.plan.spare_capacity import plan_spare_capacity
 from tests.support.node_pools import (
     build_deployment,
@@ -44,6 +46,15 @@ def test_any_two_azs_reserve_the_pods_of_the_third(level, displaced):
     surviving = sum(sorted(spare.replicas.values())[:2])
     assert surviving * (spare.requests.cpu // 200) >= displaced
     assert surviving * (spare.requests.memory // 410) >= displaced
+
+
+def test_the_planned_nodes_have_a_pod_slot_for_each_placeholder_pod():
+    design = apply_launched_counts(plan_design(), bundled())
+    model = build_scheduling_model(design, bundled(), peak=False)
+    nodes = model.list_nodes({pool.name: pool.desired for pool in design.nodes.pools})
+    others = sum(pods.replicas for pods in (*model.workloads, *model.addons))
+    placeholders = sum(plan_spare(design).replicas.values())
+    assert others + placeholders <= sum(node.template.free.pods for node in nodes)
 
 
 @pytest.mark.slow
