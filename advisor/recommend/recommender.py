@@ -325,8 +325,7 @@ class Recommender:
         if _is_requirement(decision) or not any(row.evaluation for row in rows):
             return Advice(decision, pool, rows, None, _explain_no_recommendation(decision))
         if is_assumed(design.origin.assumed, rows[0].path):
-            note = "The imported file does not show this setting. Set it to get a recommendation."
-            return Advice(decision, pool, rows, None, note)
+            return Advice(decision, pool, rows, None, _explain_assumed_answer(rows[0]))
         is_staged = decision.id in STAGED_QUESTIONS or decision.path == CUSTOM_NETWORKING
         # These stages choose only if a goal or the subnets leave no other answer.
         is_optional = decision.id in ("region-mode", "api-scheme", "metrics", "logging")
@@ -520,6 +519,14 @@ def _is_unanswered(design: Design, decision: Decision, pool: str | None) -> bool
 
 def _is_requirement(decision: Decision) -> bool:
     return decision.step is Step.WHAT_FOR or decision in TRAFFIC_QUESTIONS
+
+
+def _explain_assumed_answer(row: OptionRow) -> str:
+    """A rule can report that the files lack something, which the question must not contradict."""
+    for finding in row.baseline.findings.fired:
+        if finding.path == row.path:
+            return f"{finding.title}, as far as the imported files show."
+    return "The imported file does not show this setting. Set it to get a recommendation."
 
 
 def _explain_no_recommendation(decision: Decision) -> str:

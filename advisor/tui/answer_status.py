@@ -23,18 +23,33 @@ if TYPE_CHECKING:
 
 _PLANNED_CIDRS: Final = ("vpc-range", "pod-range", "pod-subnet-range", "service-range")
 _EXAMPLE_ALLOWLIST_RULE: Final = "CP-033"
+_OPEN_ENDPOINT_RULE: Final = "CP-009"
+_OPEN_ENDPOINT_LABEL: Final = "Enabled (open to any IP)"
 _DEFAULT_VPC_CIDR: Final = Network.model_fields["vpc_cidr"].default
 
 
 def add_answer_status(question: WizardQuestion, session: Session) -> WizardQuestion:
     """Return ``question`` with the status of its answer, and with the meaning of an empty one."""
     decision, design = question.decision, session.design
+    if question.key == "endpoint-public":
+        question = _label_open_endpoint(question, session)
     if decision is None or question.assumed:
         return question
     question = fill_in_empty_answer(question, design, session.catalog)
     status = _find_open_status(decision, session) or _find_status(decision, question.pool, session)
     can_follow = status is AnswerStatus.GIVEN and _is_planned(decision, design)
     return replace(question, status=status, can_follow=can_follow)
+
+
+def _label_open_endpoint(question: WizardQuestion, session: Session) -> WizardQuestion:
+    """The option's own label promises an allowlist, which 0.0.0.0/0 is not."""
+    if all(finding.rule != _OPEN_ENDPOINT_RULE for finding in session.evaluation.findings.fired):
+        return question
+    choices = tuple(
+        each._replace(label=_OPEN_ENDPOINT_LABEL) if each.value is True else each
+        for each in question.choices
+    )
+    return replace(question, answer=_OPEN_ENDPOINT_LABEL, choices=choices)
 
 
 def fill_in_empty_answer(

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from advisor.actions.opened.pending_edits import overlaps
 from advisor.actions.problems import ProblemFix
+from advisor.changes import Loss
 from advisor.errors import AdvisorError
 from advisor.model.design import is_imported
 from advisor.session import apply_changes
@@ -28,6 +29,8 @@ class CheckedFix(NamedTuple):
     """Set if the fix must not be applied, because the edited files would have a new error."""
     obstacle: str = ""
     """Why the fix would change nothing in the files of an opened cluster."""
+    losses: tuple[Loss, ...] = ()
+    """Those of ``notes``. They name node groups as they run, before a pending edit renames them."""
 
 
 def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
@@ -77,9 +80,10 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         error_found = edit.added_errors[0]
         cause = reason or f"the edit would cause {error_found.rule} ({error_found.title})"
         return CheckedFix(rejection=f"This fix is not available: {cause}.")
+    losses = tuple(loss for loss in then.edit.rollout_losses if loss not in now.edit.rollout_losses)
     if reason:
-        return CheckedFix(diff, tuple(effects), f"{caveat}: {reason}.")
-    return CheckedFix(diff, (*unwritten, *effects), "" if diff else f"{caveat}.")
+        return CheckedFix(diff, tuple(effects), f"{caveat}: {reason}.", losses=losses)
+    return CheckedFix(diff, (*unwritten, *effects), "" if diff else f"{caveat}.", losses=losses)
 
 
 def find_applied_part(work: OpenDesign, fix: ProblemFix) -> ProblemFix | None:

@@ -142,6 +142,8 @@ class JumpWanted(Message):
     """A request to open the question for the field at ``path``."""
 
     path: str
+    rule: str = ""
+    """The rule whose finding the user wants to resolve."""
 
 
 @dataclass(eq=False, repr=False)

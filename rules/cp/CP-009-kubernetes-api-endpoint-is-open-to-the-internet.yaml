@@ -22,20 +22,21 @@ remedy:
     Limit `kubernetesApiAccess` to your office and CI CIDRs, or set `api.loadBalancer.type:
     Internal`.
   eks: >-
-    Limit the public access CIDRs to your offices and CI, and enable the private endpoint so that
-    nodes can still join. Alternatively, also disable the public endpoint and use a VPN.
+    Limit the public access CIDRs to your offices and CI (design:
+    `control_plane.endpoint.public_cidrs`). Nodes then need the private endpoint to join.
+    Alternatively, disable the public endpoint and use a VPN.
   eksctl: >-
-    Limit `vpc.publicAccessCIDRs` to your office and CI CIDRs, and set
-    `vpc.clusterEndpoints.privateAccess: true` so that nodes can still join. Alternatively, also set
-    `publicAccess: false` and use a VPN.
+    Limit `vpc.publicAccessCIDRs` to your office and CI CIDRs. Nodes then need the private endpoint
+    (`vpc.clusterEndpoints.privateAccess: true`) to join. Alternatively, set `publicAccess: false`
+    and use a VPN.
   cloudformation: >-
-    Limit `ResourcesVpcConfig.PublicAccessCidrs` to your office and CI CIDRs, and set
-    `EndpointPrivateAccess: true` so that nodes can still join. Alternatively, also set
+    Limit `ResourcesVpcConfig.PublicAccessCidrs` to your office and CI CIDRs. Nodes then need the
+    private endpoint (`EndpointPrivateAccess: true`) to join. Alternatively, set
     `EndpointPublicAccess: false` and use a VPN.
   terraform: >-
-    Limit `vpc_config.public_access_cidrs` of the `aws_eks_cluster` to your office and CI CIDRs, and
-    set `endpoint_private_access = true` so that nodes can still join. Alternatively, also set
-    `endpoint_public_access = false` and use a VPN.
+    Limit `vpc_config.public_access_cidrs` of the `aws_eks_cluster` to your office and CI CIDRs.
+    Nodes then need the private endpoint (`endpoint_private_access = true`) to join. Alternatively,
+    set `endpoint_public_access = false` and use a VPN.
   eks-module: >-
     Limit the module's `endpoint_public_access_cidrs` to your office and CI CIDRs, and keep
     `endpoint_private_access = true` so that nodes can still join. Alternatively, set

@@ -7,8 +7,8 @@ since: 0.1.0
 when: >-
   (design.goals.environment == "production" || plan.regulated) && !design.security.network_policy
 message: >-
-  This {plan.regulated ? "regulated" : "production"} cluster has no NetworkPolicies, so every pod
-  can connect to every other pod.
+  The configuration of this {plan.regulated ? "regulated" : "production"} cluster does not enable
+  NetworkPolicies. Without them, every pod can connect to every other pod.
 why: >-
   An attacker who compromises one pod can scan the whole cluster for unprotected services. With an
   IMDS hop limit of 2, they can also get the node's credentials.

@@ -49,6 +49,7 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
         await user.press("enter", then="(leaves kops)", without=DIALOG)
+        await user.wait_for("▸ ● Stacked", without="Preview: External")
         assert describe(app.work.design) == ("kops", "stacked")
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 

@@ -79,6 +79,11 @@ def _restore_old_name(match: re.Match[str]) -> str:
     return f"cluster_{match[0].removeprefix('kubernetes_')}"
 
 
+def names_design_field(text: str) -> bool:
+    """Return whether ``text`` has the path of a design field as code."""
+    return re.search(_DESIGN_FIELD, text) is not None
+
+
 def remove_design_asides(text: str) -> str:
     """Remove the parentheses that name a design field."""
     return _DESIGN_ASIDE.sub("", text)
@@ -88,4 +93,4 @@ def remove_design_asides(text: str) -> str:
 def remove_design_fields(remedy: str) -> str:
     """Remove the asides about design fields, and the later sentences that are about one."""
     first, *others = _SENTENCE_END.split(remove_design_asides(remedy))
-    return " ".join([first, *(text for text in others if not re.search(_DESIGN_FIELD, text))])
+    return " ".join([first, *(text for text in others if not names_design_field(text))])

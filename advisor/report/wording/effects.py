@@ -12,7 +12,7 @@ from advisor.report.wording.downtime import API_LABEL, SMALLEST_SHOWN, format_ch
 from advisor.report.wording.scenarios import describe_change
 from advisor.report.wording.setup import describe_setup
 from advisor.rules import Finding, Severity
-from advisor.scenarios import ScenarioChange
+from advisor.scenarios import ScenarioChange, ScenarioId
 from advisor.session import ChangeEffect, compute_effect
 
 if TYPE_CHECKING:
@@ -86,8 +86,14 @@ def _describe_cost(effect: ChangeEffect) -> Iterator[str]:
         yield f"{format_dollar_change(dollars)}/month at maximum size"
 
 
+def _rank_change(change: ScenarioChange) -> tuple[bool, bool, int]:
+    """Losses come first, the worst leading. Other gains often follow from that in an AZ outage."""
+    is_zone_gain = not change.worse and change.scenario.id is ScenarioId.ZONE
+    return not change.worse, not is_zone_gain, -change.after.outcome.rank
+
+
 def _describe_scenarios(changes: Sequence[ScenarioChange]) -> Iterator[str]:
-    ranked = sorted(changes, key=lambda change: (not change.worse, -change.after.outcome.rank))
+    ranked = sorted(changes, key=_rank_change)
     yield from map(describe_change, ranked[:_MOST_NAMED])
     if ranked[_MOST_NAMED:]:
         yield format_count(len(ranked) - _MOST_NAMED, "more scenario change")

@@ -297,7 +297,8 @@ def _draw_outcomes(outcomes: Sequence[model.Outcome], width: int) -> list[Conten
         symbol, style = OUTCOME_SYMBOLS[result]
         title = Content.styled(f"{symbol} {outcome.title}", f"bold {style}")
         line = title + f"  {outcome.detail}"
-        if line.cell_length > width and width < _WIDTH_WITH_CAUSES:
+        is_cut = line.cell_length > width and width < _WIDTH_WITH_CAUSES
+        if is_cut and result is not Outcome.UNKNOWN:  # "Unknown" alone tells nothing
             line = title + f"  {OUTCOME_LABELS[result]}"
         lines += wrap_text(line, width, 2, indent=2)
     return lines

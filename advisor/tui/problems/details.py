@@ -9,7 +9,7 @@ from textual.content import Content
 
 from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
 from advisor.actions.problems import Problem, ProblemFix
-from advisor.changes.losses import describe_loss
+from advisor.changes.losses import Loss, describe_loss
 from advisor.decisions.field_titles import name_field
 from advisor.model import paths
 from advisor.model.text import printable
@@ -94,8 +94,11 @@ def render_effects(problem: Problem) -> Content:
     return Content("\n").join(lines)
 
 
-def _render_losses(fix: ProblemFix) -> list[Content]:
+def _render_losses(fix: ProblemFix, file_losses: Sequence[Loss]) -> list[Content]:
     """Render what a fix gives up or risks. A loss that needs consent is an error."""
+    losses: list[Loss] = []
+    for own in fix.losses:
+        losses += [loss for loss in file_losses if loss.label == own.label] or [own]
     return [
         Content.styled(
             describe_loss(loss)
@@ -103,13 +106,18 @@ def _render_losses(fix: ProblemFix) -> list[Content]:
             else f"{capitalize_first(printable(loss.message, 500))}.",
             ERROR if loss.needs_consent else WARNING,
         )
-        for loss in fix.losses
+        for loss in dict.fromkeys(losses)
     ]
 
 
-def render_warnings(problem: Problem, notes: Sequence[str] = ()) -> Content:
-    """Render what to know before the fix: its losses, its conditions and the files' ``notes``."""
-    warnings = _render_losses(problem.fix) if problem.fix else []
+def render_warnings(
+    problem: Problem, notes: Sequence[str] = (), file_losses: Sequence[Loss] = ()
+) -> Content:
+    """Render what to know before the fix: its losses, its conditions and the files' ``notes``.
+
+    Each of ``file_losses`` takes the place of the design's loss with the same label.
+    """
+    warnings = _render_losses(problem.fix, file_losses) if problem.fix else []
     if conditions := _list_other_conditions(problem):
         text = printable(f"Confirm first: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
         warnings.append(Content.styled(text, WARNING))

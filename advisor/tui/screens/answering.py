@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from advisor import decisions
 from advisor.errors import AdvisorError
 from advisor.tui.answers import describe_rejection, parse_typed_answer
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.questions import QuestionKind, WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.model.design import Design
@@ -40,7 +40,7 @@ class AnswerController:
             return
         from advisor.tui.screens.tool_switch import confirm_tool_switch  # not for the first paint
 
-        confirm_tool_switch(self._pane.app, row, question.title, go_on)
+        confirm_tool_switch(self._pane.app, row, question.title, go_on, self._pane.move_to_answer)
 
     def settle_recommended_tool(
         self, question: WizardQuestion, go_on: Callable[[], object]
@@ -73,6 +73,20 @@ class AnswerController:
         self.show_effects(question, before)
         self.announce_region_change(before)
         return True
+
+    def point_at_fix(self, rule: str) -> None:
+        """Highlight the option that resolves ``rule``, if Enter would confirm an assumption."""
+        question = self._pane.current
+        if question is None or question.decision is None:
+            return
+        if not question.assumed or question.kind is not QuestionKind.ONE:
+            return
+        for position, choice in enumerate(question.choices):
+            with suppress(AdvisorError):  # the option's row reports it
+                row = self._work.session.preview(question.decision, choice.value, question.pool)
+                if not choice.chosen and any(each.rule == rule for each in row.solved_problems):
+                    self._pane.move_cursor(position)
+                    return
 
     def announce_region_change(self, before: Design) -> None:
         """Say what a move to another Region has changed since ``before``."""

@@ -460,6 +460,8 @@ class DesignScreen(WizardScreen[None]):
         event.stop()
         origin = self.look.view
         self.jump(event.path)
+        if event.rule and self.look.view == DECIDE:
+            self._decide.answers.point_at_fix(event.rule)
         self._offer_return(origin)
 
     def on_part_chosen(self, event: messages.PartChosen) -> None:

@@ -37,6 +37,7 @@ from advisor.tui.problems.details import (
     render_remedy,
     render_warnings,
 )
+from advisor.tui.problems.remedies import use_design_remedies
 from advisor.tui.problems.rows import (
     ProblemRow,
     RowAction,
@@ -211,7 +212,8 @@ class ProblemsView(Vertical):
         assert self._listed is not None
         rule, self._wanted_rule = self._wanted_rule, ""
         self._is_unfolded |= any(f.rule == rule for f in self._listed.findings.not_evaluated)
-        rows = build_problem_rows(self._problems, self._listed, is_unfolded=self._is_unfolded)
+        problems = use_design_remedies(self._problems, self._listed.design, self._opening.rules)
+        rows = build_problem_rows(problems, self._listed, is_unfolded=self._is_unfolded)
         rows = [mark_pending_fix(row) if self._is_pending(row) else row for row in rows]
         rows = [
             row._replace(action=RowAction.EXPLAIN) if self._find_obstacle(row) else row
@@ -300,7 +302,7 @@ class ProblemsView(Vertical):
             return Content()
         checked = self._checked.get(row.id, CheckedFix())
         notes = () if row.instructions else (checked.caveat, *checked.notes)
-        return render_warnings(row.problem, notes)
+        return render_warnings(row.problem, notes, checked.losses)
 
     def _is_in_view(self, warnings: Content) -> bool:
         """Return whether the pane with the change, which starts with ``warnings``, shows them."""
@@ -429,7 +431,7 @@ class ProblemsView(Vertical):
     def action_question(self) -> None:
         """Open the question that decides the highlighted row."""
         if (row := self.current) and row.path:
-            self.post_message(messages.JumpWanted(row.path))
+            self.post_message(messages.JumpWanted(row.path, row.waiver_rule))
 
     @in_background(exclusive=True, group="dialog")
     async def action_waive(self) -> None:

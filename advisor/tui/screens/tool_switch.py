@@ -27,9 +27,13 @@ _SWITCH: Final = "switch"
 
 
 def confirm_tool_switch(
-    app: App[Any], row: OptionRow, title: str, go_on: Callable[[], object]
+    app: App[Any],
+    row: OptionRow,
+    title: str,
+    go_on: Callable[[], object],
+    stay: Callable[[], object],
 ) -> None:
-    """Call ``go_on`` if the user takes the tool that the answer in ``row`` needs."""
+    """Call ``go_on`` if the user takes the tool that the answer in ``row`` needs, or ``stay``."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
     text = f'{own} cannot build "{row.option.label}" for "{title}", but {other} can.'
@@ -42,6 +46,8 @@ def confirm_tool_switch(
     def settle(choice: str | None) -> None:
         if choice == _SWITCH:
             go_on()
+        else:
+            stay()
 
     app.push_screen(dialog, settle)
 
