@@ -89,8 +89,8 @@ RUNS: Final = FormNeed(
     FormField(
         Row(
             "Runs here",
-            "Jobs that must finish, databases and GPU inference must not be evicted to save "
-            "cost. Manifests tick these for you. Space ticks a box.",
+            "Press Space to select what the cluster runs. The design avoids evicting jobs, "
+            "databases and GPU inference. If you load manifests, they set this answer.",
         ),
         {
             "Services": WorkloadKind.SERVICES,

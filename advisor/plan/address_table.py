@@ -132,10 +132,10 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     if capacity.nodes > _KUBERNETES_NODE_LIMIT:
         return f"The CIDRs hold all {_KUBERNETES_NODE_LIMIT:,} nodes that Kubernetes supports."
     if capacity.limit is None:
-        first = "The pod CIDR runs out first."
+        first = "The pod CIDR runs out of IP addresses first."
     else:
         role = "pod" if capacity.limit.consumer is Consumer.PODS else "node"
-        first = f"The {role} subnet in {capacity.limit.zone} runs out first."
+        first = f"The {role} subnet in {capacity.limit.zone} runs out of IP addresses first."
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
     return f"The CIDRs hold {nodes} with their pods, and this design grows to {most:,}. {first}"

@@ -77,7 +77,7 @@ def find_unknown_risk(row: OptionRow) -> Objection | None:
 def object_to_setup(row: OptionRow) -> Objection | None:
     """Object to an option that does nothing, or that only looks cheaper, also within a budget."""
     if row.has_no_effect:
-        return Objection("{name} has no effect with this tool.")
+        return Objection("The provisioning tool would ignore the choice of {name}.")
     if row.withholds_saving:
         return Objection("{name} is a manual step, whose cost is unknown.")
     return None

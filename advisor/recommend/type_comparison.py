@@ -133,7 +133,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"With 33% headroom on the estimated memory, this type needs {nodes}."
+    sentence = f"This type has little memory, so it needs {nodes} to leave 33% headroom."
     return Drawback("Needs more nodes", sentence)
 
 

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
-_LEARNING_STACK: Final = "a CloudFormation stack meant for learning"
+_LEARNING_STACK: Final = "a CloudFormation stack unfit for production"
 
 
 def list_consequences(
@@ -114,7 +114,7 @@ def _render_learning_stack(row: OptionRow) -> Content:
     before = row.baseline.design.provisioner.tool
     if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
         return Content.styled(f"▲ Exports {_LEARNING_STACK}", WARNING)
-    text = f"▲ {name_tool(before)} cannot build this. The export becomes {_LEARNING_STACK}"
+    text = f"▲ {name_tool(before)} cannot build this, so you would get {_LEARNING_STACK}"
     return Content.styled(text, WARNING)
 
 

@@ -20,6 +20,10 @@ from advisor.sizing.node_split import NodeSplit, PodBasis
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
 
+_LIMITS_IN_FULL: Final = {
+    "addresses": "the IP addresses of its ENIs",
+    "placement": "anti-affinity or host ports",
+}
 _RESOURCES: Final = dict(zip(Resources._fields, RESOURCE_NAMES, strict=True))
 _KINDS: Final = {
     PoolKind.KARPENTER: "Karpenter",
@@ -97,7 +101,7 @@ def describe_node(node: NodeSplit, basis: PodBasis) -> str:
     if basis is PodBasis.ADDONS:
         return f"One {name} with its share of the add-ons."
     pods = format_count(node.fill.requests.pods, "average pod")
-    limit = name_limit(node) if node.fill.scarcest else "anti-affinity or host ports"
+    limit = _LIMITS_IN_FULL.get(name_limit(node), name_limit(node))
     return f"A full {name} holds {pods}, limited by {limit}."
 
 

@@ -36,7 +36,7 @@ def confirm_tool_switch(
     """Call ``go_on`` if the user takes the tool that the answer in ``row`` needs, or ``stay``."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
-    text = f'{own} cannot build "{row.option.label}" for "{title}", but {other} can.'
+    text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
     choices = (
         DialogChoice("stay", "k", f"Stay with {own}"),
         DialogChoice(_SWITCH, "s", f"Switch to {other}"),

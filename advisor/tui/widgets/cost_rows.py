@@ -45,7 +45,7 @@ Jump = Callable[[str], None]
 """Opens the question for a field."""
 
 _MAX_LARGEST: Final = 3
-_MAX_NAMED: Final = 4
+_MAX_NAMED: Final = 2
 _BAR_CELLS: Final = 20
 """The bar length for a part that makes up 100% of the cost."""
 
@@ -111,7 +111,8 @@ def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
         old.sort(key=lambda line: -(line.amount or 0))
         names = list(dict.fromkeys(line.description for line in old))
         more = f" and {len(names) - _MAX_NAMED} more" if names[_MAX_NAMED:] else ""
-        yield f"{usd} of the total has outdated prices: {', '.join(names[:_MAX_NAMED])}{more}."
+        named = ", ".join(names[:_MAX_NAMED])
+        yield f"Prices may be outdated for {usd} of the total: {named}{more}."
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:

@@ -275,9 +275,9 @@ def stages(monkeypatch):
 @named_cases(
     "design, question, note",
     {
-        "a need": (PLAIN, "environment", "Your answer is a requirement"),
-        "a number that is a need": (PLAIN, "pods", "Your answer is a requirement"),
-        "the traffic": (PLAIN, "clients", "Your answer is a requirement"),
+        "a need": (PLAIN, "environment", "Later recommendations depend"),
+        "a number that is a need": (PLAIN, "pods", "Later recommendations depend"),
+        "the traffic": (PLAIN, "clients", "Later recommendations depend"),
         "the name": (PLAIN, "name", ""),
         "the Region": (PLAIN, "region", "Choose by your users"),
         "a number": (PLAIN, "backend-replicas", "This is your choice."),
