@@ -357,7 +357,11 @@ def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
         listed = join_concessions(best.concessions)
         ideal = format_dollars(best.without_budget.bill.total)
         aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
-        return f"{aim}, this design {listed}. Without a budget, it would cost {ideal}/month."
+        platform = label_platform(best.without_budget.design)
+        return (
+            f"{aim}, this design {listed}. "
+            f"Without a budget, the recommendation is {platform} for {ideal}/month."
+        )
     if uses_spot(best.design):
         is_production = best.design.goals.environment == "production"
         if is_production and best.design.workload.hours_per_week >= HOURS_PER_WEEK:

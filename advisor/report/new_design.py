@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+from itertools import permutations
+
 from advisor.actions.new_design import Suggestion, Suggestions
+from advisor.evaluate import Evaluation
 from advisor.model.open_needs import OpenNeedKind
+from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.pod_subnets import get_added_pod_cidr
+from advisor.recommend.layouts import describe_instances
 from advisor.recommend.platform_names import label_platform
 from advisor.recommend.price_gap import find_counterpart
 from advisor.report.layout.amounts import format_dollars
@@ -23,6 +29,7 @@ from advisor.report.wording.designs import (
 )
 from advisor.report.wording.lean import LEAN_NAME, describe_lean_losses, summarize_lean_design
 from advisor.report.wording.open_needs import describe_open_needs
+from advisor.report.wording.totals import format_total
 
 
 def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> tuple[str, str]:
@@ -58,12 +65,23 @@ def describe_shortfall(suggestions: Suggestions) -> str:
 
 
 def _describe_missed_budget(closest: Suggestion, suggestions: Suggestions) -> str:
+    """The first sentence is shown during the search, so it must hold whatever that finds."""
     budget, pods = suggestions.requirements.budget_usd, suggestions.requirements.pods
-    lead = f"No design fits your budget of ${budget:,}."
-    if affordable := suggestions.proposals.affordable_pods:
-        lead = f"Your budget of ${budget:,} is enough for {format_count(affordable, 'pod')}."
     total = format_dollars(closest.evaluation.bill.total)
-    return f"{lead} As specified, {format_count(pods, 'pod')} would cost {total}/month."
+    lead = (
+        f"As specified, {format_count(pods, 'pod')} would cost {total}/month, "
+        f"over your budget of ${budget:,}."
+    )
+    if affordable := suggestions.proposals.affordable_pods:
+        return f"{lead} The budget is enough for {format_count(affordable, 'pod')}."
+    return lead
+
+
+def name_by_price_and_size(suggestion: Suggestion) -> str:
+    """Return a name such as ``the $191 design for 17 pods``."""
+    total = format_total(suggestion.evaluation.bill, format_dollars)
+    pods = format_count(suggestion.evaluation.design.workload.pods, "pod")
+    return f"the {total} design for {pods}"
 
 
 def describe_suggestion_needs(suggestion: Suggestion, suggestions: Suggestions) -> list[str]:
@@ -88,6 +106,37 @@ def describe_address_fit(suggestions: Suggestions) -> str:
 
 def explain_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> str:
     """Say why a design is recommended, what it gives up, or how it differs from the first one."""
+    return join_sentences(
+        _explain_design(suggestion, suggestions), _explain_fewer_pods(suggestion, suggestions)
+    )
+
+
+def _explain_fewer_pods(suggestion: Suggestion, suggestions: Suggestions) -> str:
+    """Say why two rows have the same nodes for different pod counts, if this is one of them."""
+    listed = [each.evaluation for each in suggestions.designs]
+    for fewer, more in permutations(listed, 2):
+        if suggestion.evaluation is not fewer and suggestion.evaluation is not more:
+            continue
+        if fewer.design.workload.pods >= more.design.workload.pods:
+            continue
+        if describe_instances(fewer.design) != describe_instances(more.design):
+            continue
+        less_cpu, more_cpu = _sum_vcpus_for_pods(fewer), _sum_vcpus_for_pods(more)
+        if less_cpu and more_cpu and less_cpu < more_cpu:
+            return (
+                f"After the kubelet and DaemonSets, the same nodes have {less_cpu:.2f} vCPUs for "
+                f"pods on {label_platform(fewer.design)}, and {more_cpu:.2f} on "
+                f"{label_platform(more.design)}."
+            )
+    return ""
+
+
+def _sum_vcpus_for_pods(evaluation: Evaluation) -> Decimal | None:
+    capacity = compute_cluster_capacity(evaluation.design, evaluation.scenarios.catalog)
+    return capacity.left.vcpus if capacity else None
+
+
+def _explain_design(suggestion: Suggestion, suggestions: Suggestions) -> str:
     first = suggestions.designs[0]
     if suggestion.offer:
         savings = describe_network_savings(suggestion.evaluation.design, first.evaluation.design)

@@ -13,18 +13,16 @@ message: >-
   The estimated cost is {has(bill.complete_usd) ? "about" : "at least"}
   {dollars(bill.priced_usd)}/month{bill.without_commitment_usd == bill.priced_usd ? "" : " (" +
   dollars(bill.without_commitment_usd) + " without Savings Plans or Reserved Instances)"}, but the
-  budget is {dollars(design.goals.monthly_budget_usd)}/month. {has(bill.complete_usd) ? "Nodes cost
-  " + dollars(bill.nodes_usd) + ", the control plane " + dollars(bill.control_plane_usd) + " and NAT
-  " + dollars(bill.nat_usd) : "Some items have no price"}.
+  budget is {dollars(design.goals.monthly_budget_usd)}/month. {has(bill.complete_usd) ? "Worker
+  nodes are " + string(int(100.0 * bill.nodes_usd / bill.priced_usd + 0.5)) + "% of the cost" :
+  "Some items have no price"}.
 why: >-
-  The estimate uses the monthly traffic of the workload profile. If a line has no price, the total
-  is a lower bound. The rule then fires if the priced lines alone exceed the budget, and is not
-  evaluated otherwise.
+  The estimate uses the monthly traffic of the workload profile. If an item has no price, the real
+  cost is higher than the estimate.
 remedy:
   any: >-
-    Start with the largest items in `k8s-advisor cost`. Review instance types and minimum sizes, use
-    Spot for interruptible workloads, buy commitments for steady capacity, and use a single NAT
-    gateway outside production.
+    Run `k8s-advisor explore` for the savings that apply to this design, or raise the budget.
+    `k8s-advisor cost` shows the largest items.
 decision: goals.monthly_budget_usd
 sources:
   - ref: "AWS price list, by region, with the date of this snapshot"

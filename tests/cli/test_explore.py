@@ -177,7 +177,7 @@ def test_a_budget_that_nothing_meets(run: Run) -> None:
     done = run("propose", "-v", *wishes, "--availability", "90")
     assert done.code == 1
     assert "No design fits the budget of $20/month. As specified, the" in done.out
-    assert "Without a budget, it would cost" in " ".join(done.out.split())
+    assert "Without a budget, the recommendation is" in " ".join(done.out.split())
 
 
 def test_a_new_design_has_the_machines_that_its_load_takes(run: Run) -> None:

@@ -17,6 +17,7 @@ async def test_each_change_is_previewed_and_enter_applies_one(wizard):
             await user.press("enter")
             await user.type(text)
         await user.press("enter enter enter", then="is enough for 15 pods", without="Searching")
+        await user.wait_for("design for 30 pods. ↑↓ selects another.")
         await user.press("enter", then="Availability Zones")
         await user.press("2", then="▸ ▲ To meet the budget: no spare capacity")
         await user.press("down", then="▸ ▲ To meet the budget: without AZ failure tolerance")

@@ -164,7 +164,7 @@ async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
         user = User(pilot)
         await user.wait_for("What do you need?")
         await user.press("down down 9 x 0 down down right")
-        screen = await user.wait_for("No design fits your budget of $90.", without="Searching")
+        screen = await user.wait_for("over your budget of $90.", without="Searching")
         assert "As specified, $" in screen
         assert "★" not in screen
         await user.press("enter enter", then="not saved")

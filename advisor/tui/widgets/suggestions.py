@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from textwrap import wrap
 from typing import ClassVar, Final
 
+from textual import events, on
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Vertical
@@ -24,9 +25,11 @@ from advisor.report.new_design import (
     describe_suggestion_needs,
     explain_suggestion,
     label_suggestion,
+    name_by_price_and_size,
 )
 from advisor.report.wording.designs import describe_excess
 from advisor.report.wording.totals import format_total
+from advisor.tui.base_app import BaseApp
 from advisor.tui.summary import render_summary_line
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.columns import Cells, align_columns, wrap_columns
@@ -128,7 +131,25 @@ class SuggestionPane(Vertical):
         if not status and self._is_brief and count > 1:
             status = f"{(self._list.highlighted or 0) + 1} of {count}"
         note = Content.styled(f" {status}" if status else "", f"not bold {MUTED}")
+        if not self._status and (hint := self._describe_keys()):
+            note = Content.styled(f" {hint}", f"not bold {WARNING}")
         self.border_title = Content("Designs") + note
+
+    def _describe_keys(self) -> str:
+        """Say which design opens, if the budget is enough for fewer pods than were asked for."""
+        suggestions, current = self._suggestions, self.current
+        if suggestions is None or current is None or not self._list.has_focus:
+            return ""
+        if not suggestions.proposals.affordable_pods:
+            return ""
+        keys = self.app.own_keys if isinstance(self.app, BaseApp) else {}
+        key = keys.get("propose.open", "Enter")
+        return f"{key} opens {name_by_price_and_size(current)}. ↑↓ selects another."
+
+    @on(events.DescendantFocus)
+    @on(events.DescendantBlur)
+    def _redraw_title(self) -> None:
+        self._draw_title(self._status)
 
     @property
     def has_warnings(self) -> bool:
@@ -204,6 +225,7 @@ class SuggestionPane(Vertical):
         """Explain the highlighted design."""
         event.stop()
         self._draw_reason()
+        self._redraw_title()
         self.post_message(self.Highlighted())
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:

@@ -163,14 +163,29 @@ def test_the_reason_names_no_concession_that_an_answer_overrules():
 
 
 @pytest.mark.slow
+def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
+    needs = {"region": "eu-central-1", "environment": "development", "pods": 20, "budget_usd": 200}
+    found = suggest_designs(NewDesignAnswers(needs), get_context().judgement)
+    explained = [
+        each.evaluation.design
+        for each in found.designs
+        if "the same nodes have" in explain_suggestion(each, found)
+    ]
+    assert [design.control_plane.managed for design in explained] == [False, True]
+    assert explained[0].workload.pods < explained[1].workload.pods
+
+
+@pytest.mark.slow
 def test_the_size_that_fits_is_shown_before_the_other_offers():
     answers, shown = NewDesignAnswers({"region": "us-east-1", "pods": 30, "budget_usd": 500}), []
     found = suggest_designs(answers, get_context().judgement, show_first=shown.append)
     pods = found.proposals.affordable_pods
     assert [len(each.designs) for each in shown] == [1, 2]
-    assert describe_shortfall(shown[0]).startswith("No design fits your budget of $500. As spec")
+    lead = describe_shortfall(shown[0])
+    assert lead.startswith("As specified, 30 pods would cost $")
+    assert lead.endswith("/month, over your budget of $500.")
     assert describe_shortfall(shown[1]) == describe_shortfall(found)
-    assert describe_shortfall(found).startswith(f"Your budget of $500 is enough for {pods} pods.")
+    assert describe_shortfall(found) == f"{lead} The budget is enough for {pods} pods."
     assert "To get closer to the budget" in explain_suggestion(found.designs[0], found)
 
 

@@ -403,7 +403,7 @@ def test_reason_for_the_recommended_design(run, best, reason):
 
 
 TO_FIT = "To fit the budget, this design"
-WITHOUT = "Without a budget, it would cost $1,200/month."
+WITHOUT = "Without a budget, the recommendation is EKS with node groups for $1,200/month."
 PART_TIME = {"workload.hours_per_week": 167}
 WORTH = "the lower price of Spot is worth the interruptions."
 
