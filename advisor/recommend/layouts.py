@@ -78,12 +78,18 @@ def describe_nodes(design: Design, catalog: Catalog) -> str:
     return f"{nodes}, {share:.0%} Spot" if share else nodes
 
 
-def describe_instances(design: Design, catalog: Catalog | None = None) -> str:
-    """Return the worker nodes that the estimate prices, such as ``6 x m6a.xlarge``."""
-    pools, counts = design.nodes.pools, Counter[str]()
-    for pool in sorted(pools, key=lambda pool: -pool.desired):
+def count_instances(design: Design, catalog: Catalog | None = None) -> Counter[str]:
+    """Count the worker nodes that the estimate prices by instance type, largest group first."""
+    counts = Counter[str]()
+    for pool in sorted(design.nodes.pools, key=lambda pool: -pool.desired):
         launched = list_priced_types(pool, design, catalog or bundled())
         counts.update(launched or [pool.instance_types[0]] * pool.desired)
+    return counts
+
+
+def describe_instances(design: Design, catalog: Catalog | None = None) -> str:
+    """Return the worker nodes that the estimate prices, such as ``6 x m6a.xlarge``."""
+    pools, counts = design.nodes.pools, count_instances(design, catalog)
     if len(counts) > _MAX_LISTED_TYPES:
         kinds = f"of {len(counts)} types" if len(counts) > len(pools) else f"in {len(pools)} groups"
         return f"{counts.total():,} nodes {kinds}"

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cached_property
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.cost.rounding import format_dollar_change
@@ -16,6 +16,7 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.setup import AnswerSetup, Setup
+from advisor.plan.capacity import compute_cluster_capacity
 from advisor.recommend.capabilities import find_outside_need, list_removed_capabilities
 from advisor.recommend.cost_change import (
     CostChange,
@@ -24,10 +25,14 @@ from advisor.recommend.cost_change import (
     compute_own_cost_change,
     format_dollars,
 )
-from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share
+from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
+from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share, describe_instances
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
+
+_REQUESTED_RESOURCES: Final = {CPU_REQUESTS: "CPU", MEMORY_REQUESTS: "memory"}
+_LIMITS: Final = {"pods": "pod slots", "volumes": "volume attachments"}
 
 
 class FieldChange(NamedTuple):
@@ -143,10 +148,26 @@ class OptionRow:
         if self.option.switches_to and self.path not in CONTROL_PLANE_FIELDS:
             return f"the change includes the switch to {self.option.switches_to}"
         if self.baseline.design.control_plane.managed == self._result.design.control_plane.managed:
-            return "keeps the existing cluster's instance types" if self._keeps_types else ""
+            if self._keeps_types:
+                return "keeps the existing cluster's instance types"
+            return self._explain_same_nodes()
         usd = compute_node_cost_change(self.baseline, self._result)
         amount = CostChange(usd, (), ()).describe("/month")
         return amount and f"the change includes {amount} for that platform's worker nodes"
+
+    def _explain_same_nodes(self) -> str:
+        """Say why lower requests free no node, if another resource is scarcer."""
+        resource = _REQUESTED_RESOURCES.get(self.path)
+        before, after = self.baseline.design, self._result.design
+        if resource is None or paths.get(after, self.path) >= paths.get(before, self.path):
+            return ""
+        capacity = compute_cluster_capacity(after, self._result.scenarios.catalog)
+        if capacity is None or describe_instances(after) != describe_instances(before):
+            return ""
+        scarcest, _ = capacity.limiting_resource
+        if scarcest == resource:
+            return ""
+        return f"same nodes, which run out of {_LIMITS.get(scarcest, scarcest)} first"
 
     @property
     def _keeps_types(self) -> bool:

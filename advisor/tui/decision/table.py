@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from textual.content import Content
 
+from advisor.recommend.layouts import count_instances
 from advisor.report.wording.scenarios import name_failure
 from advisor.report.wording.setup import SETUP_LABELS
 from advisor.scenarios import ScenarioId
@@ -21,6 +22,7 @@ from advisor.tui.decision.consequences import (
     list_consequences,
     sort_scenario_changes,
 )
+from advisor.tui.decision.node_cells import describe_node_cells, have_different_types
 from advisor.tui.decision.state import Previews
 from advisor.tui.outcomes import render_outcome
 from advisor.tui.questions import LONG_LIST, QuestionChoice, QuestionKind, WizardQuestion
@@ -115,7 +117,10 @@ class OptionTable:
         self.heading_height = 2 if any(column.upper_heading for column in self._columns) else 1
 
     def _add_columns(self, *, wrap_headings: bool) -> None:
-        self._columns += [*self._list_setups(), *self._list_node_columns(), *self._list_costs()]
+        self._columns += self._list_setups()
+        costs = self._list_costs()
+        room = self._notes_width - _MIN_NOTES_WIDTH - sum(each.width + GAP for each in costs)
+        self._columns += [*self._list_node_columns(room), *costs]
         for_notes = max(_MIN_NOTES_WIDTH, self._width * 2 // 5)
         for scenario, column in self._build_scenario_columns(wrap_headings=wrap_headings).items():
             if self._notes_width - column.width - GAP < for_notes:
@@ -161,7 +166,16 @@ class OptionTable:
         }
         return [Column("Setup", cells)] if cells else []
 
-    def _list_node_columns(self) -> list[Column]:
+    def _list_node_columns(self, room: int) -> list[Column]:
+        """Return the node counts if they differ, with the instance types if those do."""
+        types = {
+            at: count_instances(row.evaluation.design, row.evaluation.scenarios.catalog)
+            for at, row in self._rows.items()
+            if row.evaluation is not None and not row.path.endswith(".instance_types")
+        }
+        if have_different_types(types.values()):
+            heading, cells = describe_node_cells(types, room - GAP)
+            return [Column(heading, {at: Content(cell) for at, cell in cells.items()})]
         counts = {at: Content(str(row.node_count)) for at, row in self._rows.items()}
         differ = len({count.plain for count in counts.values()}) > 1
         return [Column("Nodes", counts, is_numeric=True)] if differ else []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
@@ -49,20 +50,30 @@ class TradeOffTable(OptionTable):
         merits = {at: Content(c.written.good_for) for at, c in enumerate(choices) if c.written}
         good_for = Column("Good for", merits)
         costs = self._list_costs()
-        total, change, nodes = costs[:1], costs[1:], self._list_node_columns()
+        total, change = costs[:1], costs[1:]
         by_scenario = self._build_scenario_columns(wrap_headings=wrap_headings)
         scenarios = list(by_scenario.values())
         self._columns += self._list_setups()
         drawbacks = max(self._list_notes(at)[0].cell_length for at in merits)
         room = self._notes_width - drawbacks - sum(column.width + GAP for column in change)
         shown = [*change]
-        # In each group, a column makes sense only beside the earlier ones.
-        for group in ([good_for], scenarios[:1], [*total, *nodes], scenarios):
+
+        def add_fitting(group: Sequence[Column]) -> None:
+            """In a group, a column makes sense only beside the earlier ones."""
+            nonlocal room
             for column in (each for each in group if each not in shown):
                 if column.width + GAP > room:
-                    break
+                    return
                 shown.append(column)
                 room -= column.width + GAP
+
+        add_fitting([good_for])
+        add_fitting(scenarios[:1])
+        nodes = self._list_node_columns(room - sum(column.width + GAP for column in total))
+        # Other instance types explain a change of price, so they come before the totals.
+        add_fitting([column for column in nodes if not column.is_numeric])
+        add_fitting([*total, *nodes])
+        add_fitting(scenarios)
         self._columns += [c for c in (*nodes, *costs, *scenarios, good_for) if c in shown]
         self._scenarios_in_notes -= {name for name, c in by_scenario.items() if c in shown}
 

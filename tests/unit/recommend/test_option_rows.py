@@ -57,3 +57,13 @@ def test_rounding_to_whole_nodes_is_in_the_change_but_not_in_the_own_price():
     assert (tipping.change_text, fitting.change_text, fitting.price_note) == ("+$607", "+$3", "")
     assert tipping.price_note == "+$3 for the option and +$604 for the nodes"
     assert re.findall(r"[+-]\$[\d,]+", describe_option(tipping)) == ["+$607", "+$3", "+$604"]
+
+
+@pytest.mark.parametrize(
+    ("memory_gib", "vcpus", "note"),
+    [(400, 4, "same nodes, which run out of memory first"), (400, 13, ""), (1, 11, "")],
+)
+def test_lower_requests_say_why_they_free_no_node(memory_gib, vcpus, note):
+    workload = {"pods": 10, "cpu_requests_vcpus": 12, "memory_requests_gib": memory_gib}
+    session = open_session("eks-standard", {f"workload.{k}": v for k, v in workload.items()})
+    assert preview(session, "cpu-requests", vcpus).price_note == note
