@@ -47,6 +47,8 @@ def _check_members(cluster: RunningCluster, failure: Failure) -> ServiceHealth:
         detail = f"etcd has quorum, but {cause}, {_STOPS}"
         return ServiceHealth(API, Impact(Outcome.DOWN, cause), detail)
     if not lost_any and not failure.list_qualifiers("balancer-node:"):
+        if cluster.design.control_plane.managed:  # its etcd is not the user's concern
+            return ServiceHealth(API, Impact(Outcome.UNAFFECTED, "the control plane keeps running"))
         healthy = f"all {total} etcd members are" if total > 1 else "the only etcd member is"
         return ServiceHealth(API, Impact(Outcome.UNAFFECTED, f"{healthy} healthy"))
     return _describe_failover(cluster, members, len(servers))

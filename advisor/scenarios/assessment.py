@@ -116,7 +116,9 @@ def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assess
         protectable = _combine([health for health in counted if not health.unprotected])
     if shifted and protectable.outcome is Outcome.UNAFFECTED:
         seconds = max(_ZONAL_SHIFT_SECONDS, protectable.failover_seconds or 0)
-        protectable = Impact(Outcome.UNAFFECTED, "zonal shift moves the traffic", seconds)
+        protectable = Impact(
+            Outcome.UNAFFECTED, "a zonal shift that you trigger moves the traffic", seconds
+        )
         workloads = protectable if workloads.outcome is Outcome.UNAFFECTED else workloads
     assumptions = list_assumptions(cluster, failure, losses, capacity, pods)
     assessment = Assessment(
