@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
 from advisor.cost.charges import Category, Charge
 from advisor.cost.estimate import Bill
 from advisor.cost.lines import Line
-from advisor.cost.rounding import round_parts
 from advisor.model.design import Design
 from advisor.plan.node_groups import is_reserved_for_addons
 
@@ -31,7 +30,7 @@ class CostPart(NamedTuple):
     is_partial: tuple[bool, ...]
     """Whether the amount is known to lack something."""
     dollars: tuple[int, ...]
-    """The amount as it is shown: the parts of a design add up to its total in whole dollars."""
+    """The amount as it is shown, in whole dollars."""
 
     @property
     def amounts(self) -> tuple[Decimal, ...]:
@@ -68,7 +67,6 @@ def split_costs(
         _group_lines(design, bill, separates_regions)
         for design, bill in zip(designs, bills, strict=True)
     ]
-    rounded = [_round_groups(groups) for groups in grouped]
     parts = []
     for label in dict.fromkeys((*map(str, Category), *(key for each in grouped for key in each))):
         lines = tuple(tuple(groups.get(label, ())) for groups in grouped)
@@ -77,7 +75,7 @@ def split_costs(
             for bill, own in zip(bills, lines, strict=True)
         )
         if any(lines) or any(is_partial):
-            dollars = tuple(each.get(label, 0) for each in rounded)
+            dollars = tuple(round(sum_lines(own)) for own in lines)
             parts.append(CostPart(label, lines, is_partial, dollars))
     return sorted(parts, key=lambda part: (not part.differs, -part.spread))
 
@@ -91,10 +89,6 @@ def merge_cost_parts(label: str, parts: Sequence[CostPart]) -> CostPart:
         tuple(map(any, zip(*(part.is_partial for part in parts), strict=True))),
         tuple(map(sum, zip(*(part.dollars for part in parts), strict=True))),
     )
-
-
-def _round_groups(groups: Mapping[str, Sequence[Line]]) -> dict[str, int]:
-    return dict(zip(groups, round_parts(list(map(sum_lines, groups.values()))), strict=True))
 
 
 def _group_lines(design: Design, bill: Bill, separates_regions: bool) -> dict[str, list[Line]]:

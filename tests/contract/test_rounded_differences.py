@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from advisor import api, presets
 from advisor.changes import assess
 from advisor.compare import compare
+from advisor.cost.charges import Category
 from advisor.decisions import Option
 from advisor.model import paths
 from advisor.recommend import choose_design
@@ -24,6 +25,7 @@ from advisor.report.wording.effects import describe_effect
 from advisor.savings import Saving
 from advisor.session import compute_effect
 from advisor.tui.picture import build_picture
+from advisor.tui.picture.rows import compute_remainder, round_cost
 from advisor.whatif.fixes import assess_mitigation
 
 pytestmark = pytest.mark.slow
@@ -64,8 +66,16 @@ def test_a_difference_is_the_same_wherever_it_is_shown(smaller, larger):
         "notice": notice.describe_cost_change(before.bill, after.bill),
     }
     shown = {place: read_first_amount(text) for place, text in texts.items()}
-    rows = build_picture(describe_architecture(after), describe_architecture(before)).rows
-    shown["picture"] = sum(row.change_dollars for row in rows)
+    picture = build_picture(describe_architecture(after), describe_architecture(before))
+    named = [row for row in picture.rows if row.is_zonal]
+    parts = [*(round_cost([row]) for row in named), compute_remainder(picture, named)]
+    shown["picture"] = sum(part.change for part in parts)
     shown["whatif"] = assess_mitigation(fix, before, after, catalog).whole_dollars
     assert shown == dict.fromkeys(shown, dollars)
-    assert sum(row.dollars for row in rows) == round(after.bill.total)
+    assert sum(part.cost for part in parts) == round(after.bill.total)
+    *amounts, total = list(cells.values())[: list(cells).index("Total") + 1]
+    assert sum(read_first_amount(row[1].text) for row in amounts) == read_first_amount(
+        total[1].text
+    )
+    costs = {row.label: round_cost([row]).cost for row in named}
+    assert costs["Ingress"] == round(after.bill.by_category()[Category.LOAD_BALANCING])

@@ -229,3 +229,22 @@ def test_the_preview_of_a_gateway_that_kops_cannot_create_is_drawn(judge):
 def test_subnets_are_drawn_only_with_their_whole_titles(describe, width, has_subnets):
     lines = draw(describe("eks-standard"), width=width, height=32)
     assert any(line.startswith("Private") for line in lines) is has_subnets
+
+
+def test_a_part_has_its_own_rounding_and_other_takes_the_remainder(describe):
+    for size_gib in range(50, 56):
+        architecture = describe("eks-standard", {"nodes.pools[0].root.size_gib": size_gib})
+        lines = draw(architecture, describe("eks-standard"))
+        for row in build_picture(architecture).rows:
+            if row.label in ("NAT", "Ingress"):
+                assert find_line(lines, row.label).rsplit("│")[-1].split() == [str(round(row.usd))]
+
+
+def test_the_total_says_when_the_rounded_parts_do_not_add_up(describe):
+    notes = set()
+    for height in (None, 99):  # only the lower picture has a row for other parts
+        lines = draw(describe("eks-standard"), height=height)
+        figures = filter(None, (re.search(r" ([\d,]+)$", line) for line in lines))
+        *parts, total = (int(figure[1].replace(",", "")) for figure in figures)
+        notes.add((sum(parts) == total, "of the unrounded parts" in lines[-1]))
+    assert notes == {(True, False), (False, True)}

@@ -29,6 +29,7 @@ _KEYS_BY_NETWORK_KIND: Final = {
     ResourceKind.DATA_TRANSFER: model.NAT,  # data processing by an existing gateway
 }
 _INSTANCE_KINDS: Final = (ResourceKind.INSTANCE, ResourceKind.VOLUME, ResourceKind.PUBLIC_IPV4)
+_INGRESS_DNS: Final = (ResourceKind.HOSTED_ZONE, ResourceRole.INGRESS)
 _KEYS_BY_ROLE: Final = {
     ResourceRole.CONTROL_PLANE: model.CONTROL_PLANE,
     ResourceRole.ETCD: model.ETCD,
@@ -77,6 +78,9 @@ def group_resources(
         if line.separate_service and not line.region:
             resources.setdefault(GUARDDUTY, [])
             lines[GUARDDUTY].append(line)
+        # An estimate counts this hosted zone as load balancing, so both show one amount.
+        elif identity[1:] == _INGRESS_DNS and model.INGRESS_BALANCER in resources:
+            lines[model.INGRESS_BALANCER].append(line)
         # An unpriced line can stand for resources that may not exist, and are not drawn.
         elif line.amount is not None or identity in keys:
             lines[keys[identity]].append(line)

@@ -24,6 +24,7 @@ from advisor.report.wording.totals import (
 )
 
 _REST: Final = "Everything else"
+_ROUNDING: Final = "Rounding"
 
 
 def build_part_rows(
@@ -36,8 +37,16 @@ def build_part_rows(
     if not count:
         return []
     shown, rest = list(parts[:count]), parts[count:]
+    # A named part has the same amount in every view, so the last row takes the rounding.
+    remainders = tuple(
+        round(evaluation.bill.total) - sum(part.dollars[position] for part in shown)
+        for position, evaluation in enumerate(evaluations)
+    )
     if rest:
-        shown.append(merge_cost_parts(_REST, rest))
+        shown.append(merge_cost_parts(_REST, rest)._replace(dollars=remainders))
+    elif any(remainders):
+        designs = len(evaluations)
+        shown.append(CostPart(_ROUNDING, ((),) * designs, (False,) * designs, remainders))
     comparable = [evaluations[0].bill.omits_same_items(other.bill) for other in evaluations]
     return [_build_part_row(part, comparable) for part in shown]
 
@@ -48,7 +57,8 @@ def _build_part_row(part: CostPart, comparable: Sequence[bool]) -> TableRow:
         part.dollars, part.is_partial, comparable, strict=True
     ):
         change = usd - part.dollars[0] if is_comparable else 0
-        cells.append(_build_cell(f"{'at least ' * is_partial}${usd:,}", change))
+        amount = format_dollar_change(usd) if usd < 0 else f"${usd:,}"
+        cells.append(_build_cell(f"{'at least ' * is_partial}{amount}", change))
     return TableRow(part.label, tuple(cells), _describe_differing_items(part))
 
 

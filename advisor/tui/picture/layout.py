@@ -16,7 +16,7 @@ from advisor.report.wording.scenarios import OUTCOME_LABELS
 from advisor.scenarios import Outcome
 from advisor.tui.outcomes import OUTCOME_SYMBOLS
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
-from advisor.tui.picture.rows import Change, Picture, Row
+from advisor.tui.picture.rows import Change, Dollars, Picture, Row, compute_remainder, round_cost
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
 from advisor.tui.theme import ERROR, FAINT, MUTED
 from advisor.tui.wrapping import cut_text, join_whole_names, wrap_text
@@ -28,6 +28,7 @@ _BORDER_LINES: Final = 2
 _WIDTH_WITH_CAUSES: Final = 58
 _MAX_ZONE_WIDTH: Final = 24
 _LABEL_WIDTHS: Final = (15, 27)
+_ROUNDED: Final = " of the unrounded parts"
 _CORE_PARTS: Final = (
     model.CONTROL_PLANE,
     model.EKS,
@@ -132,7 +133,7 @@ class _Layout:
 
     def __init__(self, picture: Picture, width: int, *, with_costs: bool = True) -> None:
         self._picture, self._width, self._with_costs = picture, width, with_costs
-        changes = [row.change_dollars for row in picture.rows]
+        changes = [round_cost([row]).change for row in picture.rows]
         widest_change = len(f"{sum(map(abs, changes)):+,}")
         has_changes = width >= _WIDTH_WITH_CHANGES
         self._change_width = max(_CHANGE_WIDTH, widest_change) if has_changes else 0
@@ -155,6 +156,8 @@ class _Layout:
         """Draw ``rows`` with the optional lines in ``details``."""
         architecture = self._picture.architecture
         lines, others = [], _list_other_rows(self._picture, rows)
+        remainder = compute_remainder(self._picture, rows)
+        rest = Dollars(max(0, remainder.cost), remainder.change) if others else Dollars(0, 0)
         if _Detail.NETWORK in details:
             vpc = mark_target(Content(architecture.vpc), VPC)
             place = mark_target(Content(architecture.region), model.REGION) + " · " + vpc
@@ -167,7 +170,7 @@ class _Layout:
             self._align(self._explain_mark(), zones) + (heading if self._with_costs else "")
         )
         lines += self._draw_zonal_rows([row for row in rows if row.is_zonal], details)
-        lines.append(self._draw_bottom(() if _Detail.OTHER in details else others))
+        lines.append(self._draw_bottom(() if _Detail.OTHER in details else others, rest))
         if _Detail.SOFTWARE in details and self._picture.software:
             lines.append(self._draw_software())
         for row in (row for row in rows if not row.is_zonal):
@@ -176,9 +179,9 @@ class _Layout:
         if _Detail.MARGINS in details:
             lines.append(Content())
         if _Detail.OTHER in details and others:
-            lines.append(self._draw_others(others))
+            lines.append(self._draw_others(others, rest))
         if _Detail.TOTAL in details:
-            lines.append(self._draw_total())
+            lines.append(self._draw_total(adds_up=rest == remainder))
         return [cut_text(line, self._width, whole=COUNT) for line in lines]
 
     def _draw_zonal_rows(self, rows: Sequence[Row], details: set[_Detail]) -> Iterator[Content]:
@@ -206,7 +209,7 @@ class _Layout:
             if fact and len(label) + len(fact) + 2 <= self._label_width:
                 label += Content.styled(f" {fact}", FAINT if is_removed else MUTED)
         cost = "" if is_removed or part.cost is None else format_cost([row])
-        line = self._align(label, middle) + self._draw_cost(row.change_dollars, cost)
+        line = self._align(label, middle) + self._draw_cost(round_cost([row]).change, cost)
         return mark_target(line, part.key)
 
     def _explain_mark(self) -> Content:
@@ -217,9 +220,10 @@ class _Layout:
         )
         return Content.styled(f"{model.ASSUMED} assumed", MUTED) if is_used else Content()
 
-    def _draw_bottom(self, others: Sequence[Row]) -> Content:
+    def _draw_bottom(self, others: Sequence[Row], rest: Dollars) -> Content:
         if others:
-            return self._align(Content("Other"), self._zones.draw_bottom()) + self._draw_sum(others)
+            line = self._align(Content("Other"), self._zones.draw_bottom())
+            return line + self._draw_rest(others, rest)
         cells = (cell for row in self._picture.rows for cell in row.cells.values())
         has_spot = any(cell.member.spot for cell in cells)
         legend = Content.styled(f"{SPOT_NODE} Spot" if has_spot else "", FAINT)
@@ -241,26 +245,29 @@ class _Layout:
             return software
         return label.pad_right(indent - len(label)) + software
 
-    def _draw_others(self, others: Sequence[Row]) -> Content:
+    def _draw_others(self, others: Sequence[Row], rest: Dollars) -> Content:
         listed = join_whole_names([row.label for row in others if row.usd], self._middle_width - 1)
         names = Content.styled(f" {listed}", FAINT)
-        return self._align(Content("Other"), names) + self._draw_sum(others)
+        return self._align(Content("Other"), names) + self._draw_rest(others, rest)
 
-    def _draw_total(self) -> Content:
+    def _draw_total(self, *, adds_up: bool) -> Content:
         architecture, line = self._picture.architecture, Content("Total")
         width = self._label_width + self._middle_width
+        note = "" if adds_up or len(line) + len(_ROUNDED) > width else _ROUNDED
         if unseen := architecture.unseen:
             prefix = " excludes "
             names = join_whole_names(unseen, width - len(line) - len(prefix))
             note = f"{prefix}{names or format_count(len(unseen), 'item')}"
+        if note:
             indent = min(self._label_width, width - len(note))
             line = line.pad_right(max(0, indent - len(line))) + Content.styled(note, MUTED)
-        total = self._draw_sum(self._picture.rows, is_partial=architecture.is_lower_bound)
+        rows = self._picture.rows
+        cost = format_cost(rows, is_partial=architecture.is_lower_bound)
+        total = self._draw_cost(round_cost(rows).change, cost)
         return (cut_text(line, width, pad=True) + total).stylize("bold")
 
-    def _draw_sum(self, rows: Sequence[Row], *, is_partial: bool = False) -> Content:
-        change = sum(row.change_dollars for row in rows)
-        return self._draw_cost(change, format_cost(rows, is_partial=is_partial))
+    def _draw_rest(self, others: Sequence[Row], rest: Dollars) -> Content:
+        return self._draw_cost(rest.change, _mark_cost(rest.cost, others))
 
     def _draw_cost(self, dollars: int, cost: str) -> Content:
         if not self._with_costs:
@@ -281,7 +288,10 @@ class _Layout:
 
 def format_cost(rows: Sequence[Row], *, is_partial: bool = False) -> str:
     """Return the cost of ``rows`` in whole dollars, marked if it is assumed or incomplete."""
-    usd = sum(row.dollars for row in rows)
+    return _mark_cost(round_cost(rows).cost, rows, is_partial=is_partial)
+
+
+def _mark_cost(usd: int, rows: Sequence[Row], *, is_partial: bool = False) -> str:
     costs = [row.part.cost for row in rows if row.change is not Change.REMOVED]
     if not is_partial and all(cost is None or cost.complete for cost in costs):
         is_assumed = any(cost and cost.is_assumed for cost in costs)

@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from advisor.cost.rounding import round_parts, subtract_parts
+from advisor.cost.rounding import subtract_rounded
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Architecture, Area, Member, Part
@@ -70,15 +70,18 @@ class Row(NamedTuple):
     """By AZ. Empty for a part that spans its AZs, such as a load balancer."""
     usd: Decimal
     change_usd: Decimal
-    dollars: int = 0
-    """``usd`` as it is shown: the rows add up to the total in whole dollars."""
-    change_dollars: int = 0
-    """Likewise, the rows' changes add up to the difference of the two totals."""
 
     @property
     def is_zonal(self) -> bool:
         """Whether the row is drawn within the AZ columns."""
         return self.part.place not in _OUTSIDE_ZONES
+
+
+class Dollars(NamedTuple):
+    """A monthly cost and its change from the baseline, as they are shown."""
+
+    cost: int
+    change: int
 
 
 class Picture(NamedTuple):
@@ -119,13 +122,23 @@ def build_picture(architecture: Architecture, baseline: Architecture | None = No
         (name, _classify_presence(name in architecture.software, name in baseline.software))
         for name in dict.fromkeys((*architecture.software, *baseline.software))
     )
-    return Picture(architecture, columns, _round_rows(rows), software)
+    return Picture(architecture, columns, tuple(rows), software)
 
 
-def _round_rows(rows: Sequence[Row]) -> tuple[Row, ...]:
-    after, before = [row.usd for row in rows], [row.usd - row.change_usd for row in rows]
-    rounded = zip(rows, round_parts(after), subtract_parts(after, before), strict=True)
-    return tuple(row._replace(dollars=usd, change_dollars=more) for row, usd, more in rounded)
+def round_cost(rows: Sequence[Row]) -> Dollars:
+    """Round the sum of ``rows``. A row alone so has the same amount in every picture."""
+    after = sum((row.usd for row in rows), Decimal(0))
+    before = after - sum(row.change_usd for row in rows)
+    return Dollars(round(after), subtract_rounded(after, before))
+
+
+def compute_remainder(picture: Picture, shown: Sequence[Row]) -> Dollars:
+    """Return what the total has beyond the ``shown`` rows: the other rows, and the rounding."""
+    total, parts = round_cost(picture.rows), [round_cost([row]) for row in shown]
+    return Dollars(
+        total.cost - sum(part.cost for part in parts),
+        total.change - sum(part.change for part in parts),
+    )
 
 
 def _index_parts(architecture: Architecture) -> dict[str, Part]:

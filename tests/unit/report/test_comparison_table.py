@@ -17,7 +17,7 @@ from advisor.session import Session
 
 pytestmark = pytest.mark.slow
 
-AMOUNT = re.compile(r"(?:at least )?\$([\d,.]+)(?: \+ usage)?(?: \(([+-])\$([\d,.]+)\))?")
+AMOUNT = re.compile(r"(?:at least )?(-?)\$([\d,.]+)(?: \+ usage)?(?: \(([+-])\$([\d,.]+)\))?")
 EKSCTL = """\
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig
@@ -74,8 +74,8 @@ def read_sections(comparison, max_rows=1000):
 
 
 def read_amounts(cell):
-    amount, sign, change = AMOUNT.fullmatch(cell.replace(",", "")).groups()
-    return Decimal(amount), Decimal(f"{sign}{change}" if sign else 0)
+    minus, amount, sign, change = AMOUNT.fullmatch(cell.replace(",", "")).groups()
+    return Decimal(minus + amount), Decimal(f"{sign}{change}" if sign else 0)
 
 
 @pytest.mark.parametrize(
