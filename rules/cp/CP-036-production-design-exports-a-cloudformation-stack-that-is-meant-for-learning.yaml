@@ -17,7 +17,9 @@ remedy: >-
   `control_plane.managed: true`). If you need external etcd, test upgrades and restores first.
 decision: provisioner.tool
 sources:
-  - {ref: "k8s-advisor manual, Export a self-managed cluster to CloudFormation", seen: 2026-12-30}
+  - ref: "Kubernetes documentation, options for highly available topology"
+    url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
+    seen: 2026-08
 examples:
   fires:
     - {preset: ha-kops, set: {provisioner.tool: cloudformation}}

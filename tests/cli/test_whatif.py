@@ -215,7 +215,7 @@ def test_an_unknown_result_is_not_called_better(run: Run) -> None:
     web = "  applications: [{name: web, critical: true, uses_aws_api: true}]\n"
     Path("known.yaml").write_text(text + web, encoding="utf-8")
     out = " ".join(run("compare", "known.yaml", "unknown.yaml").out.split())
-    assert 'may do worse in "STS down"' in out
+    assert "may do worse when STS is down" in out
     assert "does worse" not in out
 
 

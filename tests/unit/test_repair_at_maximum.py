@@ -1,6 +1,7 @@
 """A fix has a price at maximum size only if the further nodes change that price."""
 
 from advisor.actions.repair import assess_changes, build_repair
+from advisor.report.wording.effects import describe_effect
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import open_session
 
@@ -15,8 +16,9 @@ PURCHASE = "nodes.pools[0].purchase"
         "a larger maximum": ({"nodes.pools[0].max": 40}, True),
     },
 )
-def test_a_commitment_has_no_price_at_maximum_size(changes, has_price):
+def test_the_price_at_maximum_size_is_shown_only_if_it_differs(changes, has_price):
     session = open_session("eks-standard", {PURCHASE: "on-demand"})
     assessment = assess_changes(session, changes, running=False)
     repair = build_repair(session, session.evaluation.findings.fired[0], changes, assessment)
-    assert bool(repair.effect.usd_at_maximum) is has_price
+    assert repair.effect.usd_at_maximum
+    assert ("at maximum size" in describe_effect(repair.effect)) is has_price

@@ -82,7 +82,9 @@ def _describe_cost(effect: ChangeEffect) -> Iterator[str]:
     cost = effect.cost_change
     if text := cost.describe("/month"):
         yield f"{text} for {cost.added[0]}" if cost.added else text
-    if not cost.added and (dollars := round(effect.usd_at_maximum)):
+    dollars = round(effect.usd_at_maximum)
+    depends_on_size = abs(effect.usd_at_maximum - effect.usd) >= 1
+    if dollars and depends_on_size and not cost.added:
         yield f"{format_dollar_change(dollars)}/month at maximum size"
 
 

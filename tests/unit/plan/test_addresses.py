@@ -43,7 +43,7 @@ def test_rows_count_nodes_gateways_and_load_balancers():
 def test_capacity(changes, nodes, first):
     capacity = build_table(changes).capacity
     assert f" {nodes} nodes" in capacity
-    assert f"{first} runs out first" in capacity
+    assert f"{first} runs out of IP addresses first" in capacity
 
 
 # A full m6i.large holds 30 addresses, and EKS needs 6 in each AZ.
