@@ -26,6 +26,7 @@ from advisor.actions.partial_fixes import (
 from advisor.changes import Assessment, Loss, assess, list_losses
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.transition import Transition
+from advisor.cost.estimate import Bill
 from advisor.cost.scaling_range import estimate_bill_at_maximum
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation, check_design_transition
@@ -336,13 +337,24 @@ def offer_fix(
     return fix
 
 
+def _only_commits(before: Bill, after: Bill) -> bool:
+    """A commitment is bought for the steady nodes, so it saves no more at maximum size."""
+    is_same_usage = abs(after.total_without_commitment - before.total_without_commitment) < 1
+    return is_same_usage and before.total - after.total >= 1
+
+
 def build_repair(
     session: Session, finding: Finding, changes: Changes, assessment: Assessment
 ) -> Repair:
     """Describe ``changes``, which were assessed from the design in ``session``, as a fix."""
     before, after = assessment.before.design, assessment.after.design
     effect = compute_effect(assessment.before, assessment.after)
-    if any(path.startswith("nodes.pools") and not path.endswith(_FREE_FIELDS) for path in changes):
+    changes_nodes = any(
+        path.startswith("nodes.pools") and not path.endswith(_FREE_FIELDS) for path in changes
+    )
+    if changes_nodes and _only_commits(assessment.before.bill, assessment.after.bill):
+        effect = replace(effect, usd_at_maximum=effect.usd)
+    elif changes_nodes:
         catalog, today = session.catalog, assessment.after.today
         old, new = (estimate_bill_at_maximum(design, catalog, today) for design in (before, after))
         effect = replace(effect, usd_at_maximum=new.total - old.total)
