@@ -62,7 +62,7 @@ _TOPOLOGY_DECISIONS: Final = (
         applies=is_self_managed,
         one_way=(
             "Moving etcd requires a new cluster or a tested member-by-member migration. kops "
-            "does not support it."
+            "cannot change the etcd topology."
         ),
         source="2018 talk; availability model (data/availability.json); kubernetes/kops#15168",
         options=(

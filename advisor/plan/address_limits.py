@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from fractions import Fraction
 from ipaddress import ip_network
 from typing import NamedTuple
 
@@ -39,13 +40,25 @@ def compute_address_capacity(
         return None
     most = sum(pool.max for pool in pools)
     surge = sum(min(pool.max, len(pool_zones(pool, design))) for pool in pools)
-    nodes = max(0, int(plan.headroom * (most + surge)) - surge)
+    nodes = max(0, int(_measure_growth(plan, design) * (most + surge)) - surge)
     blocks = count_pod_cidr_node_blocks(resolve_pod_cidr(design, catalog), design.network.node_mask)
     if blocks is not None:
         for_workers = max(0, blocks - len(control_plane_zones(design)))
         if for_workers < nodes:
             nodes, limit = for_workers, None
     return AddressCapacity(nodes, limit)
+
+
+def _measure_growth(plan: AddressPlan, design: Design) -> Fraction | float:
+    """Return how many times the cluster fits. The odd node of one AZ does not grow with it."""
+    if len({frozenset(pool_zones(pool, design)) for pool in design.nodes.pools}) > 1:
+        return plan.headroom
+    growing = [zone for zone in plan.zones if zone.growing]
+    factors = []
+    for zone in growing:
+        alike = [other.growing for other in growing if other.consumer is zone.consumer]
+        factors.append(Fraction(max(0, zone.free - zone.fixed) * len(alike), sum(alike)))
+    return min(factors)
 
 
 def fit_subnet_length(addresses: int, catalog: Catalog) -> int:

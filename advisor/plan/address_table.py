@@ -130,15 +130,18 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     if capacity is None:
         return ""
     if capacity.nodes > _KUBERNETES_NODE_LIMIT:
-        return f"The CIDRs hold all {_KUBERNETES_NODE_LIMIT:,} nodes that Kubernetes supports."
+        return f"The network has IP addresses for more than {_KUBERNETES_NODE_LIMIT:,} nodes."
     if capacity.limit is None:
-        first = "The pod CIDR runs out of IP addresses first."
+        first = "the pod CIDR"
     else:
         role = "pod" if capacity.limit.consumer is Consumer.PODS else "node"
-        first = f"The {role} subnet in {capacity.limit.zone} runs out of IP addresses first."
+        first = f"the {role} subnet in {capacity.limit.zone}"
     most = sum(pool.max for pool in design.nodes.pools)
     nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
-    return f"The CIDRs hold {nodes} with their pods, and this design grows to {most:,}. {first}"
+    return (
+        f"The network has IP addresses for {nodes} with their pods, limited by {first}. "
+        f"This design scales to at most {most:,}."
+    )
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

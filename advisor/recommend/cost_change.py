@@ -108,6 +108,11 @@ def compute_node_cost_change(before: Evaluation, after: Evaluation) -> Decimal:
     return _sum_node_cost(after) - _sum_node_cost(before)
 
 
+def compute_worker_row_change(before: Evaluation, after: Evaluation) -> Decimal:
+    """Like ``compute_node_cost_change``, without the services that views list separately."""
+    return _sum_node_cost(after, with_services=False) - _sum_node_cost(before, with_services=False)
+
+
 def compute_own_cost_change(
     before: Evaluation, after: Evaluation, decision: Decision
 ) -> CostChange:
@@ -135,10 +140,11 @@ def _list_nodes(design: Design) -> list[tuple[object, ...]]:
     return [(p.instance_types[0], p.desired, p.spot_percent) for p in design.nodes.pools]
 
 
-def _sum_node_cost(evaluation: Evaluation) -> Decimal:
-    lines = evaluation.bill.lines
-    amounts = (line.amount or Decimal(0) for line in lines if line.role is ResourceRole.WORKERS)
-    return sum(amounts, Decimal(0))
+def _sum_node_cost(evaluation: Evaluation, *, with_services: bool = True) -> Decimal:
+    lines = [line for line in evaluation.bill.lines if line.role is ResourceRole.WORKERS]
+    if not with_services:
+        lines = [line for line in lines if not line.separate_service]
+    return sum((line.amount or Decimal(0) for line in lines), Decimal(0))
 
 
 def is_materially_cheaper(one: Evaluation, other: Evaluation) -> bool:

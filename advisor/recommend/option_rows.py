@@ -21,8 +21,8 @@ from advisor.recommend.capabilities import find_outside_need, list_removed_capab
 from advisor.recommend.cost_change import (
     CostChange,
     compute_cost_change,
-    compute_node_cost_change,
     compute_own_cost_change,
+    compute_worker_row_change,
     format_dollars,
 )
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
@@ -151,7 +151,7 @@ class OptionRow:
             if self._keeps_types:
                 return "keeps the existing cluster's instance types"
             return self._explain_same_nodes()
-        usd = compute_node_cost_change(self.baseline, self._result)
+        usd = compute_worker_row_change(self.baseline, self._result)
         amount = CostChange(usd, (), ()).describe("/month")
         return amount and f"the change includes {amount} for that platform's worker nodes"
 

@@ -35,8 +35,7 @@ remedy:
     `ENABLE_ZONAL_SHIFT=true`. Keep enough spare capacity to lose one AZ.
 fix:
   control_plane.zonal_shift: true
-  autoscaling.karpenter.zonal_shift: >-
-    {= design.autoscaling.engine == "karpenter" || design.autoscaling.karpenter.zonal_shift}
+  autoscaling.karpenter.zonal_shift: true
 sources:
   - ref: "Amazon EKS user guide, clusters/zone-shift"
     url: https://docs.aws.amazon.com/eks/latest/userguide/zone-shift.html

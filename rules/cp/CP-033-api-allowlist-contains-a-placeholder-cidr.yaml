@@ -14,8 +14,8 @@ message: >-
   The API allowlist ({design.control_plane.endpoint.public_cidrs}) contains a CIDR that is reserved
   for documentation examples, not for real clients.
 why: >-
-  No real client has an address in the documentation CIDRs. An allowlist with nothing else is either
-  rejected when you create the cluster, or locks you out of it.
+  No real client has an address in the documentation CIDRs. If the allowlist has only those CIDRs,
+  cluster creation fails or you cannot reach the API.
 remedy:
   eksctl: >-
     Replace the placeholder in `vpc.publicAccessCIDRs` with your office and CI CIDRs (design:

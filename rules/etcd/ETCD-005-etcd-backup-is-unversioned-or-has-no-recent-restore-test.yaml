@@ -20,10 +20,10 @@ message: >-
 why: >-
   Without versioning, one bad sync can empty the bucket. An untested restore takes hours the first
   time, while the API is down. This rule expects a restore test at least every 90 days. A
-  proposed design needs none until its cluster exists.
+  design needs no test until its cluster exists, which is assumed once the design is exported.
 remedy: >-
-  Enable versioning on the bucket, keep a copy in another account, and restore into a temporary
-  cluster every quarter. Then set `etcd.backup.bucket_versioned: true`, and set
+  Keep the backups in a versioned bucket, with a copy in another account, and restore into a
+  temporary cluster every quarter. Then set `etcd.backup.bucket_versioned: true`, and set
   `etcd.backup.restore_drill_days` to the days since the last restore test.
 decision: etcd.backup.restore_drill_days
 sources:

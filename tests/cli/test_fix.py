@@ -197,3 +197,13 @@ def test_a_rule_that_needs_the_environment_names_the_option(run: Run, command: s
     assert "Add --environment production." in message
     assert "needs no automatic changes" not in message
     assert "1 edit that" in run(*arguments, "--environment", "production").err
+
+
+def test_zonal_shift_is_enabled_in_a_file_that_names_no_autoscaler(run: Run) -> None:
+    Path("cluster.yaml").write_text(
+        "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"
+        "metadata: {name: shop, region: eu-west-1}\n"
+        "availabilityZones: [eu-west-1a, eu-west-1b]\nmanagedNodeGroups: [{name: apps}]\n"
+    )
+    done = run("fix", "cluster.yaml", "--environment", "production", "--rule", "AZ-007")
+    assert "+zonalShiftConfig:\n+  enabled: true" in done.out

@@ -163,7 +163,7 @@ def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):
     assert read_folder() == before
     changes, disruption, cost = done.err.splitlines()[:3]
     assert changes == "Changes: Instance types (workers)"
-    assert disruption == 'Disrupts: the nodes of node group "workers" are replaced or removed'
+    assert disruption == 'Effects: the nodes of node group "workers" are replaced or removed'
     assert cost.startswith("Costs: +$")
     assert "+      - m7i.2xlarge" in done.out
     assert team.run("export", "eksctl", "infra", "-o", "infra/").err.startswith(changes)
@@ -236,9 +236,9 @@ def test_an_unedited_folder_is_read_without_generating_it_again(team, monkeypatc
 def test_a_fix_in_place_starts_with_the_notice_and_names_the_design(team):
     team.start("eksctl", answer_preset("eks-standard", {"control_plane.logs": []}))
     said = team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
-    assert "Disrupts: no nodes are replaced" in said
+    assert "Effects: no nodes are replaced" in said
     assert f"generated from infra/{DESIGN_FILE}" in said
-    assert "Disrupts" not in team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
+    assert "Effects" not in team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
 
 
 def test_a_saved_design_wins_over_a_folder_of_its_name(team):
@@ -400,7 +400,7 @@ def test_an_export_that_would_undo_an_upgrade_of_the_files_says_so(team):
     done = team.run_any("upgrade", "infra", "--to", "1.36", "--step", "1", "--in-place")
     assert f"generated from infra/{DESIGN_FILE}" in done.err
     edit_design({"nodes.pools[workers].max": 24})
-    assert "Disrupts: the files go back to Kubernetes 1.35" in team.export("--overwrite")
+    assert "Effects: the files go back to Kubernetes 1.35" in team.export("--overwrite")
 
 
 @pytest.mark.slow

@@ -84,7 +84,7 @@ def test_a_cluster_of_2018_gets_the_move_and_on_demand_the_steps(run: Run) -> No
 def test_one_step_is_made_in_place_and_the_next_plan_begins_there(run: Run, files: Path) -> None:
     done = run("upgrade", "kops.yaml", "--step", "1", "--in-place", *AT)
     assert done.code == 0, done.err
-    assert "Changes: Kubernetes 1.30 to 1.31\nDisrupts: all nodes are replaced" in done.err
+    assert "Changes: Kubernetes 1.30 to 1.31\nEffects: all nodes are replaced" in done.err
     first = next(yaml.safe_load_all((files / "kops.yaml").read_text()))["spec"]
     assert first["kubernetesVersion"] == "1.31.14"
     assert first["networking"] == {"cilium": {}}

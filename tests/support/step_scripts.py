@@ -65,8 +65,10 @@ def find_misnamed_steps(lines: Iterable[str]) -> list[str]:
     faults = []
     steps = outline_steps(lines).steps
     functions = [line for each in steps for line in each.setup + each.lines if "() {\n" in line]
-    for step, _, own in steps:
-        commands = [line for line in own if isinstance(line, Command)]
+    for step, setup, own in steps:
+        # The setup of such a step finds out whether it is needed, and may be its main command.
+        run = setup + own if step.mode is Mode.IF_NEEDED else own
+        commands = [line for line in run if isinstance(line, Command)]
         text = " ".join((*commands, *functions))
         if step == UNTITLED:
             faults.append(f"No title: {commands[0][:200]}")

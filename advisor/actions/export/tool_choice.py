@@ -27,7 +27,7 @@ from advisor.session import Session
 
 TOOL_QUESTION: Final = get_question("tool")
 LEARNING_STACK_WARNING: Final = (
-    "This CloudFormation stack is meant for learning. For production, use kops or EKS."
+    "No upstream project maintains this stack's scripts. For production, use kops or EKS."
 )
 
 _MERITS: Final = {

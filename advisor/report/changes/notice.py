@@ -46,7 +46,7 @@ class Notice(NamedTuple):
     @property
     def lines(self) -> tuple[tuple[str, str], ...]:
         """The label and the text of each line."""
-        return ("Changes:", self.changes), ("Disrupts:", self.disruption), ("Costs:", self.cost)
+        return ("Changes:", self.changes), ("Effects:", self.disruption), ("Costs:", self.cost)
 
 
 def format_notice(notice: Notice | None, screen: Screen) -> list[str]:

@@ -45,7 +45,6 @@ Jump = Callable[[str], None]
 """Opens the question for a field."""
 
 _MAX_LARGEST: Final = 3
-_MAX_NAMED: Final = 2
 _BAR_CELLS: Final = 20
 """The bar length for a part that makes up 100% of the cost."""
 
@@ -108,11 +107,8 @@ class CostView(RowPage):
 def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
     if old := list_stale_lines(evaluation.bill, evaluation.today):
         usd = format_dollars(sum((line.amount for line in old if line.amount), Decimal(0)))
-        old.sort(key=lambda line: -(line.amount or 0))
-        names = list(dict.fromkeys(line.description for line in old))
-        more = f" and {len(names) - _MAX_NAMED} more" if names[_MAX_NAMED:] else ""
-        named = ", ".join(names[:_MAX_NAMED])
-        yield f"Prices may be outdated for {usd} of the total: {named}{more}."
+        largest = max(old, key=lambda line: line.amount or 0)
+        yield f"{usd} of the total uses outdated prices, mainly for {largest.description}."
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:

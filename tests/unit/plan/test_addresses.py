@@ -36,14 +36,28 @@ def test_rows_count_nodes_gateways_and_load_balancers():
 @named_cases(
     "changes, nodes, first",
     {
-        "25 workers in each /27": (SMALL, 75, f"The node subnet in {A}"),
-        "16 blocks for all nodes": ({"network.pod_cidr": "100.96.0.0/20"}, 13, "The pod CIDR"),
+        "25 workers in each /27": (SMALL, 75, f"the node subnet in {A}"),
+        "16 blocks for all nodes": ({"network.pod_cidr": "100.96.0.0/20"}, 13, "the pod CIDR"),
     },
 )
 def test_capacity(changes, nodes, first):
     capacity = build_table(changes).capacity
     assert f" {nodes} nodes" in capacity
-    assert f"{first} runs out of IP addresses first" in capacity
+    assert f"limited by {first}." in capacity
+
+
+def test_capacity_does_not_depend_on_which_az_has_the_odd_node():
+    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(",")[0] for most in (6, 7, 8)}
+    assert limits == {"The network has IP addresses for 75 nodes with their pods"}
+
+
+def test_capacity_follows_a_node_group_that_is_in_one_az():
+    design = build_design(SMALL)
+    (workers,) = design.nodes.pools
+    zonal = workers.model_copy(update={"name": "zonal", "zones": (A,), "max": 6})
+    design = paths.replace(design, {"nodes.pools": (workers, zonal)})
+    # A has 10 of the 16 nodes, with the 4 surge nodes, and addresses for 26.
+    assert " 37 nodes" in build_address_table(design, bundled()).capacity
 
 
 # A full m6i.large holds 30 addresses, and EKS needs 6 in each AZ.

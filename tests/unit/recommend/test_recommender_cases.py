@@ -275,9 +275,9 @@ def stages(monkeypatch):
 @named_cases(
     "design, question, note",
     {
-        "a need": (PLAIN, "environment", "Later recommendations depend"),
-        "a number that is a need": (PLAIN, "pods", "Later recommendations depend"),
-        "the traffic": (PLAIN, "clients", "Later recommendations depend"),
+        "a need": (PLAIN, "environment", "The recommendations in later steps"),
+        "a number that is a need": (PLAIN, "pods", "The recommendations in later steps"),
+        "the traffic": (PLAIN, "clients", "The recommendations in later steps"),
         "the name": (PLAIN, "name", ""),
         "the Region": (PLAIN, "region", "Choose by your users"),
         "a number": (PLAIN, "backend-replicas", "This is your choice."),

@@ -112,8 +112,7 @@ def list_delete_steps(design: Design) -> list[str]:
 def _describe_failed_deployment(design: Design) -> Iterator[str]:
     """Yield how to start again. CloudFormation cannot update a stack that it has rolled back."""
     protected = (
-        " Deletion protection keeps the rollback from deleting the cluster, so start with the "
-        "command that disables it."
+        " First disable deletion protection, or CloudFormation cannot delete the EKS cluster."
     )
     yield (
         "If the first deployment fails, delete the stack with the aws commands in the README's "
