@@ -86,7 +86,11 @@ def _find_fit_beside_system_group(
     rungs = _iter_rungs_beside_system_group(layout, limits, None)
     fits = {rung: rung.fit(pods) for rung in rungs}
     exact = select_exact_fit(fits, usual_fit)
-    return exact if exact and fits[exact].usd < chosen.fit(pods).usd else None
+    if exact is None or fits[exact].usd >= chosen.fit(pods).usd:
+        return None
+    # The estimate can be a node too high, and then the workers have room for the add-ons.
+    with_system, without = (_count(layout, rung, usual, None, limits) for rung in (exact, chosen))
+    return exact if with_system.usd < without.usd else None
 
 
 def _simulate_ladder(layout: GroupLayout, limits: TypeLimits, split: Split | None) -> _Trial:

@@ -82,11 +82,18 @@ def _describe_risks(
     explanation: Explanation, evaluations: Sequence[Evaluation], names: Sequence[str]
 ) -> str:
     paragraphs = []
+    # If each design does worse somewhere, the details are left to the table.
+    is_brief = sum(bool(risks.worse) for risks in explanation.risks.values()) > 1
     for position, risks in explanation.risks.items():
         other = explanation.position if position == 0 else 0
         name, rival = names[position], names[other]
-        failures = _iter_failure_risks(risks, name, evaluations[other])
-        sentences = " ".join((*failures, *_iter_other_risks(risks, name, rival)))
+        if is_brief:
+            failures = [f"It does worse {_name_or_count(risks.worse, 'failure scenario')}."]
+            others = _iter_other_risks(risks._replace(problems=(), own_components=()), name, rival)
+        else:
+            failures = list(_iter_failure_risks(risks, name, evaluations[other]))
+            others = _iter_other_risks(risks, name, rival)
+        sentences = " ".join((*failures, *others))
         if explanation.cheaper is None:
             paragraphs += [f"Risks of {name}: {sentences}"] if sentences else []
         elif sentences:

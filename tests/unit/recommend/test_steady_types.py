@@ -10,6 +10,7 @@ from advisor import decisions
 from advisor.decisions import Input, Step
 from advisor.model import paths
 from advisor.model.derived_fields import update_origin
+from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.recommend.answers import get_question
 from advisor.recommend.context import DerivationContext
@@ -110,6 +111,11 @@ def test_the_pods_that_decide_the_type_are_the_same_after_every_add_on_answer(to
 )
 def test_the_add_ons_get_small_nodes_if_that_saves_two_large_ones(pods, groups):
     assert list(list_types(derive(pods).design)) == groups
+
+
+def test_the_add_ons_stay_on_workers_that_have_room_for_them():
+    design = derive(100, zone_capacity=ZoneLossCapacity.PEAK).design
+    assert [(pool.name, pool.desired) for pool in design.nodes.pools] == [("workers", 6)]
 
 
 def test_a_stored_design_keeps_the_add_ons_on_its_workers(monkeypatch):

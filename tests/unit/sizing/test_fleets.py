@@ -183,7 +183,7 @@ def test_a_gpu_group_that_the_totals_do_not_describe_is_kept() -> None:
     design = presets.load("eks-standard")
     gpu = design.nodes.pools[0].model_copy(update={"name": "gpu", "instance_types": ("g5.xlarge",)})
     fleets = plan_fleets(with_node_groups(design, (gpu, *design.nodes.pools)), bundled())
-    assert [pool for pool in fleets.design.nodes.pools if pool.name == "gpu"] == [gpu]
+    assert fleets.design.nodes.pools[1:] == (gpu,)
 
 
 def test_a_small_development_cluster_in_one_zone_gets_two_burstable_nodes() -> None:

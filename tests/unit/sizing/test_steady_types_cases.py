@@ -152,6 +152,7 @@ def test_a_system_group_as_an_exact_fit(
 ):
     beside, chosen, usual = price_rung(beside_usd), price_rung(chosen_usd), price_rung(100, addons)
     monkeypatch.setattr(steady_types, "_iter_rungs_beside_system_group", lambda *_: [beside])
+    monkeypatch.setattr(steady_types, "_count", lambda _, rung, *__: rung.fit(30))
     layout = lay_out(totals(30, 100) | changes, offer({XL: 1}))
     find = steady_types._find_fit_beside_system_group
     assert find(layout, TypeLimits(**limits), chosen, usual, 30) is (beside if is_taken else None)
