@@ -287,7 +287,7 @@ choose_if:
     "1": you accept that an outage of that AZ stops the cluster
     "2": workloads must keep running through an AZ outage
     2 over 3: your Region or VPC offers only two
-    "3": self-managed etcd or a replicated database must survive an AZ outage
+    "3": you run three etcd members or database replicas, which must survive an AZ outage
   control-plane:
     "true": you would rather not operate etcd and the API servers
     "false": you need API server flags or access to etcd

@@ -254,8 +254,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "Tool",
-                "Show only designs that this tool can create. With Any, you choose the tool in "
-                "Export.",
+                "Show only designs that the selected tool can create. With Any, you choose the "
+                "tool in Export.",
             ),
             placeholder="Any",
         ),

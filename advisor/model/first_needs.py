@@ -89,8 +89,8 @@ RUNS: Final = FormNeed(
     FormField(
         Row(
             "Runs here",
-            "Press Space to select what the cluster runs. The design avoids evicting jobs, "
-            "databases and GPU inference. If you load manifests, they set this answer.",
+            "Press Space to select. Where jobs, databases or GPU inference dominate, Karpenter "
+            "removes only empty nodes. Manifests set this answer.",
         ),
         {
             "Services": WorkloadKind.SERVICES,

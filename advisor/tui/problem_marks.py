@@ -25,7 +25,7 @@ PROBLEM_SYMBOLS: Final = {
     ProblemKind.ERROR: SEVERITY_SYMBOLS[Severity.ERROR],
     ProblemKind.WARNING: SEVERITY_SYMBOLS[Severity.WARNING],
     ProblemKind.ADVICE: SEVERITY_SYMBOLS[Severity.ADVICE],
-    ProblemKind.ACCEPTED_OUTAGE: SEVERITY_SYMBOLS[Severity.ADVICE],
+    ProblemKind.ACCEPTED_OUTAGE: (WAIVED, MUTED),
     ProblemKind.SAVING: ("$", SUCCESS),
     ProblemKind.WAIVED: (WAIVED, MUTED),
 }
@@ -76,8 +76,11 @@ def group_marks_by_step(marks: Iterable[ProblemMark]) -> dict[Step, list[Problem
 
 
 def render_problem_counts(problems: Iterable[Problem | ProblemMark]) -> Content:
-    """Render the number of problems by symbol, worst first, without savings and waivers."""
-    counts = Counter(PROBLEM_SYMBOLS[p.kind] for p in problems if p.kind < ProblemKind.SAVING)
+    """Render the number of problems by symbol, worst first, without savings and accepted risks.
+
+    Only the Problems view finds every accepted outage, so counting them would change its tab.
+    """
+    counts = Counter(PROBLEM_SYMBOLS[p.kind] for p in problems if p.kind <= ProblemKind.ADVICE)
     parts = (Content.styled(f"{glyph}{count}", style) for (glyph, style), count in counts.items())
     return Content(" ").join(parts)
 

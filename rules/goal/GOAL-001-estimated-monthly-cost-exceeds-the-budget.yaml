@@ -21,7 +21,7 @@ why: >-
   cost is higher than the estimate.
 remedy:
   any: >-
-    Run `k8s-advisor explore` for the savings that apply to this design, or raise the budget.
+    Run `k8s-advisor explore` for the savings that apply to this cluster, or raise the budget.
     `k8s-advisor cost` shows the largest items.
 decision: goals.monthly_budget_usd
 sources:

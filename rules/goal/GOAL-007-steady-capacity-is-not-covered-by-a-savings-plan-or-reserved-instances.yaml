@@ -11,14 +11,15 @@ when: >-
 message: >-
   No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment for all of
   them would save {dollars(bill.commitment_saves_usd)} of the
-  {dollars(bill.monthly_usd)}/month total. The automatic fix covers half of the nodes.
+  {dollars(bill.monthly_usd)}/month total.
 why: >-
   The minimum node count runs all year, and On-Demand pricing costs about 50% more than a
   commitment. Commit only to capacity that you are sure to keep, because you pay for the full term
   whether you use it or not. This rule reports savings above 10% of the total cost.
 remedy: >-
-  Buy a Compute Savings Plan that covers the minimum node count, once that count has been stable for
-  a few weeks (design: `nodes.pools[].purchase`). The cost report shows the break-even point.
+  Buy a Savings Plan for the minimum node count, once that count has been stable for a few weeks
+  (design: `nodes.pools[].purchase`). `explore` prices that plan. `fix` makes a smaller first
+  commitment, for half of the nodes.
 decision: nodes.pools[].purchase
 fix:
   nodes.pools[].purchase: {on-demand: 50, savings-plan-1y: 50}

@@ -27,7 +27,7 @@ from advisor.session import Session
 
 TOOL_QUESTION: Final = get_question("tool")
 LEARNING_STACK_WARNING: Final = (
-    "No upstream project maintains this stack's scripts. For production, use kops or EKS."
+    "You would maintain this stack's install scripts yourself. For production, use kops or EKS."
 )
 
 _MERITS: Final = {

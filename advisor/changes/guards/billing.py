@@ -101,5 +101,5 @@ def find_new_commitments(transition: Transition) -> Iterator[Loss]:
             LossKind.COMMITMENT,
             f"{years}-year term",
             f"billed for {12 * years} months, whether or not the nodes run",
-            "You have no other commitment for these nodes, and will keep them for the term.",
+            f"No Savings Plan or RI covers these nodes yet. They will run for {12 * years} months.",
         )

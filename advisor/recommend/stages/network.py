@@ -87,7 +87,7 @@ def choose_nat(design: Design) -> Iterator[Choice]:
 def choose_cni(design: Design) -> Iterator[Choice]:
     """Choose the default CNI of the platform."""
     if design.control_plane.managed:
-        reason = "The Amazon VPC CNI is the EKS default, and AWS supports and updates it."
+        reason = "The Amazon VPC CNI is the EKS default. AWS supports and updates it."
         yield prefer(Cni.AMAZON_VPC.value, "vpc-cni-on-eks", reason, rival=Cni.CILIUM.value)
     else:
         merit = (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from enum import Enum, auto
 from typing import Final
 
@@ -90,10 +91,10 @@ def _is_core(row: Row) -> bool:
     return bool(part.key in _CORE_PARTS or part.node_groups or part.place is Area.OTHER_CLUSTER)
 
 
-def _rank_row(row: Row) -> tuple[bool, int]:
+def _rank_row(row: Row) -> tuple[bool, int, Decimal]:
     key = row.part.key
     rank = _CORE_PARTS.index(key) if key in _CORE_PARTS else len(_CORE_PARTS)
-    return row.change is Change.NONE, 1 if row.part.node_groups else rank
+    return row.change is Change.NONE, 1 if row.part.node_groups else rank, -row.usd
 
 
 def _select_rows(picture: Picture, details: set[_Detail]) -> list[Row]:

@@ -102,7 +102,7 @@ async def write_export(
     path = await _prompt_for_output_path(
         app,
         f"Export for {describe_target(export.target).label}",
-        f"Enter a file name such as cluster{ending}, or a folder to write all files and a README.",
+        f"Enter a folder for all files and a README, or a name like cluster{ending} for one file.",
         work.storage.export_folder
         or (f"{suggested}{ending}" if export.is_single_file else suggested),
         source,

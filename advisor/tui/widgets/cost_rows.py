@@ -108,7 +108,10 @@ def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
     if old := list_stale_lines(evaluation.bill, evaluation.today):
         usd = format_dollars(sum((line.amount for line in old if line.amount), Decimal(0)))
         largest = max(old, key=lambda line: line.amount or 0)
-        yield f"{usd} of the total uses outdated prices, mainly for {largest.description}."
+        assert largest.provenance is not None, "only a dated price can be stale"
+        since = f", from {largest.provenance.as_of}" if largest.provenance.as_of else ""
+        yield f"{usd} of the total uses outdated prices."
+        yield f"The largest of those is for {largest.description}{since}."
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:

@@ -133,7 +133,8 @@ def _count_rows(rows: Sequence[ProblemRow]) -> list[str]:
     """Count problems as the tab does, and then savings. Other rows count only if they are alone."""
     kinds = [row.problem.kind for row in rows if row.problem]
     counts = {
-        "problem": sum(kind < ProblemKind.SAVING for kind in kinds),
+        "problem": sum(kind <= ProblemKind.ADVICE for kind in kinds),
+        "accepted risk": kinds.count(ProblemKind.ACCEPTED_OUTAGE),
         "saving": kinds.count(ProblemKind.SAVING),
     }
     named = [format_count(count, noun) for noun, count in counts.items() if count]
