@@ -45,8 +45,8 @@ _FORMATS = ("text", "json", "markdown", "html")
     "--format",
     "output_format",
     type=click.Choice(_FORMATS),
-    help="Output format. With --base, Markdown is one pull request comment. HTML adds the "
-    "winner's decision record (default: based on the FILE extension, or text).",
+    help="Output format. With --base, Markdown is one pull request comment. HTML is the decision "
+    "record of B, compared with A (default: based on the FILE extension, or text).",
 )
 @click.option(
     "--line-items", is_flag=True, help="List the cost line items that B adds, removes or changes."
@@ -95,10 +95,10 @@ def compare(
         if line_items:
             print_line_item_changes(designs, output_format, common)
         elif output_format == "html":
-            from advisor.cli.report import render_comparison_page
+            from advisor.cli.report import render_record
 
             before, after = common.load_several(designs, one_each=True)
-            click.echo(render_comparison_page(before, after), nl=False)
+            click.echo(render_record("html", after, before), nl=False)
         else:
             result = api.compare(common.load_several(designs))
             _print_comparison(result, output_format, verbose=verbose)

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING
-
 import click
 
 from advisor import api
@@ -15,15 +12,14 @@ from advisor.cli.output import (
 )
 from advisor.cli.output_formats import choose_format
 
-if TYPE_CHECKING:
-    from advisor.report.record import RecordContext
-
 _FORMATS = ("html", "markdown")
 
 
 @click.command("report", short_help="Write an architecture decision record in HTML or Markdown.")
 @click.argument("design", type=DESIGN)
-@click.option("--against", type=DESIGN, hidden=True)  # superseded by compare -o FILE.html
+@click.option(
+    "--against", type=DESIGN, hidden=True
+)  # the same as compare OTHER DESIGN -o FILE.html
 @click.option(
     "--format",
     "output_format",
@@ -46,8 +42,7 @@ def report(
     cost, availability and decisions. An appendix holds alternatives, line items and manual steps.
 
     The HTML page is self-contained: it has no scripts and loads no external resources.
-    For the comparison of two designs and the record of the better one, run
-    `compare OTHER DESIGN -o review.html`.
+    To include a comparison with another design, run `compare OTHER DESIGN -o review.html`.
     """
     output_format = choose_format(output_format, output, _FORMATS)
     references = [design] if against is None else [design, against]
@@ -60,36 +55,20 @@ def render_record(
     output_format: str, cluster: api.Cluster, against: api.Cluster | None = None
 ) -> str:
     """Return the decision record of ``cluster`` as HTML or Markdown."""
-    from advisor.report.record import build_decision_record, html, markdown
-
-    bench = _build_context(cluster, against.warnings if against else ())
-    record = build_decision_record(
-        cluster.evaluation, bench, against.evaluation if against else None
-    )
-    return markdown(record) if output_format == "markdown" else html(record)
-
-
-def render_comparison_page(first: api.Cluster, other: api.Cluster) -> str:
-    """Return the HTML page that compares two clusters."""
-    from advisor.actions.compare.clusters import label_clusters
-    from advisor.report.record import build_comparison_record, html
-
-    first_name, other_name = label_clusters([first, other])
-    pair = (first.evaluation, other.evaluation)
-    contexts = (_build_context(first), _build_context(other))
-    return html(build_comparison_record(pair, contexts, (first_name, other_name)))
-
-
-def _build_context(cluster: api.Cluster, other_warnings: Sequence[str] = ()) -> RecordContext:
-    from advisor.report.record import RecordContext
+    from advisor.report.record import RecordContext, build_decision_record, html, markdown
     from advisor.report.summary.cluster_heading import summarize_scheduling
 
     context = cluster.context
-    return RecordContext(
+    warnings = (*cluster.warnings, *(against.warnings if against else ()))
+    bench = RecordContext(
         context.catalog,
         context.parameters,
         context.rules,
         context.evaluate,
-        (*cluster.warnings, *other_warnings),
+        warnings,
         summarize_scheduling(cluster),
     )
+    record = build_decision_record(
+        cluster.evaluation, bench, against.evaluation if against else None
+    )
+    return markdown(record) if output_format == "markdown" else html(record)

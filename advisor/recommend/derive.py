@@ -58,7 +58,9 @@ def derive_design(
     """
     deriver = _start_deriver(given, context, is_new=is_new, spot_share=spot_share)
     ideal = deriver.build_ideal()
-    if ideal.design.goals.monthly_budget_usd is None:
+    # Earlier rules ignored the budget of a design that misses a goal, and its nodes must stay.
+    predates_budget = bool(given.held and ideal.candidate.missed_goals)
+    if ideal.design.goals.monthly_budget_usd is None or predates_budget:
         draft = deriver.confirm(ideal) if confirms else ideal
         return _describe(Entry(draft, ()), draft)
     entry = select_for_budget(deriver, ideal)

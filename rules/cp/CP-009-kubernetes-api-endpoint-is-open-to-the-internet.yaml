@@ -24,19 +24,19 @@ remedy:
   eks: >-
     Limit the public access CIDRs to your offices and CI (design:
     `control_plane.endpoint.public_cidrs`). Nodes then need the private endpoint to join.
-    Alternatively, disable the public endpoint and use a VPN.
+    Alternatively, enable only the private endpoint and use a VPN.
   eksctl: >-
     Limit `vpc.publicAccessCIDRs` to your office and CI CIDRs. Nodes then need the private endpoint
-    (`vpc.clusterEndpoints.privateAccess: true`) to join. Alternatively, set `publicAccess: false`
-    and use a VPN.
+    (`vpc.clusterEndpoints.privateAccess: true`) to join. Alternatively, enable only that
+    endpoint (`publicAccess: false`) and use a VPN.
   cloudformation: >-
     Limit `ResourcesVpcConfig.PublicAccessCidrs` to your office and CI CIDRs. Nodes then need the
-    private endpoint (`EndpointPrivateAccess: true`) to join. Alternatively, set
-    `EndpointPublicAccess: false` and use a VPN.
+    private endpoint (`EndpointPrivateAccess: true`) to join. Alternatively, enable only that
+    endpoint (`EndpointPublicAccess: false`) and use a VPN.
   terraform: >-
     Limit `vpc_config.public_access_cidrs` of the `aws_eks_cluster` to your office and CI CIDRs.
     Nodes then need the private endpoint (`endpoint_private_access = true`) to join. Alternatively,
-    set `endpoint_public_access = false` and use a VPN.
+    enable only that endpoint (`endpoint_public_access = false`) and use a VPN.
   eks-module: >-
     Limit the module's `endpoint_public_access_cidrs` to your office and CI CIDRs, and keep
     `endpoint_private_access = true` so that nodes can still join. Alternatively, set

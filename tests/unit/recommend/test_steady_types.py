@@ -129,6 +129,15 @@ def test_a_stored_design_keeps_the_add_ons_on_its_workers(monkeypatch):
     assert edited.nodes == stored.nodes
 
 
+def test_a_stored_design_that_misses_a_goal_and_its_budget_gets_no_spot_nodes():
+    design = open_wizard(derive(100).design).preview(get_question("nat"), "single").design
+    over_budget = paths.replace(design, {"goals.monthly_budget_usd": 1600})
+    given = (*over_budget.origin.given, "goals.monthly_budget_usd")
+    stored = update_origin(over_budget, rules_version=5, given=given)
+    edited = open_wizard(stored).preview_edit({"load_balancing.domain": "shop.example.org"})
+    assert edited.nodes == stored.nodes
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("environment", ["production", "development"])
 def test_the_reason_names_any_platform_that_clearly_costs_less(environment):
