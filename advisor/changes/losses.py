@@ -117,7 +117,7 @@ def summarize_losses(losses: Iterable[Loss]) -> str:
 def describe_loss(loss: Loss) -> str:
     """Say what is lost while a change is applied, and what must be true for that to be harmless."""
     heading = "Data loss" if loss.kind is LossKind.DATA else "On a running cluster"
-    confirm = f" Confirm first: {loss.confirm}" if loss.confirm else ""
+    confirm = f" Check that: {loss.confirm}" if loss.confirm else ""
     return printable(f"{heading}: {loss.message}.{confirm}", 1_000)
 
 

@@ -74,7 +74,7 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         # As a pending edit, it would keep all others from being written.
         return CheckedFix(rejection=text) if cluster else CheckedFix(caveat=text)
     if cluster and not diff:
-        return CheckedFix(obstacle=f"No automatic fix: change {name} manually.")
+        return CheckedFix(obstacle=f"No automatic fix: {name} needs a manual change.")
     reason = explain_unconfirmed_fix(fix.repair, edit) if fix.repair else ""
     if edit.added_errors:
         error_found = edit.added_errors[0]

@@ -37,7 +37,7 @@ def find_disk_losses(design: Design, catalog: Catalog) -> dict[str, Loss]:
 def describe_disk_loss(loss: Loss, action: str) -> str:
     """Return the text of a manual step. ``action`` says what the steps do with the group."""
     message = loss.message[0].upper() + loss.message[1:]
-    return f"{message}. {action} Confirm first: {loss.confirm}"
+    return f"{message}. {action} Check that: {loss.confirm}"
 
 
 def mark_manual_groups(

@@ -18,8 +18,8 @@ why: >-
   whether you use it or not. This rule reports savings above 10% of the total cost.
 remedy: >-
   Buy a Savings Plan for the minimum node count, once that count has been stable for a few weeks
-  (design: `nodes.pools[].purchase`). `explore` prices that plan. `fix` makes a smaller first
-  commitment, for half of the nodes.
+  (design: `nodes.pools[].purchase`). The wizard and `explore` price that plan. The automatic fix
+  of the `fix` command is more cautious, and covers half of the nodes.
 decision: nodes.pools[].purchase
 fix:
   nodes.pools[].purchase: {on-demand: 50, savings-plan-1y: 50}

@@ -148,7 +148,7 @@ def test_the_script_of_a_switch_to_auto_mode_repeats_the_losses_and_checks_first
     run("ask", "imported", "--answer", "autoscaler=auto-mode", "--no-input", *AT)
     (script,) = find_scripts(run("export", "eksctl", "imported", "-o", "shop.yaml", *AT).err)
     done = run_script(script, env=failing_tools)
-    assert "Confirm first" in " ".join(done.stdout.split())
+    assert "Check that" in " ".join(done.stdout.split())
     assert "Stopped at the start" in done.stderr
     assert "called" not in done.stdout
     before_deletion = script.read_text().rpartition("eksctl delete nodegroup")[0]

@@ -146,7 +146,8 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         assert "Copy block" not in text
         await user.press("s", then="kp  saved")
         await user.press("o", then="export of kp, kp-kops/cluster.design.yaml")
-        await user.press("down down", then="An export of the design kp.")
+        screen = await user.press("down down", then="An export of the design kp.")
+        assert "files alone" not in screen
 
 
 @pytest.mark.slow

@@ -89,7 +89,7 @@ async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
         await select_rule(pilot, "SEC-007")
         text = await until(pilot, lambda text: "drain and delete the old one." in join_lines(text))
         assert "…" not in text
-        assert text.count("Confirm first") == 1
+        assert text.count("Check that") == 1
         await pilot.press("enter")
         text = await until(pilot, lambda text: "Make the change" in text)
         assert "Session Manager works, or the nodes need no shell access." in join_lines(text)

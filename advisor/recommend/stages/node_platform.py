@@ -59,8 +59,8 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            f"{requests}. At {threshold:g} vCPUs or more, Karpenter can save money by "
-            "consolidating nodes after peaks. The estimate does not include that saving."
+            f"{requests}, enough for Karpenter to save money by consolidating nodes after peaks. "
+            "The estimate does not include that saving."
         ),
     }
     demand = classify_demand(design, threshold)

@@ -117,7 +117,7 @@ def describe_saving(saving: Saving, source: SavingSource | None = None) -> list[
     behavior, added = saving.assessment.update_behavior, saving.assessment.added_findings
     is_batch = len(candidate.settings) > 1
     facts = [
-        ("Confirm first", " ".join(saving.confirm)),
+        ("Check that", " ".join(saving.confirm)),
         ("Caution", "; ".join(saving.cautions)),
         ("Scenarios", f"worse: {', '.join(worse)}" if worse else _describe_no_change(saving)),
         ("Adds", "; ".join(f"{found.rule} {found.title}" for found in added)),

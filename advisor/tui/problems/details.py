@@ -119,7 +119,7 @@ def render_warnings(
     """
     warnings = _render_losses(problem.fix, file_losses) if problem.fix else []
     if conditions := _list_other_conditions(problem):
-        text = printable(f"Confirm first: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
+        text = printable(f"Check that: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
         warnings.append(Content.styled(text, WARNING))
     said = " ".join(warning.plain for warning in warnings)
     warnings += (Content.styled(note, WARNING) for note in notes if note not in said)

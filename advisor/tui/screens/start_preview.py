@@ -29,9 +29,9 @@ if TYPE_CHECKING:
     from advisor.tui.widgets.summary import SummaryPane
 
 _LABEL_WIDTH: Final = 16
-_EXPORT_NOTE: Final = (
-    "An export of the design {}. These figures come from the files alone, which lack "
-    "answers such as the workload and its traffic."
+_FILES_ALONE: Final = (
+    "These figures come from the files alone, which lack answers such as the workload and its "
+    "traffic."
 )
 _EXPLANATIONS: Final[dict[str, str]] = {
     StartItemKind.PROPOSE: (
@@ -105,6 +105,14 @@ class StartPreview(Vertical):
             self._summary.show(evaluation)
 
 
+def _describe_export(exported_name: str, design: Design) -> str:
+    """A folder with its design file opens as that design, and any other as an import."""
+    if not exported_name:
+        return ""
+    note = f"An export of the design {exported_name}."
+    return f"{note} {_FILES_ALONE}" if is_imported(design) else note
+
+
 def _describe_origin(item: StartItem) -> str:
     """Return the changes of unsaved work, a cluster's gaps, or the design's own description."""
     if isinstance(item.source, LoadedDesign):
@@ -157,7 +165,7 @@ def _render_key_figures(item: StartItem, evaluation: Evaluation) -> Content:
     lines = (
         Content.styled(design.title, "bold"),
         Content.styled(platform, MUTED),
-        Content(_EXPORT_NOTE.format(item.export_of) if item.export_of else ""),
+        Content(_describe_export(item.export_of, design)),
         *(
             Content.assemble((label.ljust(_LABEL_WIDTH), MUTED), text)
             for label, text in figures.items()

@@ -93,7 +93,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
         "account": lambda: VpcLookup(region, catalog),
     }
     title = "Use your CIDR or an existing VPC" if typed else "Read an existing VPC"
-    text = "An existing VPC sets the Region, CIDRs and route to the internet. You pick its subnets."
+    text = "The design takes an existing VPC's Region, CIDRs and routes. You pick its subnets."
     while source := await app.push_screen_wait(Ask(title, text, sources)):
         if source in dialogs:
             if vpcs := await app.push_screen_wait(dialogs[source]()):
@@ -107,7 +107,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
 def _build_cidr_dialog(value: str) -> AskLine:
     text = (
         "Enter the CIDR that you were allocated, such as 10.42.0.0/20. The export creates a VPC "
-        "with it. To use an existing VPC, type its ID after the CIDR."
+        "with it. To use an existing VPC, add a space and its ID."
     )
     return AskLine("VPC CIDR or ID", text, value, parse_vpc)
 
