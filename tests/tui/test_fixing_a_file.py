@@ -117,6 +117,18 @@ def test_a_replaced_node_group_is_renamed_however_the_file_was_opened(prepare, r
     assert not write_back.effects.rollout.notes
 
 
+@pytest.mark.slow
+async def test_the_preview_of_an_option_has_the_new_name_of_a_node_group(prepare):
+    app = AdvisorApp(prepare("cluster.yaml"))
+    async with app.run_test(size=(120, 40)) as pilot:
+        await wait_for_problems(pilot)
+        app.work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
+        await select_rule(pilot, "STO-020")
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: "Preview: Enabled" in text)
+        assert "apps-2 m6a.xlarge" in text
+
+
 def test_a_node_group_never_takes_a_name_from_another_file(prepare):
     Path("cluster.yaml").write_text(CLUSTER + "vpc: {cidr: 10.20.0.0/16}\n")
     other = CLUSTER.replace("apps", "apps-2").replace(', version: "1.33"', "")

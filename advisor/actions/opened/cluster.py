@@ -120,6 +120,13 @@ class OpenedCluster:
         old_names = {new: old for old, new in self.preview.new_names.items()}
         return rename_groups_in_changes(changes, old_names)
 
+    def apply_new_names(self, evaluation: Evaluation) -> Evaluation:
+        """Return an evaluation of the session with the node group names that the files get."""
+        preview = self._find_preview()
+        if preview is None or not preview.new_names:
+            return evaluation
+        return self._session.evaluate(rename_groups(evaluation.design, preview.new_names))
+
     def is_pending(self, changes: Changes) -> bool:
         """Return whether these changes to ``evaluation`` were made, but the files lack them."""
         design, own = self._session.design, self.translate_changes(changes)

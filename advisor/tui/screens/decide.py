@@ -239,6 +239,8 @@ class DecideView(Vertical):
         question_id = question.decision.id if question and question.decision else ""
         # An option changes the design, which can have edits that the files do not take.
         before = current if shown is current else self.work.session.evaluation
+        if shown is not current and (cluster := self.work.cluster):
+            before, shown = cluster.apply_new_names(before), cluster.apply_new_names(shown)
         self.picture.preview(before, shown, label, self.look.step, question_id)
         self._summary.show(shown)
         title = "Requirements" if shown is current else "Requirements (preview)"
