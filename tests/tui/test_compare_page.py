@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.cli.report import render_comparison_page
+from advisor.cli.report import render_record
 from advisor.inputs import InputOptions
 from advisor.model import paths
 from advisor.store.designs import DesignStore
@@ -72,6 +72,6 @@ async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context
         await user.press("enter", then="3 designs")
         await user.press("w", then="Write a page that compares")
         await user.press("down enter", then="3 designs", without="Write a page")
-    expected = render_comparison_page(api.load(first, context), api.load(other, context))
+    expected = render_record("html", api.load(other, context), api.load(first, context))
     assert delivered == {"eks-standard-vs-dev.html": expected.encode()}
     assert set(Path().rglob("*.html")) == before
