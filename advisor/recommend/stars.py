@@ -71,8 +71,8 @@ def _explain_platform_price(
 def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
     """A control plane that costs more can have the lower total, because other parts change too."""
     before, after = winner.evaluation, row.evaluation
-    change = row.compare_cost_with(winner).shown_usd or 0
-    if before is None or after is None or change >= 0:
+    change = row.compare_cost_with(winner).shown_usd
+    if before is None or after is None or change is None or change >= 0:
         return ""
     parts = split_costs((before.design, after.design), (before.bill, after.bill))
     changes = {part.label: part.amounts[1] - part.amounts[0] for part in parts}

@@ -102,7 +102,7 @@ def build_starting_design(given: Given, catalog: Catalog, first: str | None = No
 def _keep_example_bucket(design: Design, stored: Design) -> Design:
     """A design that has another example name keeps it, so that its export stays the same."""
     bucket = stored.identity.discovery_store
-    if design.identity.discovery_store in (None, bucket) or not is_example_bucket(bucket):
+    if design.identity.discovery_store is None or not is_example_bucket(bucket):
         return design
     return paths.replace(design, {"identity.discovery_store": bucket})
 

@@ -174,6 +174,10 @@ def describe_merit(tool: Tool, design: Design) -> str:
     return _MERITS[tool].format(resources=resources)
 
 
+def _has_same_nat(one: Evaluation, other: Evaluation) -> bool:
+    return bool(one.plan.facts.get("nat_gateways") == other.plan.facts.get("nat_gateways"))
+
+
 def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolRecommendation | None:
     """Recommend one of ``tools``, which are in order of preference; None if none builds it.
 
@@ -184,6 +188,9 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
         for tool in tools
         if tool.obstacle is None and tool.target in _MERITS
     }
+    # Cluster API always builds a NAT gateway in each AZ, and must not win by ignoring an answer.
+    as_answered = {c: t for c, t in candidates.items() if _has_same_nat(c.evaluation, current)}
+    candidates = as_answered or candidates
     own = current.design.provisioner.tool
     if is_imported(current.design) and own in candidates.values():
         reason = (

@@ -3,6 +3,7 @@
 from decimal import Decimal
 
 from advisor.cost.charges import Charge
+from advisor.recommend import stars
 from advisor.recommend.answers import get_question
 from advisor.recommend.capabilities import describe_losses_briefly
 from advisor.recommend.cost_change import (
@@ -15,8 +16,10 @@ from advisor.recommend.cost_change import (
 from advisor.recommend.option_findings import select_caused_findings
 from advisor.recommend.option_previews import assume_shared_gateway, price_on_same_nodes
 from advisor.recommend.option_rows import iter_field_changes
+from advisor.recommend.ordering import Criterion
 from advisor.recommend.price_gap import explain_price_gap
 from advisor.recommend.routing_offer import estimate_routing_saving
+from advisor.recommend.stages import Choice
 from tests.support.tables import named_cases, sizes, workers
 from tests.unit.recommend.records import (
     ADVICE,
@@ -537,6 +540,22 @@ ROUNDING = "less at this pod count, because of rounding to whole nodes."
 )
 def test_why_another_node_platform_costs_less(own, others, sentence):
     assert explain_price_gap(sketch(1000, eks(own)), [sketch(*o) for o in others]) == sentence
+
+
+@named_cases(
+    "question, criterion, is_explained",
+    {
+        "a preferred platform": ("autoscaler", Criterion.PREFERENCE, True),
+        "a required platform": ("autoscaler", Criterion.REQUIREMENTS, False),
+        "another question": ("nat", Criterion.PREFERENCE, False),
+    },
+)
+def test_only_a_preferred_platform_has_a_price_to_justify(question, criterion, is_explained):
+    winner = option_row(question, "own", sketch(1000, eks()))
+    rival = option_row(question, "other", sketch(900, eks(KARPENTER)))
+    choice = Choice("own", "A reason.", criterion)
+    sentence = stars._explain_platform_price(get_question(question), choice, winner, [rival])
+    assert sentence == (f"Karpenter costs $100/month {ROUNDING}" if is_explained else "")
 
 
 ROUTING = "network.zone_aware_routing"
