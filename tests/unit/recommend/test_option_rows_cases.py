@@ -2,14 +2,18 @@
 
 from decimal import Decimal
 
+from advisor.cost import Category
 from advisor.cost.charges import Charge
+from advisor.cost.parts import split_costs
 from advisor.recommend import stars
 from advisor.recommend.answers import get_question
 from advisor.recommend.capabilities import describe_losses_briefly
 from advisor.recommend.cost_change import (
     CostChange,
     compute_cost_change,
+    compute_node_cost_change,
     compute_own_cost_change,
+    compute_worker_row_change,
     is_cheaper_by,
     is_materially_cheaper,
 )
@@ -127,6 +131,20 @@ def test_the_nodes_of_an_unknown_workload_may_cost_more_or_less(step):
 
 
 MORE_NODES = sizes(3, 4, 6)
+
+
+def test_guardduty_follows_the_nodes_but_is_not_in_their_row():
+    guardduty = node_line(69)._replace(charge=Charge.RUNTIME_MONITORING)
+    before = sketch(lines=[node_line(400)])
+    after = sketch(lines=[node_line(500), node_line(None), guardduty])
+    assert compute_node_cost_change(before, after) == 169
+    assert compute_worker_row_change(before, after) == 100
+
+
+def test_parts_that_do_not_differ_are_in_the_order_of_the_categories():
+    same = sketch(lines=[node_line(400)])  # whose first line is for NAT
+    parts = split_costs((same.design,) * 2, (same.bill,) * 2)
+    assert [part.label for part in parts] == [Category.NODES, Category.NAT]
 
 
 def with_nodes(usd, nodes_usd, design=None):
