@@ -7,6 +7,7 @@ since: 0.1.0
 when: >-
   design.goals.environment == "production" && design.provisioner.tool == "cloudformation"
   && !design.control_plane.managed && !has(design.origin.tool)
+  && size(design.origin.assumed) == 0
 message: >-
   This production design exports a self-managed CloudFormation stack that is meant for learning.
 why: >-
