@@ -36,7 +36,7 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         await user.press("enter", then="Write this change to infra?")
         for line in ("Instance types (workers)", '"workers" are replaced', "/month, from $"):
             await user.wait_for(line)
-        await user.wait_for("Changes:  Instance types (workers)  ", without="nodes.pools")
+        await user.wait_for("Changes: Instance types (workers)  ", without="nodes.pools")
         await user.press("escape", without="Write this change")
         assert DESIGN.read_text() == before
         await user.press("w", then="Export for Terraform")

@@ -55,7 +55,7 @@ def prepare_standby(root: Path, changes: dict[str, Any] = WITH_VOLUMES) -> TwoRe
         RecoveryPoint("snap-0", "shop/data-db-0", minutes_ago(30), "vol-a"),
         RecoveryPoint("snap-partial", "shop/data-db-0", minutes_ago(1), "vol-a", "CREATING"),
         RecoveryPoint("snap-replaced", "shop/data-db-1", minutes_ago(4000)),
-        RecoveryPoint("snap-1", "shop/data-db-1", time.time() - 125 * 60),
+        RecoveryPoint("snap-1", "shop/data-db-1", int(time.time()) - 125 * 60 + 0.9),
         RecoveryPoint("snap-metrics", "monitoring/prometheus-0", minutes_ago(30)),
     ]
     return regions
@@ -85,6 +85,12 @@ def test_the_traffic_moves_after_the_data_and_the_pods(tmp_path: Path) -> None:
     first = cluster.find("PersistentVolume", "", "pvc-snap-0")["spec"]
     assert first["claimRef"] == {"namespace": "shop", "name": "data-db-0"}
     assert first["csi"] == {"driver": "ebs.csi.aws.com", "volumeHandle": "vol-0", "fsType": "ext4"}
+    # A fraction of a second that was rounded up could make the point a minute younger.
+    [created] = [
+        each.created for each in regions.account.recovery_points if each.snapshot == "snap-1"
+    ]
+    labels = cluster.find("PersistentVolume", "", "pvc-snap-1")["metadata"]["labels"]
+    assert labels["k8s-advisor/recovery-point-time"] == str(int(created))
     workloads = (*cluster.list_kind("StatefulSet"), *cluster.list_kind("Deployment"))
     replicas = {each["metadata"]["name"]: each["spec"]["replicas"] for each in workloads}
     assert replicas == {"db": 2, "web": 8, "large": 9}

@@ -73,7 +73,7 @@ list_recovery_points() {
     --by-resource-type EBS --output text \
     --query "RecoveryPoints[?Status=='COMPLETED'].[CreationDate,RecoveryPointArn,ResourceArn]" |
     awk 'NF == 3 {
-      seconds = $1
+      seconds = int($1)
       if (split($1, t, /[-T:.+Z]/) > 5) {
         year = t[1] - (t[2] + 0 < 3)
         days = year * 365 + int(year / 4) - int(year / 100) + int(year / 400)
