@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import cached_property, partial
 from typing import Any, Final, NamedTuple
 
 from advisor.catalog.freshness import is_stale
@@ -51,31 +52,33 @@ class ServicePrices:
         return frozenset(self._rows)
 
 
+class InstanceTables(NamedTuple):
+    """The tables of a ``data/regions`` document with a row for each instance type or family."""
+
+    on_demand: Mapping[str, list[Any]]
+    spot: Mapping[str, list[Any]]
+    commitments: Mapping[str, list[Any]]
+    savings_plans: Mapping[str, list[Any]]
+    offerings: Mapping[str, int]
+
+    @classmethod
+    def from_document(cls, document: Mapping[str, Any]) -> InstanceTables:
+        """Take the tables from a region's document. Not every region has Savings Plans."""
+        return cls(
+            document["on_demand"],
+            document["spot"],
+            document["commitments"],
+            document.get("savings_plans", {}),
+            document["offerings"],
+        )
+
+
 class RegionPriceBook:
     """Prices and instance offerings for one region. None means unknown, never zero.
 
     Refreshed prices override bundled ones. A price's ``provenance.layer`` identifies which was
     used.
     """
-
-    __slots__ = (
-        "_agreed",
-        "_commitments",
-        "_discounts",
-        "_everywhere",
-        "_offered",
-        "_on_demand",
-        "_previous",
-        "_prices",
-        "_refreshed",
-        "_savings_plans",
-        "_services",
-        "_sources",
-        "_spot",
-        "_zone_sets",
-        "name",
-        "zone_ids",
-    )
 
     def __init__(
         self,
@@ -84,12 +87,17 @@ class RegionPriceBook:
         refreshed: Sequence[RefreshedPrices] = (),
         discounts: Mapping[str, Decimal] | None = None,
         previous: Callable[[], Mapping[str, frozenset[str]]] = dict,
+        *,
+        read_again: Callable[[], Mapping[str, Any]] | None = None,
     ) -> None:
         """Combine a ``data/regions`` document with the global prices in ``everywhere``.
 
         ``refreshed`` layers take precedence over both, in order. ``discounts`` are fractions keyed
         by lowercase service (``ec2``, ``ebs``) and do not apply to Spot. ``previous`` returns
         offerings for previous-generation types, which ``document`` omits.
+
+        With ``read_again``, which returns the same document, the instance tables are read when they
+        are first needed. They take 0.8 MB, and a region that only stores backups needs none.
         """
         self.name: str = document["region"]
         self._refreshed = refreshed
@@ -98,15 +106,15 @@ class RegionPriceBook:
         self._sources = _parse_source_provenances(document)
         self._everywhere = everywhere
         self._services = ServicePrices(document)
-        self._on_demand: dict[str, list[Any]] = document["on_demand"]
-        self._spot: dict[str, list[Any]] = document["spot"]
-        self._commitments: dict[str, list[Any]] = document["commitments"]
-        self._savings_plans: dict[str, list[Any]] = document.get("savings_plans", {})
-        self._offered: dict[str, int] = document["offerings"]
+        self._read_document = read_again or partial(dict, document)
         self._zone_sets = [frozenset(zones) for zones in document["zone_sets"]]
         self._previous = previous
         self._prices: dict[str, Price] = {}
         self.zone_ids: tuple[str, ...] = tuple(sorted(frozenset().union(*self._zone_sets)))
+
+    @cached_property
+    def _tables(self) -> InstanceTables:
+        return InstanceTables.from_document(self._read_document())
 
     @classmethod
     def unknown(cls, name: str) -> RegionPriceBook:
@@ -158,7 +166,7 @@ class RegionPriceBook:
             return None
         ends = [price.usd for price in self.spot_by_zone(instance_type).values()]
         if not ends:
-            _, _, *cells, _ = self._spot[instance_type]
+            _, _, *cells, _ = self._tables.spot[instance_type]
             ends = [Decimal(usd) for usd in cells]
         if not ends:
             return None
@@ -179,7 +187,7 @@ class RegionPriceBook:
 
         ``family`` as in ``m5``; ``years`` 1 or 3; ``payment`` ``all_upfront`` or ``no_upfront``.
         """
-        row = self._commitments.get(f"{family}/{years}/{payment}")
+        row = self._tables.commitments.get(f"{family}/{years}/{payment}")
         if row is None:
             return None
         discount, source = row
@@ -210,7 +218,7 @@ class RegionPriceBook:
             if rate is not None and listed is not None and 0 < rate.usd <= listed.usd:
                 percent = 100 * (1 - rate.usd / listed.usd)
                 return Commitment(percent, years, "no_upfront", rate.provenance)
-        row = self._savings_plans.get(f"{instance_type.partition('.')[0]}/{years}/{plan}")
+        row = self._tables.savings_plans.get(f"{instance_type.partition('.')[0]}/{years}/{plan}")
         if row is None:
             return None
         discount, source = row
@@ -241,13 +249,15 @@ class RegionPriceBook:
     def priced_instance_types(self) -> tuple[str, ...]:
         """Return the sorted instance types that have an On-Demand price in this region."""
         if not self._refreshed:
-            return tuple(self._on_demand)
+            return tuple(self._tables.on_demand)
         refreshed = (layer.instance_types() for layer in self._refreshed)
-        return tuple(sorted(frozenset(self._on_demand).union(*refreshed)))
+        return tuple(sorted(frozenset(self._tables.on_demand).union(*refreshed)))
 
     def spot_instance_types(self) -> frozenset[str]:
         """Instance types with a Spot price here."""
-        return frozenset(self._spot).union(*(layer.spot_types() for layer in self._refreshed))
+        return frozenset(self._tables.spot).union(
+            *(layer.spot_types() for layer in self._refreshed)
+        )
 
     def offered_in(self, instance_type: str) -> frozenset[str] | None:
         """Return the AZ IDs that offer an instance type; empty if the region does not offer it.
@@ -255,9 +265,9 @@ class RegionPriceBook:
         Return None if unknown: the region has no offerings data, or the type has a list price but
         no offering.
         """
-        if not self._offered:
+        if not self._tables.offerings:
             return None
-        zone_set = self._offered.get(instance_type)
+        zone_set = self._tables.offerings.get(instance_type)
         if zone_set is not None:
             return self._zone_sets[zone_set]
         if instance_type in (previous := self._previous()):
@@ -279,14 +289,14 @@ class RegionPriceBook:
             price = layer.on_demand(instance_type)
             if price is not None:
                 return price
-        row = self._on_demand.get(instance_type)
+        row = self._tables.on_demand.get(instance_type)
         if row is None:
             return None
         usd, source = row
         return Price(f"EC2/{instance_type}", Decimal(usd), "hour", self._sources[source])
 
     def _bundled_spot(self, instance_type: str) -> SpotDiscount | None:
-        row = self._spot.get(instance_type)
+        row = self._tables.spot.get(instance_type)
         if row is None:
             return None
         savings, interruption, *_, number = row

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from copy import copy
 from datetime import date
 from decimal import Decimal
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -139,13 +139,16 @@ class Catalog:
         if name not in self._region_names:
             return RegionPriceBook.unknown(name)
         empty = empty_region_document(name)
+        is_bundled = name in self._manifest["regions"]
+        read = partial(self._read, f"regions/{name}.json") if is_bundled else empty.copy
         return RegionPriceBook(
-            self._read(f"regions/{name}.json") if name in self._manifest["regions"] else empty,
+            read(),
             # Prices that are equal in all commercial regions can differ in GovCloud.
             ServicePrices(empty) if is_govcloud(name) else self._everywhere,
             self._layers(name),
             self._discounts,
             previous=lambda: self._previous_offerings(name),
+            read_again=read,
         )
 
     def damaged_prices(self) -> tuple[str, ...]:

@@ -11,7 +11,6 @@ import click
 from advisor import api
 from advisor.cli import RootOptions, reject_options_without_export, root
 from advisor.cli.common import CommonOptions, cluster_options, report_gaps
-from advisor.cli.export import print_export
 from advisor.cli.options import (
     DESIGN,
     TARGET,
@@ -69,6 +68,7 @@ def open_design(
             )
         )
         return _run_wizard(design, common, read_only=read_only).exit_code
+    from advisor.cli.export import print_export
     from advisor.formats.writing import check_target
 
     check_target(target)

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import click
-from click.shell_completion import CompletionItem
 
 from advisor.actions import input_spec
 from advisor.actions.input_spec import ClusterInput
 from advisor.errors import AdvisorError
+
+if TYPE_CHECKING:
+    from click.shell_completion import CompletionItem
 
 INPUT_PREFIX: Final = "input_"
 """Keeps the parameter of an input apart from a command's own, such as the ``rules`` of --rule."""
@@ -31,6 +33,8 @@ class _DesignType(click.ParamType[str]):
         self, ctx: click.Context, param: click.Parameter, incomplete: str
     ) -> list[CompletionItem]:
         """Complete design names, preset names and file paths."""
+        from click.shell_completion import CompletionItem
+
         names = [
             CompletionItem(name) for name in list_design_names() if name.startswith(incomplete)
         ]
@@ -46,6 +50,8 @@ class _TargetType(click.ParamType[str]):
         self, ctx: click.Context, param: click.Parameter, incomplete: str
     ) -> list[CompletionItem]:
         """Complete export target names."""
+        from click.shell_completion import CompletionItem
+
         from advisor.formats.writing import targets
 
         return [CompletionItem(name) for name in targets() if name.startswith(incomplete)]
