@@ -11,8 +11,8 @@ from advisor.formats.workloads import WorkloadTotals
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.findings import add_object_findings, find_problems
 from advisor.model.open_needs import OpenNeed, OpenNeedKind
+from advisor.model.sentences import lower_first_word
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.reasons import lower_first_word
 from advisor.rules import Finding, Severity
 
 _NEEDS_BY_RULE: Final = {

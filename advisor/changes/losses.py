@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from enum import StrEnum
 from typing import Final, NamedTuple
 
+from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
 
 
@@ -114,10 +115,15 @@ def summarize_losses(losses: Iterable[Loss]) -> str:
     return ", ".join(dict.fromkeys(loss.label for loss in losses))
 
 
+def describe_condition(condition: str) -> str:
+    """Ask the user to check a sentence that must be true."""
+    return f"Check that {lower_first_word(condition)}"
+
+
 def describe_loss(loss: Loss) -> str:
     """Say what is lost while a change is applied, and what must be true for that to be harmless."""
     heading = "Data loss" if loss.kind is LossKind.DATA else "On a running cluster"
-    confirm = f" Check that: {loss.confirm}" if loss.confirm else ""
+    confirm = f" {describe_condition(loss.confirm)}" if loss.confirm else ""
     return printable(f"{heading}: {loss.message}.{confirm}", 1_000)
 
 

@@ -106,8 +106,8 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
             Option(
                 "cloudformation",
                 "CloudFormation",
-                "Defines an EKS or self-managed cluster, and any new VPC, in one stack. Some stack "
-                "updates delete and recreate the cluster.",
+                "Defines an EKS or self-managed cluster, and any new VPC, in one stack. Changing a "
+                "property such as the cluster name replaces the cluster.",
                 summary="One stack, and AWS keeps its state",
                 also=make_tool_switch_patcher(Tool.CLOUDFORMATION),
                 applies=is_eks,

@@ -44,7 +44,9 @@ DEFAULT_PEAK_FACTOR: Final[float] = Workload.model_fields["peak_factor"].default
 _ALL_WEEK: Final[int] = Workload.model_fields["hours_per_week"].default
 
 _REQUESTS_ROW: Final = Row(
-    "Requests", "The total CPU and memory requests of all pods. Manifests replace these totals."
+    "Requests",
+    "The total CPU and memory requests of all pods. If you load manifests, their requests "
+    "are used instead.",
 )
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."

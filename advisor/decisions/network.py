@@ -335,7 +335,7 @@ _ADDRESSES: Final = (
         input=Input.TEXT,
         optional=True,
         also=_clear_subnets_on_vpc_change,
-        one_way="A cluster cannot move to another VPC (EKS user guide clusters/create-cluster).",
+        one_way="A cluster cannot move to another VPC.",
         source="EKS user guide clusters/create-cluster",
     ),
     Decision(
@@ -500,11 +500,8 @@ _ADDRESSES: Final = (
         platform_notes={"eks": "EKS requires a private CIDR between /12 and /24."},
         input=Input.TEXT,
         optional=True,
-        one_way=(
-            "The Service CIDR is fixed when the cluster is created (EKS user guide "
-            "clusters/create-cluster)."
-        ),
-        source="EKS user guide networking/network-reqs",
+        one_way="The Service CIDR is fixed when the cluster is created.",
+        source="EKS user guide networking/network-reqs, clusters/create-cluster",
     ),
     Decision(
         id="zone-aware-routing",

@@ -47,10 +47,7 @@ DECISIONS: Final = (
         input=Input.CHOICE,
         options_from="regions",
         also=build_region_change_patch,
-        one_way=(
-            "A VPC and its cluster cannot change region. Moving requires a new cluster (EKS user "
-            "guide clusters/create-cluster)."
-        ),
+        one_way="To move to another Region, you must create a new VPC and a new cluster.",
         source="EKS user guide clusters/create-cluster; AWS price list",
     ),
     ZONE_LOSS_CAPACITY,

@@ -37,8 +37,8 @@ PODS: Final = FormNeed(
     FormField(
         Row(
             "Size",
-            "How many pods run at once? To use real requests instead, press Tab and enter a "
-            "file or folder of manifests.",
+            "How many pods run at once? To size the cluster from your manifests instead, press "
+            "Tab and enter their path.",
         ),
         initial=DEFAULT_PODS,
         suffix="pods, or",

@@ -132,16 +132,19 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     if capacity.nodes > _KUBERNETES_NODE_LIMIT:
         return f"The network has IP addresses for more than {_KUBERNETES_NODE_LIMIT:,} nodes."
     if capacity.limit is None:
-        first = "the pod CIDR"
+        first = "The pod CIDR"
     else:
-        role = "pod" if capacity.limit.consumer is Consumer.PODS else "node"
-        first = f"the {role} subnet in {capacity.limit.zone}"
+        role = "pod" if capacity.limit.consumer is Consumer.PODS else design.network.node_subnets
+        first = f"The {role} subnet in {capacity.limit.zone}"
     most = sum(pool.max for pool in design.nodes.pools)
-    nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
     return (
-        f"The network has IP addresses for {nodes} with their pods, limited by {first}. "
-        f"This design scales to at most {most:,}."
+        f"The network has IP addresses for {_format_nodes(capacity.nodes)} with their pods. "
+        f"{first} fills first. This design scales to at most {_format_nodes(most)}."
     )
+
+
+def _format_nodes(count: int) -> str:
+    return "1 node" if count == 1 else f"{count:,} nodes"
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Final, NamedTuple
 
+from advisor.model.dollars import format_whole_dollars
 from advisor.recommend.concessions import (
     Concessions,
     iter_node_concessions,
     list_architecture_concessions,
 )
-from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.deriver import Deriver, is_as_sound
 from advisor.recommend.draft import Draft
 
@@ -65,7 +65,7 @@ def iter_entries(deriver: Deriver, ideal: Draft) -> Iterator[Entry]:
 
 def explain_concession(ideal: Draft) -> str:
     """Return the reason for an answer that the budget decided."""
-    budget = format_dollars(ideal.design.goals.monthly_budget_usd or 0)
+    budget = format_whole_dollars(ideal.design.goals.monthly_budget_usd or 0)
     return f"This option lowers the cost, which would otherwise exceed your budget of {budget}."
 
 

@@ -9,6 +9,7 @@ from typing import Final
 from advisor.decisions.decision import Value
 from advisor.decisions.monitoring import fits_self_managed_prometheus
 from advisor.model.design import Design
+from advisor.model.node_platforms import NODE_PLATFORM_NAMES
 from advisor.model.vocabulary import Environment, Metrics, NatMode, NetworkAccess, NodeAutoscaler
 from advisor.model.workload_kinds import is_harmed_by_spot
 from advisor.plan.resources import HOURS_PER_WEEK
@@ -26,11 +27,6 @@ _SMALL_INSTANCES: Final = {
     "control_plane.root.size_gib": 32,
     "nodes.pools[0].root.size_gib": 32,
     "nodes.pools[0].expected_root_gib": 20,
-}
-_PLATFORM_NAMES: Final = {
-    NodeAutoscaler.CLUSTER_AUTOSCALER: "node groups",
-    NodeAutoscaler.KARPENTER: "Karpenter",
-    NodeAutoscaler.AUTO_MODE: "Auto Mode",
 }
 
 
@@ -143,7 +139,7 @@ def iter_node_concessions(design: Design) -> Iterator[Concessions]:
     """
     engine = design.autoscaling.engine
     groups, karpenter, auto_mode = (
-        () if each is engine else (_switch_platform(engine, each),) for each in _PLATFORM_NAMES
+        () if each is engine else (_switch_platform(engine, each),) for each in NODE_PLATFORM_NAMES
     )
     options = [(), groups, (*groups, _CHEAPEST_TYPE)]
     if design.control_plane.managed:
@@ -169,7 +165,7 @@ def _may_store_own_metrics(design: Design) -> bool:
 
 
 def _switch_platform(old: NodeAutoscaler, new: NodeAutoscaler) -> Adjustment:
-    summary = f"switches to {_PLATFORM_NAMES[new]}"
-    if old in _PLATFORM_NAMES:
-        summary = f"replaces {_PLATFORM_NAMES[old]} with {_PLATFORM_NAMES[new]}"
+    summary = f"switches to {NODE_PLATFORM_NAMES[new]}"
+    if old in NODE_PLATFORM_NAMES:
+        summary = f"replaces {NODE_PLATFORM_NAMES[old]} with {NODE_PLATFORM_NAMES[new]}"
     return Adjustment({"autoscaler": new.value}, summary=summary)

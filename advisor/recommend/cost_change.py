@@ -7,10 +7,12 @@ from typing import Final, NamedTuple
 
 from advisor.cost.estimate import USAGE_CHARGES
 from advisor.cost.excluded_charges import describe_team_charge, list_unpriced_choices
-from advisor.cost.rounding import format_dollar_change, subtract_rounded
+from advisor.cost.lines import Line
+from advisor.cost.parts import sum_lines
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
+from advisor.model.dollars import format_dollar_change, subtract_rounded
 from advisor.plan.node_groups import follows_pods
 from advisor.plan.required_sizes import is_workload_assumed
 from advisor.plan.resources import ResourceRole
@@ -140,11 +142,14 @@ def _list_nodes(design: Design) -> list[tuple[object, ...]]:
     return [(p.instance_types[0], p.desired, p.spot_percent) for p in design.nodes.pools]
 
 
-def _sum_node_cost(evaluation: Evaluation, *, with_services: bool = True) -> Decimal:
+def list_node_lines(evaluation: Evaluation, *, with_services: bool) -> list[Line]:
+    """Return the lines of the worker nodes, with or without services such as GuardDuty."""
     lines = [line for line in evaluation.bill.lines if line.role is ResourceRole.WORKERS]
-    if not with_services:
-        lines = [line for line in lines if not line.separate_service]
-    return sum((line.amount or Decimal(0) for line in lines), Decimal(0))
+    return lines if with_services else [line for line in lines if not line.separate_service]
+
+
+def _sum_node_cost(evaluation: Evaluation, *, with_services: bool = True) -> Decimal:
+    return sum_lines(list_node_lines(evaluation, with_services=with_services))
 
 
 def is_materially_cheaper(one: Evaluation, other: Evaluation) -> bool:
@@ -166,11 +171,6 @@ def is_cheaper_by(one: Evaluation, other: Evaluation, share: Decimal) -> bool:
 def _is_saving_known(cheaper: Evaluation, other: Evaluation) -> bool:
     change = compute_cost_change(other, cheaper)
     return change.omits_same_gaps and not change.added
-
-
-def format_dollars(amount: Decimal | int) -> str:
-    """Format an amount in whole dollars, such as ``$2,162``."""
-    return f"${amount:,.0f}"
 
 
 def is_sized_by_placeholder(design: Design) -> bool:

@@ -9,12 +9,12 @@ from functools import cached_property
 from typing import Final, NamedTuple
 
 from advisor import decisions
-from advisor.cost.rounding import format_dollar_change
 from advisor.decisions import Decision, Option
 from advisor.decisions.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.dollars import format_dollar_change, format_whole_dollars
 from advisor.model.setup import AnswerSetup, Setup
 from advisor.plan.capacity import compute_cluster_capacity
 from advisor.recommend.capabilities import find_outside_need, list_removed_capabilities
@@ -23,7 +23,6 @@ from advisor.recommend.cost_change import (
     compute_cost_change,
     compute_own_cost_change,
     compute_worker_row_change,
-    format_dollars,
 )
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share, describe_instances
@@ -210,7 +209,7 @@ class OptionRow:
             return ""
         bill = self.evaluation.bill
         rest = " + unpriced" if bill.is_lower_bound else " + usage" if self.unpriced else ""
-        return format_dollars(bill.total) + rest
+        return format_whole_dollars(bill.total) + rest
 
     @property
     def change_text(self) -> str:

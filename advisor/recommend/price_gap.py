@@ -5,26 +5,21 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 from decimal import Decimal
-from typing import Final
 
+from advisor.cost.parts import sum_lines
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.dollars import format_whole_dollars
+from advisor.model.node_platforms import NODE_PLATFORM_NAMES, uses_karpenter
 from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.node_groups import is_reserved_for_addons
-from advisor.plan.resources import ResourceRole
 from advisor.recommend.cost_change import (
     compute_cost_change,
-    format_dollars,
     is_materially_cheaper,
+    list_node_lines,
 )
 from advisor.recommend.layouts import uses_spot
-
-_PLATFORM_NAMES: Final = {
-    NodeAutoscaler.KARPENTER: "Karpenter",
-    NodeAutoscaler.AUTO_MODE: "Auto Mode",
-}
 
 
 def find_counterpart(
@@ -49,13 +44,13 @@ def explain_price_gap(chosen: Evaluation, others: Iterable[Evaluation]) -> str:
     if uses_karpenter(design):
         node_groups = find(NodeAutoscaler.CLUSTER_AUTOSCALER)
         return _describe_break_even(chosen, node_groups) if node_groups else ""
-    rivals = filter(None, map(find, _PLATFORM_NAMES))
+    rivals = filter(None, map(find, (NodeAutoscaler.KARPENTER, NodeAutoscaler.AUTO_MODE)))
     cheaper = [rival for rival in rivals if is_materially_cheaper(rival, chosen)]
     # A budget gives each platform its own share of Spot, which then causes the gap.
     if not cheaper or design.goals.monthly_budget_usd is not None:
         return ""
     cheapest = min(cheaper, key=lambda rival: rival.bill.total)
-    name = _PLATFORM_NAMES[cheapest.design.autoscaling.engine]
+    name = NODE_PLATFORM_NAMES[cheapest.design.autoscaling.engine]
     saving = f"{name} costs {_format_gap(chosen, cheapest)} less"
     if has_only_totals(design.workload.shapes):
         return f"{saving} at this pod count, because of rounding to whole nodes."
@@ -75,17 +70,13 @@ def _describe_break_even(karpenter: Evaluation, node_groups: Evaluation) -> str:
 
 
 def _format_gap(chosen: Evaluation, cheaper: Evaluation) -> str:
-    return f"{format_dollars(compute_cost_change(cheaper, chosen).whole_dollars)}/month"
+    return f"{format_whole_dollars(compute_cost_change(cheaper, chosen).whole_dollars)}/month"
 
 
 def _sum_worker_cost(evaluation: Evaluation) -> Decimal | None:
     """Return the cost of the nodes apart from the system nodes; None if a price is missing."""
-    design, total = evaluation.design, Decimal(0)
+    design = evaluation.design
     system = {pool.name for pool in design.nodes.pools if is_reserved_for_addons(pool, design)}
-    for line in evaluation.bill.lines:
-        if line.role is not ResourceRole.WORKERS or line.group in system:
-            continue
-        if line.amount is None:
-            return None
-        total += line.amount
-    return total
+    lines = list_node_lines(evaluation, with_services=False)
+    workers = [line for line in lines if line.group not in system]
+    return None if any(line.amount is None for line in workers) else sum_lines(workers)

@@ -17,6 +17,8 @@ from advisor.decisions.eviction_wording import (
 from advisor.decisions.region_changes import describe_zone_limit
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
+from advisor.model.dollars import format_whole_dollars
+from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
 from advisor.plan.addresses import plan_addresses
 from advisor.plan.capacity import compute_cluster_capacity
@@ -28,7 +30,6 @@ from advisor.recommend.budget_offers import Offer, Wish, find_size_offer, iter_o
 from advisor.recommend.concessions import join_concessions
 from advisor.recommend.confirmation import confirm_scheduling
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.derive import Derivation
 from advisor.recommend.estimates import find_closest_workload_profile
 from advisor.recommend.given import TOOL
@@ -42,7 +43,6 @@ from advisor.recommend.needs import (
 from advisor.recommend.ordering import Candidate
 from advisor.recommend.platform_names import AUTO_MODE, label_platform, name_proposal_platform
 from advisor.recommend.price_gap import explain_price_gap
-from advisor.recommend.reasons import lower_first_word
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.recommend.stages.subnets import summarize_addresses
 from advisor.recommend.titles import LEAN, Proposal, assign_titles
@@ -355,7 +355,7 @@ def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
     """Say what the design does for its budget, or else why it uses Spot or does not."""
     if best.concessions:
         listed = join_concessions(best.concessions)
-        ideal = format_dollars(best.without_budget.bill.total)
+        ideal = format_whole_dollars(best.without_budget.bill.total)
         aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
         platform = label_platform(best.without_budget.design)
         return (

@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from typing import Final
 
 from advisor.model.assumed_fields import is_assumed
-from advisor.recommend.cost_change import compute_cost_change, format_dollars
+from advisor.model.dollars import format_whole_dollars
+from advisor.model.sentences import lower_first_word
+from advisor.recommend.cost_change import compute_cost_change
 from advisor.recommend.ordering import (
     BUDGET_TEST,
     CLOSEST_TO_BUDGET_TEST,
@@ -51,7 +53,7 @@ def explain_choice(
         if test is None:
             return f"{merit}. So does {rival.name}, which would {cost}."
         change = compute_cost_change(winner.evaluation, rival.evaluation)
-        saving = format_dollars(change.whole_dollars)
+        saving = format_whole_dollars(change.whole_dollars)
         return f"{merit}. It costs {saving}/month less than {rival.name}."
     if test.preference is not None:
         reason = test.preference.format_reason(winner.facts)
@@ -66,7 +68,7 @@ def explain_choice(
             return sentence
         return _lead_with_preference(winner, failed, sentence)
     if test in (BUDGET_TEST, CLOSEST_TO_BUDGET_TEST, DEVELOPMENT_BUDGET_TEST):
-        budget = format_dollars(winner.evaluation.design.goals.monthly_budget_usd or 0)
+        budget = format_whole_dollars(winner.evaluation.design.goals.monthly_budget_usd or 0)
         verb = "stays within" if test is BUDGET_TEST else "comes closest to"
         return f"{subject} {verb} your budget of {budget}. {price}"
     # A loss is the consequence of a saving, but not of any other change in cost.
@@ -100,8 +102,8 @@ def describe_cost(base: Candidate, other: Candidate) -> str:
         return "add unpriced charges" if change.added else "end unpriced charges"
     dollars = change.whole_dollars
     if dollars < 0:
-        return f"save {format_dollars(-dollars)}/month"
-    return f"cost {format_dollars(dollars)}/month more" if dollars else _SAME_COST
+        return f"save {format_whole_dollars(-dollars)}/month"
+    return f"cost {format_whole_dollars(dollars)}/month more" if dollars else _SAME_COST
 
 
 def _describe_merit(winner: Candidate, failed: Mapping[Candidate, Test]) -> str:
@@ -178,11 +180,3 @@ def _open_sentence(candidate: Candidate) -> str:
 
 def _capitalize(text: str) -> str:
     return text if text.startswith(("kops", "etcd")) else text[:1].upper() + text[1:]
-
-
-def lower_first_word(text: str) -> str:
-    """Return a title for use inside a sentence. Names such as STS and Spot keep their case."""
-    first = text.partition(" ")[0]
-    return (
-        text if first == "Spot" or first[1:] != first[1:].lower() else text[:1].lower() + text[1:]
-    )

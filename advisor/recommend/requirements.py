@@ -7,8 +7,8 @@ from typing import Final, NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.model.design import Goals
+from advisor.model.dollars import format_whole_dollars
 from advisor.plan.needs import list_needs
-from advisor.recommend.cost_change import format_dollars
 from advisor.rules import Severity
 
 BUDGET: Final = "budget"
@@ -58,8 +58,8 @@ def _iter_budget(evaluation: Evaluation) -> Iterator[Requirement]:
     budget, bill = evaluation.design.goals.monthly_budget_usd, evaluation.bill
     if budget is not None:
         met = None if bill.is_lower_bound and bill.total <= budget else bill.fits_budget(budget)
-        total = f"{'at least ' if bill.is_lower_bound else ''}{format_dollars(bill.total)}"
-        yield Requirement(BUDGET, "Budget", met, f"{total} of {format_dollars(budget)}")
+        total = f"{'at least ' if bill.is_lower_bound else ''}{format_whole_dollars(bill.total)}"
+        yield Requirement(BUDGET, "Budget", met, f"{total} of {format_whole_dollars(budget)}")
 
 
 def _iter_scenarios(evaluation: Evaluation) -> Iterator[Requirement]:

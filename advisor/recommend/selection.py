@@ -7,11 +7,12 @@ from typing import NamedTuple
 
 from advisor.decisions import Decision
 from advisor.decisions.typed_values import format_answer
+from advisor.model.sentences import lower_first_word
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Candidate, Criterion, choose, find_best, find_runner_up
 from advisor.recommend.preferences import find_reason_to_choose
-from advisor.recommend.reasons import explain_choice, lower_first_word
+from advisor.recommend.reasons import explain_choice
 from advisor.scenarios import Outcome, ScenarioResult
 
 Rows = Mapping[Candidate, OptionRow]

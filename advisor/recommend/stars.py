@@ -9,15 +9,15 @@ from advisor.cost.parts import split_costs
 from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.existing_egress import list_fixed_subnets
+from advisor.model.sentences import lower_first_word
 from advisor.recommend.advice import Recommendation
-from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import find_reason_to_choose
 from advisor.recommend.price_gap import explain_price_gap
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
-from advisor.recommend.reasons import lower_first_word
 from advisor.recommend.stages import Choice
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 
@@ -81,7 +81,7 @@ def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
         return ""
     largest = min(changes, key=changes.__getitem__)
     return (
-        f"Its control plane costs {format_dollars(extra)} more, but the rest of the cluster costs "
-        f"{format_dollars(extra - change)} less. The largest saving is on "
+        f"Its control plane costs {format_whole_dollars(extra)} more, but the rest of the cluster "
+        f"costs {format_whole_dollars(extra - change)} less. The largest saving is on "
         f"{lower_first_word(largest)}."
     )

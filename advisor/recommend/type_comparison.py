@@ -6,14 +6,13 @@ from typing import NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import LARGEST_VCPUS
-from advisor.cost.rounding import subtract_rounded
 from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design
+from advisor.model.dollars import format_whole_dollars, subtract_rounded
 from advisor.model.infrastructure import NodePool
 from advisor.plan.addresses import count_missing_addresses
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.required_sizes import must_keep_spare_nodes
-from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.given import cluster_exists
 from advisor.recommend.layouts import compute_spot_share
 from advisor.recommend.nodes import choose_instance_types
@@ -113,7 +112,7 @@ def find_drawback(
         return None
     needs = "With AZ outage headroom, it" if must_keep_spare_nodes(own.design) else "It"
     nodes = f"{own.pool.desired:,} whole node{'s' * (own.pool.desired != 1)}"
-    more = f"{format_dollars(extra)}/month more"
+    more = f"{format_whole_dollars(extra)}/month more"
     return Drawback(
         "Higher total", f"{needs} needs {nodes}, and costs {more} than {best.node.instance.name}."
     )
@@ -122,7 +121,7 @@ def find_drawback(
 def _explain_steady_type(best: TypeOption, saving: int) -> Drawback:
     return Drawback(
         "Saves by rounding",
-        f"It saves {format_dollars(saving)}/month only at this pod count. "
+        f"It saves {format_whole_dollars(saving)}/month only at this pod count. "
         f"{best.node.instance.name} stays a good fit as the count changes.",
     )
 
@@ -133,7 +132,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"This type has little memory, so it needs {nodes} to leave 33% headroom."
+    sentence = f"It has little memory. To leave the pods 33% extra memory, it needs {nodes}."
     return Drawback("Needs more nodes", sentence)
 
 

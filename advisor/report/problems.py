@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor import decisions
 from advisor.actions.problems import Problem, ProblemFix
-from advisor.cost.rounding import format_dollar_change
 from advisor.decisions.field_titles import generalize_path, name_field
+from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import capitalize_first, lowercase_first

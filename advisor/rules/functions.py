@@ -21,6 +21,7 @@ from advisor.catalog.instance_types import list_current_equivalents, list_spot_s
 from advisor.cel.standard import CelFunctionOverload
 from advisor.model.arns import get_aws_partition
 from advisor.model.cidrs import PRIVATE_BLOCKS, networks_overlap
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.labels import is_dns_subdomain
 from advisor.model.quorum import quorum
 from advisor.rules import message
@@ -329,7 +330,7 @@ _WORDING = (
         ("dyn",),
         "string",
         'For messages: dollars(1909.4) is "$1,909".',
-        message.format_dollars,
+        format_whole_dollars,
     ),
 )
 

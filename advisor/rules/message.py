@@ -110,11 +110,6 @@ def format_count(count: float | Sized, noun: str) -> str:
     )
 
 
-def format_dollars(amount: float) -> str:
-    """Return an amount in whole dollars, such as ``$1,909``."""
-    return f"${amount:,.0f}"
-
-
 def format_names(noun: str, names: Sequence[object]) -> str:
     """Return a noun followed by quoted names, such as ``node groups "a" and "b"``."""
     quoted = [f'"{name}"' for name in names]

@@ -120,7 +120,7 @@ def _resize_group(group: GroupUsage, size: int, peak_factor: float) -> Candidate
         changes[group.path("min")] = size
     confirm = f"Peaks stay within {peak_factor:g}x"
     if group.shapes:
-        confirm += " or the HPA limits. The manifests have all pods"
+        confirm += " or the HPA limits, and the manifests have all pods"
     before, after = f"{pool.desired} x {name}", f"{size} x {name}"
     return Candidate(
         f"{pool.name}: {pool.desired} -> {size} nodes",

@@ -9,9 +9,9 @@ from enum import IntEnum, StrEnum
 from typing import Final, NamedTuple
 
 from advisor.changes import Assessment, Change, Loss
-from advisor.cost.rounding import subtract_rounded
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes
+from advisor.model.dollars import subtract_rounded
 
 MACHINES: Final = "machines"
 """The name by which ``--hold`` and ``--free`` refer to instance types and node counts.

@@ -40,7 +40,7 @@ def check_ingress(
     if failure.degraded_zones and (
         share := _compute_request_share(cluster, failure.degraded_zones)
     ):
-        cause = f"{share:.0%} of requests still go to that AZ"
+        cause = f"{share:.0%} of requests reach the faulty AZ"
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, cause, served=1 - share))
     if REGION_NETWORK in names:
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, "requests fail in every AZ"))

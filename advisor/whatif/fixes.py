@@ -14,10 +14,10 @@ from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.changes import Change, Loss, assess
-from advisor.cost.rounding import subtract_rounded
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.dollars import subtract_rounded
 from advisor.model.shapes import PodShape
 from advisor.plan.simulation import count_growth_step
 from advisor.plan.sizing import find_smallest_satisfying

@@ -121,7 +121,7 @@ def test_no_other_design_of_an_isolated_cluster_has_a_nat_gateway(run):
             ("--network", "isolated"),
             "VPC endpoints and mirrored images instead of internet egress.",
         ),
-        ((), "It has 3 AZs, private nodes and 3 NAT gateways."),
+        ((), "The design has 3 AZs, private nodes and 3 NAT gateways."),
     ],
 )
 def test_the_summary_names_the_decisions_that_the_table_does_not_show(run, arguments, phrase):

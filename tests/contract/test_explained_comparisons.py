@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from advisor import api, presets
-from advisor.cost.rounding import format_dollar_change
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.document import write_design
+from advisor.model.dollars import format_dollar_change
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_table import COST, ComparisonTable
 from advisor.tui.screens.compare import CompareScreen

@@ -14,12 +14,14 @@ from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
+from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import Tool
 from advisor.plan.provisioning import vpc_exists
+from advisor.plan.resources import ResourceKind
 from advisor.recommend import OptionRow
 from advisor.recommend.answers import get_question
 from advisor.recommend.ordering import Candidate, choose
-from advisor.recommend.reasons import explain_choice, lower_first_word
+from advisor.recommend.reasons import explain_choice
 from advisor.recommend.recommender import list_architecture_questions
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
@@ -27,7 +29,8 @@ from advisor.session import Session
 
 TOOL_QUESTION: Final = get_question("tool")
 LEARNING_STACK_WARNING: Final = (
-    "You would maintain this stack's install scripts yourself. For production, use kops or EKS."
+    "The stack installs Kubernetes with scripts that you must maintain. For production, use kops "
+    "or EKS."
 )
 
 _MERITS: Final = {
@@ -103,7 +106,7 @@ def assess_target(session: Session, target: str) -> ToolOption:
     obstacle = _find_architecture_change(tool.option.label, design, row.design)
     errors = (f for f in row.new_problems if f.severity is Severity.ERROR or f.rule in _NOT_BUILT)
     obstacle = obstacle or tool.obstacle or _explain_errors([*errors])
-    return replace(tool, obstacle=obstacle)
+    return replace(tool, obstacle=obstacle or _find_added_nat_gateways(tool.option.label, row))
 
 
 def _export(tool: ToolOption, design: Design, session: Session) -> ToolOption:
@@ -156,6 +159,18 @@ def _find_architecture_change(label: str, before: Design, after: Design) -> Obst
     return None
 
 
+def _find_added_nat_gateways(label: str, row: OptionRow) -> Obstacle | None:
+    """Cluster API accepts the answer of a single NAT gateway, but builds one in each AZ."""
+    chosen, built = (
+        each.plan.resources.count(ResourceKind.NAT_GATEWAY)
+        for each in (row.baseline, row.evaluation or row.baseline)
+    )
+    if built <= chosen:
+        return None
+    explanation = f"{label} would create {built} NAT gateways, but the design has {chosen}."
+    return Obstacle("adds NAT gateways", explanation)
+
+
 def _name_change(decision: Decision, new: object) -> str:
     """Most labels, such as "None", mean nothing without their question, so that is named."""
     if decision.path == "etcd.topology" and new is not None:
@@ -174,10 +189,6 @@ def describe_merit(tool: Tool, design: Design) -> str:
     return _MERITS[tool].format(resources=resources)
 
 
-def _has_same_nat(one: Evaluation, other: Evaluation) -> bool:
-    return bool(one.plan.facts.get("nat_gateways") == other.plan.facts.get("nat_gateways"))
-
-
 def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolRecommendation | None:
     """Recommend one of ``tools``, which are in order of preference; None if none builds it.
 
@@ -188,9 +199,6 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
         for tool in tools
         if tool.obstacle is None and tool.target in _MERITS
     }
-    # Cluster API always builds a NAT gateway in each AZ, and must not win by ignoring an answer.
-    as_answered = {c: t for c, t in candidates.items() if _has_same_nat(c.evaluation, current)}
-    candidates = as_answered or candidates
     own = current.design.provisioner.tool
     if is_imported(current.design) and own in candidates.values():
         reason = (

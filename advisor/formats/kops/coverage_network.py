@@ -87,8 +87,7 @@ def _build_addressing_coverage(draft: KopsExportContext) -> CoverageTable:
             expressed(ENDPOINTS_FILE)
             if creates_endpoints(draft.design)
             else not_expressible(
-                "create the VPC endpoints in the cluster's subnets separately; kops does not "
-                "create them"
+                "create the endpoints in the cluster's subnets yourself, because kops does not"
             ),
         ),
         "network.ip_family": expressed("Cluster.spec.nonMasqueradeCIDR"),

@@ -39,8 +39,8 @@ def choose_by_demand(design: Design) -> Choice:
             "or remove."
         ),
         Demand.SMALL: (
-            f"{requests}. Below {threshold:g} vCPUs, Karpenter has little to consolidate. "
-            "Node groups are simpler to operate."
+            f"{requests}. Below {threshold:g} vCPUs, there are too few nodes for Karpenter to save "
+            "much. Node groups are simpler to operate."
         ),
         Demand.MOSTLY_STATEFUL: (
             f"{requests}, but {sum_fixed_stateful_vcpus(design.workload):,g} are for StatefulSets "

@@ -9,9 +9,9 @@ from advisor.actions.export.file_effects import FileEffects, describe_file_effec
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes import Loss, LossKind
 from advisor.cost import Bill
-from advisor.cost.rounding import format_dollar_change, subtract_rounded
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
+from advisor.model.dollars import format_dollar_change, subtract_rounded
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.report.changes.export_changes import list_changed_needs
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from advisor.availability import describe_minutes
 from advisor.changes import describe_losses
-from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps
+from advisor.model.dollars import format_dollar_change
 from advisor.model.gaps import GapKind
 from advisor.model.text import printable
 from advisor.model.zone_goals import get_zone_loss_capacity

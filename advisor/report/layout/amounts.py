@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from advisor.model.dollars import format_whole_dollars
+
 
 def format_usd(amount: Decimal | None) -> str:
     """Format an amount as ``$1,234.56``. An unknown amount is ``unpriced``, never zero."""
@@ -23,4 +25,4 @@ def format_dollars(amount: Decimal) -> str:
     sign, size = "-" if amount < 0 else "", abs(amount)
     if 0 < size < 10:
         return f"{sign}${size:.2f}"
-    return f"{sign}${size:,.0f}"
+    return sign + format_whole_dollars(size)

@@ -12,6 +12,7 @@ from advisor.addons.cluster import lacks_internet_egress
 from advisor.decisions.needs import NEEDS
 from advisor.model.design import Design
 from advisor.model.document import write_design
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.infrastructure import NodePool
 from advisor.model.text import printable
 from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
@@ -20,7 +21,6 @@ from advisor.plan.provisioning import nat_zones
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.plan.simulation import Verdict
 from advisor.plan.standby import is_standby_smaller
-from advisor.recommend.cost_change import format_dollars
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.objectives import compute_objectives
 from advisor.recommend.platform_names import label_platform
@@ -122,11 +122,11 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
     """Return a headline with the recommended or the closest design, and what explains it."""
     if recommended := found.recommended:
         bill = recommended.evaluation.bill
-        price = append_exclusions(format_monthly_total(bill, format_dollars), bill)
+        price = append_exclusions(format_monthly_total(bill, format_whole_dollars), bill)
         return [
             f"Recommended: {describe_proposal_nodes(recommended)}, for {price}.",
             " ".join(filter(None, (recommended.reason, found.trade_off))),
-            f"It has {describe_architecture(recommended.design)}.",
+            f"The design has {describe_architecture(recommended.design)}.",
             *filter(None, [describe_backends(recommended.design)]),
         ]
     if found.closest is None or wishes.budget_usd is None:
@@ -138,10 +138,10 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
         lead = f"The {budget} is enough for {format_count(found.affordable_pods, 'pod')}."
     headline = (
         f"{lead} As specified, the cheapest design is "
-        f"{format_dollars(bill.total - wishes.budget_usd)} over it, at "
-        f"{append_exclusions(format_monthly_total(bill, format_dollars), bill)}."
+        f"{format_whole_dollars(bill.total - wishes.budget_usd)} over it, at "
+        f"{append_exclusions(format_monthly_total(bill, format_whole_dollars), bill)}."
     )
-    offers = "These changes reach the budget:" if found.compromises[1:] else ""
+    offers = "Each design after the first fits the budget:" if found.compromises[1:] else ""
     if found.contradiction:
         offers = explain_why_no_design_fits(found)
     return [headline, *filter(None, (found.trade_off, offers))]
@@ -170,7 +170,7 @@ def _format_all_proposals(named: Sequence[tuple[str, Proposal]], screen: Screen)
         (
             str(number),
             describe_proposal_nodes(proposal),
-            format_total(proposal.evaluation.bill, format_dollars),
+            format_total(proposal.evaluation.bill, format_whole_dollars),
             ", ".join(map(label_goal, proposal.titles)),
         )
         for number, (_, proposal) in enumerate(named, 1)

@@ -9,8 +9,8 @@ from typing import Final
 from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.lines import Line
 from advisor.cost.parts import CostPart, merge_cost_parts, sum_lines
-from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
+from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars, format_usd

@@ -7,8 +7,8 @@ from typing import Any, Final, NamedTuple
 
 from advisor.compare.explanation import ExplainedPart, Explanation, explain_differences
 from advisor.compare.risks import Risks
-from advisor.cost.rounding import format_dollar_change
 from advisor.evaluate import Evaluation
+from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.recommend import Verdict

@@ -9,9 +9,9 @@ from typing import Final
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.whatif import FailureResult, ScenarioFix
 from advisor.changes import summarize_losses
-from advisor.cost.rounding import format_dollar_change
 from advisor.inputs import STDIN
 from advisor.model.design import Design
+from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.report.failures.rescheduling import list_rescheduling_notes, name_workloads

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from advisor.cost.rounding import format_dollar_change
+from advisor.model.dollars import format_dollar_change
 from advisor.recommend import Departure
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from advisor.cost.rounding import format_dollar_change
+from advisor.model.dollars import format_dollar_change
 from advisor.report.layout.text import format_count
 from advisor.report.wording.downtime import API_LABEL, SMALLEST_SHOWN, format_change
 from advisor.report.wording.scenarios import describe_change

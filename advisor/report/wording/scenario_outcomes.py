@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
+from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
-from advisor.recommend.reasons import lower_first_word
 from advisor.report.layout.text import format_count
 from advisor.scenarios import Impact, Outcome, Scenario, ScenarioChange, ScenarioResult
 

@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
-_LEARNING_STACK: Final = "a CloudFormation stack unfit for production"
 
 
 def list_consequences(
@@ -113,8 +112,8 @@ def leads_to_learning_stack(row: OptionRow) -> bool:
 def _render_learning_stack(row: OptionRow) -> Content:
     before = row.baseline.design.provisioner.tool
     if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
-        return Content.styled(f"▲ Exports {_LEARNING_STACK}", WARNING)
-    text = f"▲ {name_tool(before)} cannot build this, so you would get {_LEARNING_STACK}"
+        return Content.styled("▲ This CloudFormation stack is not meant for production", WARNING)
+    text = f"▲ {name_tool(before)} cannot build this. CloudFormation can, but not for production"
     return Content.styled(text, WARNING)
 
 

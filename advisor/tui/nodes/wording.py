@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Final
 from advisor import decisions
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, OperatingSystem, PoolKind, Purchase
 from advisor.plan.node_groups import place_desired_nodes
 from advisor.plan.required_sizes import is_workload_assumed, must_keep_spare_nodes
-from advisor.recommend.cost_change import format_dollars
 from advisor.report.layout.text import format_count
 from advisor.scheduling.cluster import RESOURCE_NAMES, Resources
 from advisor.sizing.node_split import NodeSplit, PodBasis
@@ -66,7 +66,7 @@ def list_group_cells(group: NodePool, evaluation: Evaluation, *, is_wide: bool) 
         limits,
         kind if is_wide else _KINDS.get(group.kind, kind),
         show("spot_percent", _describe_purchase(group, design)),
-        f"{format_dollars(sum(filter(None, amounts), Decimal(0)))}/mo" if is_priced else "?",
+        f"{format_whole_dollars(sum(filter(None, amounts), Decimal(0)))}/mo" if is_priced else "?",
     ]
 
 

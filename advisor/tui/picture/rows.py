@@ -7,7 +7,7 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from advisor.cost.rounding import subtract_rounded
+from advisor.model.dollars import subtract_rounded
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Architecture, Area, Member, Part

@@ -9,7 +9,7 @@ from textual.content import Content
 
 from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
 from advisor.actions.problems import Problem, ProblemFix
-from advisor.changes.losses import Loss, describe_loss
+from advisor.changes.losses import Loss, describe_condition, describe_loss
 from advisor.decisions.field_titles import name_field
 from advisor.model import paths
 from advisor.model.text import printable
@@ -119,7 +119,7 @@ def render_warnings(
     """
     warnings = _render_losses(problem.fix, file_losses) if problem.fix else []
     if conditions := _list_other_conditions(problem):
-        text = printable(f"Check that: {' '.join(conditions)}", _MAX_TEXT_LENGTH)
+        text = printable(" ".join(map(describe_condition, conditions)), _MAX_TEXT_LENGTH)
         warnings.append(Content.styled(text, WARNING))
     said = " ".join(warning.plain for warning in warnings)
     warnings += (Content.styled(note, WARNING) for note in notes if note not in said)

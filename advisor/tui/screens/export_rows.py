@@ -233,7 +233,7 @@ def iter_note_rows(export: Export) -> Iterator[PageRow]:
         about = "The export does not do these steps for you. The README lists them too."
         yield _build_note_row("☐ ", "manual step", about, steps)
     if settings := list_approximations(export):
-        about = "The tool has no exact equivalent for these settings. COVERAGE.md lists them too."
+        about = "The files cannot match these settings exactly. COVERAGE.md lists them too."
         yield _build_note_row("≈ ", "approximated setting", about, settings)
 
 

@@ -93,7 +93,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
         "account": lambda: VpcLookup(region, catalog),
     }
     title = "Use your CIDR or an existing VPC" if typed else "Read an existing VPC"
-    text = "The design takes an existing VPC's Region, CIDRs and routes. You pick its subnets."
+    text = "If you use an existing VPC, the design adopts its Region, CIDRs and routes."
     while source := await app.push_screen_wait(Ask(title, text, sources)):
         if source in dialogs:
             if vpcs := await app.push_screen_wait(dialogs[source]()):

@@ -109,9 +109,10 @@ def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
         usd = format_dollars(sum((line.amount for line in old if line.amount), Decimal(0)))
         largest = max(old, key=lambda line: line.amount or 0)
         assert largest.provenance is not None, "only a dated price can be stale"
-        since = f", from {largest.provenance.as_of}" if largest.provenance.as_of else ""
+        as_of = largest.provenance.as_of
+        since = f", with a price from {as_of}" if as_of else ""
         yield f"{usd} of the total uses outdated prices."
-        yield f"The largest of those is for {largest.description}{since}."
+        yield f"The largest outdated line is {largest.description}{since}."
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:

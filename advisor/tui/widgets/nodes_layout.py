@@ -6,7 +6,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.recommend.cost_change import format_dollars
+from advisor.model.dollars import format_whole_dollars
 from advisor.recommend.given import cluster_exists
 from advisor.recommend.type_comparison import TypeOption
 from advisor.sizing.node_split import PodBasis
@@ -140,7 +140,7 @@ class NodesLayout:
             cells[f"{per} pod"] = "-" if node.usd_per_pod is None else f"${node.usd_per_pod:,}"
         else:
             cells[f"{per} node"] = (
-                "?" if node.monthly_usd is None else format_dollars(node.monthly_usd)
+                "?" if node.monthly_usd is None else format_whole_dollars(node.monthly_usd)
             )
         cells |= {"Nodes": "", change: "", "": self._summarize_type(position)}
         if row and row.evaluation and not node.too_large:

@@ -202,7 +202,7 @@ def test_the_offer_to_keep_the_nodes_has_its_command():
         "nothing to confirm": (EditEffects(change({"control_plane.logs": []})), []),
         "a loss": (
             EditEffects(losses=(Loss(LossKind.ACCESS, "", "SSH ends", "SSM works."),)),
-            ["Check that: SSM works."],
+            ["Check that SSM works."],
         ),
         "a new cluster": (
             EditEffects(change({"network.service_cidr": "172.21.0.0/16"})),

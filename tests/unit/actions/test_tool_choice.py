@@ -108,12 +108,15 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
     assert "switch to CloudFormation" not in obstacles["capa"].explanation
 
 
-@pytest.mark.slow
 def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context):
     session = open_session(context, "eks-standard", chooses_tool_last=True)
     session.answer(get_question("nat"), "single")
     obstacles, recommendation = assess_all(session)
-    assert "capa" not in obstacles
+    assert obstacles["capa"] == (
+        "adds NAT gateways",
+        "Cluster API would create 3 NAT gateways, but the design has 1.",
+    )
+    assert "terraform" not in obstacles
     assert recommendation.target == "cloudformation"
 
 

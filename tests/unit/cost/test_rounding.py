@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from advisor.cost.parts import CostPart
-from advisor.cost.rounding import format_dollar_change
+from advisor.model.dollars import format_dollar_change
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import line
 

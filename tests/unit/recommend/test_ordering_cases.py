@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from advisor.model.derived_fields import update_origin
+from advisor.model.sentences import lower_first_word
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend import ordering
 from advisor.recommend.objectives import compute_objectives, round_to_tenths
@@ -16,7 +17,7 @@ from advisor.recommend.ordering import (
     list_problems,
 )
 from advisor.recommend.preferences import build_preference_facts, find_reason_to_choose
-from advisor.recommend.reasons import describe_cost, explain_choice, lower_first_word
+from advisor.recommend.reasons import describe_cost, explain_choice
 from advisor.recommend.requirements import list_requirements
 from advisor.recommend.verdict import choose_design
 from tests.support.tables import PUBLIC_NODES, named_cases, workers
@@ -493,6 +494,9 @@ def test_cost_in_a_sentence(base, other, text):
         "a word": ("An AZ is down", "an AZ is down"),
         "an abbreviation": ("STS is down", "STS is down"),
         "Spot": ("Spot is reclaimed", "Spot is reclaimed"),
+        "a name of two words": ("Session Manager works.", "Session Manager works."),
+        "its first word alone": ("Cluster upgrade", "cluster upgrade"),
+        "only a name": ("Karpenter", "Karpenter"),
     },
 )
 def test_lower_first_word(text, lowered):

@@ -10,6 +10,11 @@ def subtract_rounded(after: Decimal, before: Decimal) -> int:
     return round(after) - round(before)
 
 
+def format_whole_dollars(amount: Decimal | float) -> str:
+    """Format an amount such as ``$2,162``."""
+    return f"${amount:,.0f}"
+
+
 def format_dollar_change(dollars: int) -> str:
     """Format a difference such as ``+$406``, ``-$3`` or ``$0``."""
     return f"{'+' if dollars > 0 else '-'}${abs(dollars):,}" if dollars else "$0"
