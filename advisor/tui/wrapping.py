@@ -78,6 +78,16 @@ def fit_whole_sentences(text: str, width: int, height: int) -> str:
     return " ".join(sentences)
 
 
+def fit_with_mark(text: str, width: int, height: int, mark: str = "…") -> Content:
+    """Fit ``text`` into ``height`` lines. If words are left out, ``mark`` follows the others."""
+    content = Content(text)
+    if width < 1 or height < 1 or len(content.wrap(width)) <= height:
+        return content
+    ends = [space.start() for space in re.finditer(r"\s+", text[: (width + 1) * height])]
+    shorter = (Content(text[:end].rstrip(".,:;") + mark) for end in reversed(ends))
+    return next((each for each in shorter if len(each.wrap(width)) <= height), Content(mark))
+
+
 def split_sentences(text: str) -> list[str]:
     """Split ``text`` after each sentence."""
     return re.split(r"(?<=[.?]) (?=[A-Z]|kops )", text)

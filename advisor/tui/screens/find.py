@@ -17,7 +17,7 @@ from advisor.tui.questions import WizardQuestion
 from advisor.tui.screens.dialogs import FilterDialog
 from advisor.tui.search_items import SearchItem, put_actionable_first
 from advisor.tui.widgets.detail_list import pad_or_truncate
-from advisor.tui.wrapping import cut_text
+from advisor.tui.wrapping import cut_text, fit_with_mark
 
 if TYPE_CHECKING:
     from advisor.session import Session
@@ -67,7 +67,7 @@ class FindScreen(FilterDialog[SearchItem]):
         event.stop()
         self._previews.stop()
         item = self._current
-        self.show_note(item.detail if item else "")
+        self.show_note(fit_with_mark(item.detail, *self._note.content_size).plain if item else "")
         if item is not None and item.question is not None and item.question.choices:
             self._previews.start(item.question, _get_current_choice_index(item.question))
 
@@ -81,12 +81,15 @@ class FindScreen(FilterDialog[SearchItem]):
             return abs(position - given)
 
         width, height = self._note.content_size
-        shown = sorted(sorted(previews.rows, key=near)[:height])
+        count = height if len(previews.rows) <= height else max(1, height - 1)
+        shown = sorted(sorted(previews.rows, key=near)[:count])
         column = min(_LABEL_WIDTH, max((len(choices[at].label) for at in shown), default=0))
         lines = [
             f"{pad_or_truncate(choices[at].label, column)}  {summarize_option(previews.rows[at])}"
             for at in shown
         ]
+        if hidden := len(previews.rows) - len(shown):
+            lines.append(f"… {hidden} more")
         if sum(len(Content(line).wrap(width)) for line in lines) > height:
             lines = [cut_text(Content(line), width).plain for line in lines]
         self.show_note("\n".join(lines))

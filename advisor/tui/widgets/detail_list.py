@@ -14,6 +14,7 @@ from textual.widgets import OptionList, Static
 from textual.widgets.option_list import Option
 
 from advisor.tui.messages import JumpWanted
+from advisor.tui.wrapping import cut_text
 
 
 class ReadingList(OptionList):
@@ -159,4 +160,4 @@ def build_heading_row(row_id: str, text: str, right: str = "") -> DetailRow:
 def pad_or_truncate(text: str, width: int) -> str:
     """Collapse ``text`` to one line of exactly ``width`` columns."""
     line = Content(" ".join(text.split()))
-    return line.truncate(width, ellipsis=True, pad=True).plain if width > 0 else ""
+    return cut_text(line, width, pad=True).plain if width > 0 else ""

@@ -34,7 +34,7 @@ from advisor.tui.summary import render_summary_line
 from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.columns import Cells, align_columns, wrap_columns
 from advisor.tui.widgets.detail_list import ReadingList
-from advisor.tui.wrapping import fit_whole_sentences
+from advisor.tui.wrapping import fit_with_mark
 
 _HEADER: Final[Cells] = ("Design", "Per month", "How it differs", "Nodes")
 _MAX_OPEN_NEED_LINES: Final = 3
@@ -62,15 +62,15 @@ class SuggestionList(ReadingList):
 
 
 class _Reason(Static):
-    """The reason for a design. In a pane of fixed height, it ends after a whole sentence."""
+    """The reason for a design. In a pane of fixed height, it says where the rest is."""
 
     text = reactive("", layout=True)
 
     def render(self) -> Content:
-        """Render the sentences that fit."""
+        """Render the words that fit."""
         if self.styles.is_auto_height:
             return Content(self.text)
-        return Content(fit_whole_sentences(self.text, *self.size))
+        return fit_with_mark(self.text, *self.size, _MORE)
 
 
 class SuggestionPane(Vertical):
