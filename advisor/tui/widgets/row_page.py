@@ -15,6 +15,7 @@ from textual.widgets import OptionList, Static
 from advisor.tui.summary import align_right
 from advisor.tui.theme import CURSOR, MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
+from advisor.tui.widgets.borders import set_border_subtitle
 from advisor.tui.widgets.detail_list import ReadingList
 from advisor.tui.widgets.source_view import SourceView
 from advisor.tui.widgets.summary import SummaryPane
@@ -59,6 +60,27 @@ class PageRow(NamedTuple):
 def build_heading(title: str, value: Content = _NOTHING) -> PageRow:
     """Build the heading of a section."""
     return PageRow("", Content.styled(title, "bold $text-primary"), value)
+
+
+class _AboutPane(VerticalScroll, can_focus=False):
+    """The text about a row. Its border says when more of the text follows."""
+
+    def on_mount(self) -> None:
+        """Keep the hint up to date with the text, the size and the scroll position."""
+        for name in ("virtual_size", "show_vertical_scrollbar", "scroll_y"):
+            self.watch(self, name, self.on_resize, init=False)
+
+    def on_resize(self) -> None:
+        """Draw the hint once the text is laid out."""
+        self.call_after_refresh(self._draw_hint)
+
+    @property
+    def has_more(self) -> bool:
+        """Whether text follows below the visible part."""
+        return self.scroll_y < self.max_scroll_y
+
+    def _draw_hint(self) -> None:
+        set_border_subtitle(self, Content("PgDn more" if self.has_more else ""))
 
 
 class RowPage(Horizontal):
@@ -110,7 +132,7 @@ class RowPage(Horizontal):
         self._list = ReadingList(compact=True)
         self._frame = Vertical(self._list, classes="page-rows pane")
         self._text = Static()
-        self._about = VerticalScroll(self._text, classes="page-about pane", can_focus=False)
+        self._about = _AboutPane(self._text, classes="page-about pane")
         self._picture = ArchitecturePicture(classes="pane")
         self._pictured: tuple[Evaluation, Evaluation] | None = None
         self._summary = SummaryPane(evaluation)
@@ -247,8 +269,10 @@ class RowPage(Horizontal):
         (self._list.action_cursor_down if direction > 0 else self._list.action_cursor_up)()
 
     def action_read(self, direction: int) -> None:
-        """Scroll by a page: the preview or the text if it is too long, or else the list."""
-        for pane in (self._source, self._about) if self.has_class("-reading") else (self._about,):
+        """Scroll by a page: the text and then the preview if they are too long, or the list."""
+        is_in_text = self._about.has_more if direction > 0 else not self._source.scroll_y
+        panes = (self._about, self._source) if is_in_text else (self._source, self._about)
+        for pane in panes if self.has_class("-reading") else (self._about,):
             if pane.max_scroll_y:
                 pane.scroll_relative(y=direction * max(1, pane.size.height - 1), animate=False)
                 return

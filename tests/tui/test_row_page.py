@@ -1,0 +1,31 @@
+"""The text beside a row can be read to its end."""
+
+from textual.content import Content
+
+from advisor.tui.widgets.row_page import PageRow, Source
+from tests.support.screen import settled
+
+
+async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
+    app = wizard()
+    async with app.run_test(size=(80, 24)) as pilot:
+        await pilot.press("3")
+        await settled(pilot)
+        page = app.screen.query_one("#bill")
+        about = Content("A note.\n" * 25 + "The last note.")
+        source = Source("Commands", "true\n" * 99)
+        rows = [
+            PageRow("long", Content("Long"), title="Long", about=about, source=lambda: source),
+            PageRow("short", Content("Short"), title="Short"),
+        ]
+        page.query_one(".page-about").styles.height = 9
+        page.show_rows(Content("Rows"), rows, app.work.evaluation)
+        assert "PgDn more" in await settled(pilot)
+        await pilot.press(*["pagedown"] * 4)
+        screen = await settled(pilot)
+        assert "The last note." in screen
+        assert "PgDn more" not in screen
+        await pilot.press(*["pageup"] * 4)
+        assert "PgDn more" in await settled(pilot)
+        await pilot.press("down")
+        assert "PgDn more" not in await settled(pilot)
