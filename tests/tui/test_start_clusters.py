@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -95,3 +97,19 @@ def test_an_export_nearby_is_seen_before_the_first_paint(tmp_path, monkeypatch, 
         assert not is_near_exported_folder()
     monkeypatch.setattr(Path, "home", Path.cwd)
     assert not is_near_exported_folder()
+
+
+@pytest.mark.slow
+async def test_an_export_says_that_its_design_file_was_read(tmp_path, monkeypatch):
+    (tmp_path / "top").mkdir()
+    monkeypatch.chdir(tmp_path / "top")
+    export = ["-m", "advisor", "export", "eksctl", "eks-standard", "-o", "infra"]
+    subprocess.run([sys.executable, *export], check=True, capture_output=True)
+    opening = prepare_wizard(api.Context.create(home=tmp_path / "home"), None, InputOptions())
+    app = AdvisorApp(opening)
+    async with app.run_test(size=(120, 40)) as pilot:
+        await pilot.pause()
+        await app.workers.wait_for_complete()
+        await until(pilot, lambda text: "Clusters in this folder" in text)
+        await pilot.press("down")
+        assert "Read from infra/cluster.design.yaml" in await settled(pilot)

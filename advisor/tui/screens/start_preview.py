@@ -116,9 +116,10 @@ def _describe_export(exported_name: str, design: Design) -> str:
 def _describe_origin(item: StartItem) -> str:
     """Return the changes of unsaved work, a cluster's gaps, or the design's own description."""
     if isinstance(item.source, LoadedDesign):
+        place = item.source.saved.name if item.source.saved else item.source.name
         return "\n\n".join(
             (
-                f"Read from {printable(item.source.name, 300)}",
+                f"Read from {printable(place, 300)}",
                 *describe_design_gaps(item.source.design),
             )
         )
