@@ -101,9 +101,12 @@ async def test_an_assumed_answer_is_marked_until_it_is_confirmed(
     design = paths.replace(presets.load("ha-kops"), {"origin": origin})
     app = AdvisorApp(opening(None, source=LoadedDesign(InputKind.PRESET, design, None)))
     async with app.run_test(size=WIDE) as pilot:
-        assert "Assumed, Enter to confirm" in screen_text(app)
-        await pilot.press("enter")
-        assert "Enter to confirm" not in await until(pilot, lambda text: "to confirm" not in text)
+        mark = "Assumed until you choose"
+        assert mark in screen_text(app)
+        await pilot.press("down")
+        assert "Enter to confirm" not in screen_text(app), "Enter takes the cursor's option"
+        await pilot.press("up", "enter")
+        assert mark not in await until(pilot, lambda text: mark not in text)
         assert not shown(app).work.design.origin.assumed
 
 

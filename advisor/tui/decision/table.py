@@ -47,7 +47,7 @@ if TYPE_CHECKING:
     from advisor.recommend import OptionRow
 
 GAP: Final = 2
-ASSUMED: Final = "? Assumed, Enter to confirm"
+ASSUMED: Final = "? Assumed until you choose"
 MAX_ROW_HEIGHT: Final = 2
 _CHEAPEST_ROW_HEIGHT: Final = 3
 _WRAPPING_NOTES_WIDTH: Final = 40
