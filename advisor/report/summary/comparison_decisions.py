@@ -170,7 +170,8 @@ def _describe_node_groups(design: Design) -> str:
     for pool in design.nodes.pools:
         text = f"{pool.name}: {pool.desired:,} x {pool.instance_types[0]}"
         if pool.spot_percent:
-            text += f", {pool.spot_percent}% Spot"
+            text += f", {pool.spot_percent}% Spot in this group"
+            text += f" above {pool.on_demand_base:,} On-Demand" * bool(pool.on_demand_base)
         if pool.min != pool.max:
             text += f", scales from {pool.min:,} to {pool.max:,}"
         groups.append(printable(text, MAX_VALUE_LENGTH))

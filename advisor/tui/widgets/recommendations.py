@@ -18,7 +18,7 @@ from advisor.actions.new_design import (
     confirm_suggestion,
     suggest_designs,
 )
-from advisor.recommend.layouts import describe_instances
+from advisor.recommend.layouts import describe_nodes
 from advisor.report.new_design import (
     describe_suggestion_needs,
     explain_suggestion,
@@ -238,7 +238,7 @@ class Recommendations(Vertical):
         lines = (
             *(Content.styled(f"▲ {need}", WARNING) for need in open_needs),
             Content(explain_suggestion(suggestion, self._suggestions)),
-            Content(f"Nodes: {describe_instances(evaluation.design)}"),
+            Content(f"Nodes: {describe_nodes(evaluation.design, evaluation.scenarios.catalog)}"),
             *map(Content, filter(None, [describe_regulated_cost(evaluation)])),
             Content.styled("\nWhat happens if", "bold"),
             *wrap_columns(results, _DETAILS_WIDTH),
