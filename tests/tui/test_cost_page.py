@@ -6,6 +6,8 @@ from decimal import Decimal
 import pytest
 
 from advisor import presets
+from advisor.inputs import InputKind, LoadedDesign
+from advisor.model import paths
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
 from advisor.tui.widgets.architecture import describe_for_pane
@@ -48,3 +50,14 @@ async def test_a_line_item_is_explained_and_leads_to_its_question(wizard):
         await pilot.press("enter")
         await settled(pilot)
         assert app.screen.query_one(QuestionPane).current.key == "nat"
+
+
+@pytest.mark.parametrize(("spare_usd", "is_noted"), [(1, True), (-1, False), (5000, False)])
+async def test_a_budget_within_the_spot_range_is_explained(wizard, judge, spare_usd, is_noted):
+    design = presets.load("spot-saver")
+    budget = round(judge(design).bill.total) + spare_usd
+    design = paths.replace(design, {"goals.monthly_budget_usd": budget})
+    app = wizard(source=LoadedDesign(InputKind.PRESET, design, None))
+    async with app.run_test(size=(120, 40)) as pilot:
+        await pilot.press("3")
+        assert ("The budget is met at typical Spot" in await settled(pilot)) is is_noted

@@ -78,6 +78,9 @@ class CostView(RowPage):
         bill, opening = evaluation.bill, self._opening
         caveats = [f"{len(bill.unpriced)} unpriced"] * bool(bill.unpriced)
         notes = [f"{capitalize_first(describe_price_basis(bill))}.", *describe_total(bill)]
+        budget = evaluation.design.goals.monthly_budget_usd
+        if budget and bill.spot_range and bill.total <= budget < bill.spot_range.high:
+            notes.append("The budget is met at typical Spot prices, but not at high ones.")
         notes += _iter_old_price_notes(evaluation)
         if largest := sorted(_list_parts(evaluation), key=lambda part: -part.usd)[:_MAX_LARGEST]:
             shares = (f"{part.label} {part.usd / (bill.total or 1):.0%}" for part in largest)
