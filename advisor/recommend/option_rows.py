@@ -17,6 +17,7 @@ from advisor.model.design import Design
 from advisor.model.dollars import format_dollar_change, format_whole_dollars
 from advisor.model.setup import AnswerSetup, Setup
 from advisor.plan.capacity import compute_cluster_capacity
+from advisor.plan.usage import USAGE_FIELDS
 from advisor.recommend.capabilities import find_outside_need, list_removed_capabilities
 from advisor.recommend.cost_change import (
     CostChange,
@@ -166,7 +167,12 @@ class OptionRow:
         scarcest, _ = capacity.limiting_resource
         if scarcest == resource:
             return ""
-        return f"same nodes, which run out of {_LIMITS.get(scarcest, scarcest)} first"
+        note = f"same nodes, which run out of {_LIMITS.get(scarcest, scarcest)} first"
+        old, new = before.workload, after.workload
+        uses_less = any(getattr(new, name) < getattr(old, name) for name in USAGE_FIELDS)
+        if uses_less and self.cost_change.whole_dollars < 0:  # their estimates follow the requests
+            return f"less traffic and logs assumed; {note}"
+        return note
 
     @property
     def _keeps_types(self) -> bool:

@@ -4,9 +4,11 @@ import re
 
 import pytest
 
+from advisor.recommend.estimates import mark_default_estimates
 from advisor.report.wording.effects import describe_option
 from advisor.scenarios import Outcome, ScenarioId
-from tests.unit.recommend.sessions import open_session, preview
+from advisor.session import Session
+from tests.unit.recommend.sessions import get_context, open_session, preview
 
 
 def list_rules(findings):
@@ -67,3 +69,11 @@ def test_lower_requests_say_why_they_free_no_node(memory_gib, vcpus, note):
     workload = {"pods": 10, "cpu_requests_vcpus": 12, "memory_requests_gib": memory_gib}
     session = open_session("eks-standard", {f"workload.{k}": v for k, v in workload.items()})
     assert preview(session, "cpu-requests", vcpus).price_note == note
+
+
+def test_a_saving_on_the_same_nodes_names_its_cause():
+    context = get_context()
+    design = mark_default_estimates(open_session("eks-standard").design, context.catalog)
+    row = preview(Session(design, context.evaluate), "cpu-requests", 10)
+    assert row.change_usd < 0
+    assert row.price_note.startswith("less traffic and logs assumed; same nodes")
