@@ -73,9 +73,9 @@ def uses_spot(design: Design) -> bool:
 
 
 def describe_nodes(design: Design, catalog: Catalog) -> str:
-    """Return the worker nodes in a few words, such as ``6 x m6a.xlarge, 50% Spot overall``."""
+    """Return the worker nodes in a few words, such as ``6 x m6a.xlarge, 50% Spot``."""
     nodes, share = describe_instances(design, catalog), compute_spot_share(design, catalog)
-    return f"{nodes}, {share:.0%} Spot overall" if share else nodes
+    return f"{nodes}, {share:.0%} Spot" if share else nodes
 
 
 def count_instances(design: Design, catalog: Catalog | None = None) -> Counter[str]:

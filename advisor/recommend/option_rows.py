@@ -167,12 +167,11 @@ class OptionRow:
         scarcest, _ = capacity.limiting_resource
         if scarcest == resource:
             return ""
-        note = f"same nodes, which run out of {_LIMITS.get(scarcest, scarcest)} first"
         old, new = before.workload, after.workload
         uses_less = any(getattr(new, name) < getattr(old, name) for name in USAGE_FIELDS)
         if uses_less and self.cost_change.whole_dollars < 0:  # their estimates follow the requests
-            return f"less traffic and logs assumed; {note}"
-        return note
+            return "same nodes, but lower traffic and log estimates"
+        return f"same nodes, which run out of {_LIMITS.get(scarcest, scarcest)} first"
 
     @property
     def _keeps_types(self) -> bool:

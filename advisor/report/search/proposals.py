@@ -314,7 +314,7 @@ def _format_scenarios(proposals: Sequence[tuple[str, Proposal]], screen: Screen)
 
 
 def describe_proposal_nodes(proposal: Proposal) -> str:
-    """Return the platform and the nodes, as in ``EKS, 6 x c6a.4xlarge, 50% Spot overall``."""
+    """Return the platform and the nodes, such as ``EKS, 6 x c6a.4xlarge, 50% Spot``."""
     catalog = proposal.evaluation.scenarios.cluster.catalog
     return f"{label_platform(proposal.design)}, {describe_nodes(proposal.design, catalog)}"
 

@@ -103,7 +103,7 @@ def of_types(*names):
         "Spot counts by vCPUs": (
             groups(group("workers"), group("spot", "m6i.xlarge", desired=6, spot_percent=100)),
             0.8,
-            "6 x m6i.xlarge + 3 x m6i.large, 80% Spot overall",
+            "6 x m6i.xlarge + 3 x m6i.large, 80% Spot",
         ),
         "an unknown type": (workers(instance_types=["z99.large"]) | SPOT, 0, "3 x z99.large"),
         "three types": (

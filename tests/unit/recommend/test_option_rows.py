@@ -76,4 +76,4 @@ def test_a_saving_on_the_same_nodes_names_its_cause():
     design = mark_default_estimates(open_session("eks-standard").design, context.catalog)
     row = preview(Session(design, context.evaluate), "cpu-requests", 10)
     assert row.change_usd < 0
-    assert row.price_note.startswith("less traffic and logs assumed; same nodes")
+    assert row.price_note == "same nodes, but lower traffic and log estimates"
