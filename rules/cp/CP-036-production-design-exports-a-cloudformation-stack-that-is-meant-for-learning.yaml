@@ -15,7 +15,7 @@ why: >-
   would maintain those scripts yourself.
 remedy: >-
   Use kops with stacked etcd (design: `provisioner.tool: kops`), or use EKS (design:
-  `control_plane.managed: true`). If you need external etcd, test upgrades and restores first.
+  `control_plane.managed: true`). If you need external etcd, export for kubeadm.
 decision: provisioner.tool
 sources:
   - ref: "Kubernetes documentation, options for highly available topology"

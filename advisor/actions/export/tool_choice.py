@@ -30,7 +30,7 @@ from advisor.session import Session
 TOOL_QUESTION: Final = get_question("tool")
 LEARNING_STACK_WARNING: Final = (
     "The stack installs Kubernetes with scripts that you must maintain. For production, use kops "
-    "or EKS."
+    "or EKS. If you need external etcd, use kubeadm."
 )
 
 _MERITS: Final = {
@@ -43,6 +43,7 @@ _MERITS: Final = {
     Tool.KUBEADM: "kubeadm sets up this control plane on instances that you create.",
 }
 """Why to use each tool. Among equivalent tools, the first has the least to set up and operate."""
+_LEARNING_STACK_RULE: Final = "CP-036"
 _NOT_BUILT: Final = {"ETCD-020": "uses stacked etcd"}
 """Warnings that a tool accepts part of the architecture, but does not create it, with a summary."""
 
@@ -189,6 +190,10 @@ def describe_merit(tool: Tool, design: Design) -> str:
     return _MERITS[tool].format(resources=resources)
 
 
+def _is_learning_stack_in_production(evaluation: Evaluation) -> bool:
+    return any(finding.rule == _LEARNING_STACK_RULE for finding in evaluation.findings.fired)
+
+
 def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolRecommendation | None:
     """Recommend one of ``tools``, which are in order of preference; None if none builds it.
 
@@ -207,11 +212,15 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
         return ToolRecommendation(own.value, reason)
     if not candidates:
         return None
-    best, failed = choose([*candidates], by_cost=False)
-    first, winner = next(iter(candidates)), best[0]
+    fit = [each for each in candidates if not _is_learning_stack_in_production(each.evaluation)]
+    ranked = fit or [*candidates]
+    best, failed = choose(ranked, by_cost=False)
+    first, winner = ranked[0], best[0]
     reason = describe_merit(Tool(candidates[winner]), winner.evaluation.design)
     if is_self_managed_stack(winner.evaluation.design):
         reason += f" {LEARNING_STACK_WARNING}"
+    elif next(iter(candidates)) not in ranked:
+        reason += " The CloudFormation stack creates them too, but is only for learning."
     if first is not winner:
         reason += f" {explain_choice(winner, first, failed[first], 'It')}"
     return ToolRecommendation(candidates[winner], reason)

@@ -80,6 +80,7 @@ def test_cloudformation_survives_a_later_self_managed_answer(context):
 @pytest.mark.slow
 def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
+    session.answer(get_question("environment"), "staging")
     for question, value, tool in (
         ("etcd-topology", "dedicated", "cloudformation"),
         ("etcd-topology", "stacked", "kops"),
@@ -87,6 +88,18 @@ def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
     ):
         session.answer(get_question(question), value)
         assert session.design.provisioner.tool == assess_all(session)[1].target == tool
+
+
+def test_the_learning_stack_is_not_recommended_for_production(context):
+    session = open_session(context, "ha-kops", chooses_tool_last=True)
+    session.answer(get_question("etcd-topology"), "dedicated")
+    tools = [assess_target(session, target) for target in ("cloudformation", "kubeadm")]
+    recommendation = recommend_tool(tools, session.evaluation)
+    assert recommendation.target == "kubeadm"
+    assert recommendation.reason.endswith("creates them too, but is only for learning.")
+    alone = recommend_tool(tools[:1], session.evaluation)
+    assert alone.target == "cloudformation"
+    assert "scripts that you must maintain" in alone.reason
 
 
 def test_choosing_a_tool_does_not_return_to_an_earlier_architecture(context):
