@@ -18,12 +18,14 @@ from advisor.report.changes.node_pool_counts import name_exported_setting, omit_
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
+from advisor.report.wording.outages import name_event
 from advisor.report.wording.totals import explain_unknown_difference, format_total
 from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.editing.verified_edit import VerifiedEdit
     from advisor.actions.export.folder import FolderUpdate
+    from advisor.evaluate import Evaluation
     from advisor.model.design import Design
     from advisor.session import DesignEvaluator
 
@@ -86,7 +88,9 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
     if not changes.fixed_fields:
         effects = list(_list_effects(update.effects, changes.updates, changes.losses))
     try:
-        cost = describe_cost_change(evaluate(before).bill, evaluate(after).bill)
+        old, new = evaluate(before), evaluate(after)
+        cost = describe_cost_change(old.bill, new.bill)
+        effects += _list_lost_goals(old, new)
     except AdvisorError:
         cost = "unknown, because the earlier design cannot be priced"
     if not paths and update.effects.has_effects:
@@ -117,6 +121,7 @@ def build_edit_notice(edit: VerifiedEdit) -> Notice:
     effects = [_NEW_CLUSTER]
     if not transition.irreversible_fields:
         effects = list(_list_effects(FileEffects(groups), transition.updates, edit.losses))
+    effects += _list_lost_goals(edit.before.evaluation, edit.after.evaluation)
     return Notice(
         _name_settings(paths) or format_count(len(edit.texts), "file"),
         _join_effects(effects),
@@ -140,6 +145,15 @@ def _list_effects(
     yield from (loss.message for loss in losses if loss.kind in _OUTAGES)
     if any(update.behavior is UpdateBehavior.UNKNOWN for update in updates):
         yield "the effect of some settings is unknown"
+
+
+def _list_lost_goals(before: Evaluation, after: Evaluation) -> list[str]:
+    """Name each failure that the cluster must survive, and is known to survive no longer."""
+    return [
+        f"the cluster no longer survives {name_event(result.scenario.id)}"
+        for result in after.scenarios.missed
+        if not result.is_undecided and before.scenarios[result.scenario.id].met
+    ]
 
 
 def _join_effects(effects: Sequence[str]) -> str:

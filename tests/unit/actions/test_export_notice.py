@@ -92,6 +92,16 @@ def test_the_notice_names_the_cause_and_the_cost(values, changes, cost):
     assert cost in found.cost
 
 
+def test_the_notice_names_a_goal_that_the_change_gives_up():
+    single = paths.replace(BASE, {NAT.path: NAT.new})
+    changes = ExportChanges((NAT,))
+    found = notice(after=single, changes=changes)
+    assert found.disruption == "the cluster no longer survives an AZ outage"
+    assert found.is_disruptive
+    assert notice(before=single, after=single, changes=changes).disruption == NOTHING
+    assert notice(before=single, changes=changes).disruption == NOTHING
+
+
 def test_answers_come_before_what_follows_and_the_rest_is_counted():
     names = ("network.cni", "network.flow_logs", MAX, NAT.path)
     fields = tuple(FieldChange(name, 1, 2) for name in names)
