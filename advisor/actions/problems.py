@@ -118,7 +118,9 @@ def iter_problem_lists(
         problems = sorted(problems, key=lambda problem: problem.id != _BUDGET_RULE)
     yield _sort(map(withhold, problems))
     problems = _merge_same_fixes(_add_fix(p, session, propose_fix) for p in problems)
-    yield _sort(map(withhold, problems))
+    # The savings replace the fix of a commitment, which must not be offered in the meantime.
+    shown = (replace(p, fix=None) if p.id == _COMMITMENT_RULE else p for p in problems)
+    yield _sort(map(withhold, shown))
     for saving in find_savings().listed:
         _add_saving(problems, saving)
     yield _sort(map(withhold, problems))

@@ -97,3 +97,19 @@ def test_a_message_is_not_claimed_for_a_cluster_where_it_differs(run):
     assert text.count("RISK") == 1
     assert re.search(r"For example, in \S+: EKS standard support for Kubernetes 1.34", text)
     assert re.search(r"In \S+: EKS standard support for Kubernetes 1.33", text)
+
+
+@pytest.mark.slow
+def test_a_commitment_is_never_offered_with_a_fix_that_the_savings_replace():
+    cluster = api.load("eks-standard", api.Context.create(at=DAY))
+    context, design = cluster.context, cluster.design
+    session = Session(design, context.evaluate)
+    session.apply({"nodes.pools[workers].purchase": {"on-demand": 100}}, "Purchase")
+    lists = iter_problem_lists(
+        session,
+        session.evaluation.findings,
+        lambda session, finding: propose_fix(session, context.rules, finding),
+        lambda: context.judgement.search_savings(session.evaluation).find(),
+    )
+    rows = [next(each for each in problems if each.id == "GOAL-007") for problems in lists]
+    assert [row.fix is not None for row in rows] == [False, False, True]
