@@ -26,6 +26,10 @@ class ReadingList(OptionList):
     folds: Collection[int] = ()
     """The positions of the rows that lead nowhere else, which the first click selects."""
 
+    def on_resize(self) -> None:
+        """Keep the cursor in view when longer details take lines from the list."""
+        self.scroll_to_highlight()
+
     def on_click(self, event: events.Click) -> None:
         """Highlight the clicked row instead of selecting it, unless it is already highlighted."""
         line = event.style.meta.get("option")
