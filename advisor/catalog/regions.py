@@ -80,6 +80,9 @@ class RegionPriceBook:
     used.
     """
 
+    name: str
+    zone_ids: tuple[str, ...]
+
     def __init__(
         self,
         document: Mapping[str, Any],
@@ -99,7 +102,7 @@ class RegionPriceBook:
         With ``read_again``, which returns the same document, the instance tables are read when they
         are first needed. They take 0.8 MB, and a region that only stores backups needs none.
         """
-        self.name: str = document["region"]
+        self.name = document["region"]
         self._refreshed = refreshed
         self._discounts = discounts or {}
         self._agreed: dict[str, Price] = {}
@@ -110,7 +113,7 @@ class RegionPriceBook:
         self._zone_sets = [frozenset(zones) for zones in document["zone_sets"]]
         self._previous = previous
         self._prices: dict[str, Price] = {}
-        self.zone_ids: tuple[str, ...] = tuple(sorted(frozenset().union(*self._zone_sets)))
+        self.zone_ids = tuple(sorted(frozenset().union(*self._zone_sets)))
 
     @cached_property
     def _tables(self) -> InstanceTables:

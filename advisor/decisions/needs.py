@@ -51,7 +51,7 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "GPU pods are added to the pod count. A 24 GB GPU has 22.3 GiB."
+_GPU_WHY: Final = "Count GPU pods only here, not in the cluster's size. A 24 GB GPU has 22.3 GiB."
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
     "NVMe space for additional pods, or for all pods if you enter their count. Pods select it "
@@ -419,7 +419,10 @@ NEEDS: Final[tuple[Need, ...]] = (
         Number(1, 720, "hours", whole=True),
         "Hours that the longest job runs. A node that is being replaced waits one hour longer.",
         FormField(
-            Row("Longest job", "A node waits this long, plus an hour, for its jobs to finish."),
+            Row(
+                "Longest job",
+                "When a node is replaced, its jobs get this long, plus an hour, to finish.",
+            ),
             placeholder="not set",
         ),
         metavar="HOURS",
@@ -446,8 +449,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "AZ failure",
-                '"Survive" keeps spare nodes for the peak load, unless the next row sets another '
-                "level. By default, development and part-time clusters accept an outage.",
+                '"Survive" adds spare nodes, so that the other AZs can take over. '
+                "By default, development and part-time clusters accept an outage.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
         ),
@@ -462,8 +465,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "After outage",
-                "What the other AZs must hold after an AZ outage, without new nodes. By default, "
-                "production keeps the normal load.",
+                "The load that the other AZs must hold without new nodes. In production, the "
+                "default is the normal load, not the peak.",
             ),
             placeholder="Default",
         ),
@@ -510,7 +513,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         Switch(),
         "You need API server flags or access to etcd, which rules out EKS.",
         FormField(
-            Row("Control plane", "Setting API server flags or accessing etcd rules out EKS."),
+            Row("Control plane", "EKS does not let you set API server flags or access etcd."),
             {"Any": False, "I need flags or etcd access": True},
         ),
         default=False,

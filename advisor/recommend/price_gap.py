@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable
 from decimal import Decimal
 
@@ -62,10 +61,10 @@ def _describe_break_even(karpenter: Evaluation, node_groups: Evaluation) -> str:
     workers_usd = _sum_worker_cost(karpenter)
     if not workers_usd or change.usd is None or change.whole_dollars <= 0:
         return ""
-    percent = math.ceil(100 * change.usd / workers_usd)
+    percent = max(1, round(100 * change.usd / workers_usd))
     return (
         f"To break even with node groups, Karpenter must save "
-        f"{_format_gap(karpenter, node_groups)}, or {percent}% of its worker cost."
+        f"{_format_gap(karpenter, node_groups)}, or about {percent}% of its worker cost."
     )
 
 

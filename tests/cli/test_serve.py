@@ -140,7 +140,7 @@ async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
         await page.sees("Recommended")
         await page.types("⎋")
         await page.sees("ha-kops")
-        await page.types("↓")  # from "Answer five questions" down to the first preset
+        await page.types("↓")  # from "Answer a few questions" down to the first preset
         await page.sees("Must survive")
         await page.types("\r")
         await page.sees("Problems")

@@ -378,7 +378,7 @@ async def test_leaving_the_questions_keeps_their_answers(app):
         await user.press("enter enter", then="not saved")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
         app.work.session.mark_saved()
-        await user.press("escape o", then="Answer five questions")
+        await user.press("escape o", then="Answer a few questions")
         await user.press("enter", then="★ Recommended", without="Searching")
         await user.press("enter enter", then="not saved")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)

@@ -92,7 +92,7 @@ async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
         assert text.count("Check that") == 1
         await pilot.press("enter")
         text = await until(pilot, lambda text: "Make the change" in text)
-        assert "Session Manager works, or the nodes need no shell access." in join_lines(text)
+        assert "Session Manager works, if you need a shell on the nodes." in join_lines(text)
         await pilot.press("escape")
         await settled(pilot)
         assert app.work.is_saved

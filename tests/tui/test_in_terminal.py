@@ -21,7 +21,7 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
         shown.shows("What do you need?")
         shown.press("Escape")
-        shown.shows("Answer five questions")
+        shown.shows("Answer a few questions")
         shown.press("Down", "Enter")
         shown.shows("1 Design")
         shown.press("4")

@@ -13,8 +13,8 @@ from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import ProblemKind, iter_problem_lists
 from advisor.model import paths
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
-from advisor.recommend import cost_change
 from advisor.recommend.answers import get_question
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
@@ -100,7 +100,7 @@ def test_a_question_shows_the_prices_of_the_first_screen(needs, name, question, 
 
 def test_half_a_dollar_is_rounded_alike_everywhere():
     total = Decimal("1784.50")
-    assert format_dollars(total) == cost_change.format_dollars(total) == f"${round(total):,}"
+    assert format_dollars(total) == format_whole_dollars(total) == f"${round(total):,}"
 
 
 @pytest.mark.slow
@@ -202,13 +202,13 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
     )
     suggestions = suggest_designs(answers, get_context().judgement)
     text = explain_suggestion(suggestions.designs[0], suggestions)
-    found = re.search(r"or (\d+)% of its worker cost", text)
+    found = re.search(r"or about (\d+)% of its worker cost", text)
     assert bool(found) is has_karpenter
     if found:
         karpenter, groups = (each.evaluation.bill for each in suggestions.designs[:2])
         workers = sum(line.amount for line in karpenter.lines if line.group == "workers")
         share = 100 * (karpenter.total - groups.total) / workers
-        assert share <= int(found[1]) < share + 1
+        assert int(found[1]) == round(share)
 
 
 @pytest.mark.slow

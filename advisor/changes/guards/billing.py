@@ -101,5 +101,6 @@ def find_new_commitments(transition: Transition) -> Iterator[Loss]:
             LossKind.COMMITMENT,
             f"{years}-year term",
             f"billed for {12 * years} months, whether or not the nodes run",
-            f"No Savings Plan or RI covers these nodes yet. They will run for {12 * years} months.",
+            "No Savings Plan or RI covers these nodes yet, and you will keep them for "
+            f"{12 * years} months.",
         )

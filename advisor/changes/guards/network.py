@@ -66,7 +66,7 @@ def find_lost_ssh_access(transition: Transition) -> Iterator[Loss]:
             LossKind.ACCESS,
             "ends SSH access",
             f"SSH access to {nodes} ends",
-            "Session Manager works, or the nodes need no shell access.",
+            "Session Manager works, if you need a shell on the nodes.",
             () if closes_port else groups,
         )
 
@@ -84,7 +84,7 @@ def find_redirected_api_clients(transition: Transition) -> Iterator[Loss]:
     if list_disabled_vpc_dns(after):
         message = "the private API endpoint needs the VPC's DNS hostnames and DNS resolution"
         yield Loss(LossKind.PREREQUISITE, "VPC DNS needed", message, "Both are enabled.")
-    confirm = "The cluster's security groups allow port 443 from them, or they do not use the API."
+    confirm = "The cluster's security groups allow port 443 from those that use the API."
     hosts = [
         gap.subject
         for gap in before.origin.gaps

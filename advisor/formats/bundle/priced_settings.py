@@ -27,7 +27,7 @@ def assess_priced_settings(
     yield from _assess_load_balancers(design, installation)
     for pool in design.nodes.pools:
         if pool.kind in (PoolKind.KARPENTER, PoolKind.AUTO_MODE, PoolKind.FARGATE):
-            note = "the pods decide the capacity, so the cost follows your actual load"
+            note = "nodes are launched for pending pods, so their number and cost follow your load"
             target = "" if pool.kind == PoolKind.FARGATE else SMOKE
             yield f"nodes.pools[{pool.name}].desired", approximated(target, note)
     retention = "observability.log_retention_days"

@@ -15,6 +15,7 @@ from advisor.model.text import printable
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
+from advisor.report.layout.text import format_count
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, TableRow
 from advisor.report.wording.totals import (
     describe_total,
@@ -23,7 +24,6 @@ from advisor.report.wording.totals import (
     name_exclusions,
 )
 
-_REST: Final = "Everything else"
 _ROUNDING: Final = "Rounding"
 
 
@@ -43,7 +43,8 @@ def build_part_rows(
         for position, evaluation in enumerate(evaluations)
     )
     if rest:
-        shown.append(merge_cost_parts(_REST, rest)._replace(dollars=remainders))
+        label = format_count(len(rest), "other part")  # views differ in how many they name
+        shown.append(merge_cost_parts(label, rest)._replace(dollars=remainders))
     elif any(remainders):
         designs = len(evaluations)
         shown.append(CostPart(_ROUNDING, ((),) * designs, (False,) * designs, remainders))

@@ -36,18 +36,18 @@ def test_rows_count_nodes_gateways_and_load_balancers():
 @named_cases(
     "changes, nodes, first",
     {
-        "25 workers in each /27": (SMALL, 75, f"the node subnet in {A}"),
-        "16 blocks for all nodes": ({"network.pod_cidr": "100.96.0.0/20"}, 13, "the pod CIDR"),
+        "25 workers in each /27": (SMALL, 75, f"The private subnet in {A}"),
+        "16 blocks for all nodes": ({"network.pod_cidr": "100.96.0.0/20"}, 13, "The pod CIDR"),
     },
 )
 def test_capacity(changes, nodes, first):
     capacity = build_table(changes).capacity
     assert f" {nodes} nodes" in capacity
-    assert f"limited by {first}." in capacity
+    assert f". {first} fills first." in capacity
 
 
 def test_capacity_does_not_depend_on_which_az_has_the_odd_node():
-    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(",")[0] for most in (6, 7, 8)}
+    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(".")[0] for most in (6, 7, 8)}
     assert limits == {"The network has IP addresses for 75 nodes with their pods"}
 
 

@@ -516,8 +516,9 @@ WITH_SYSTEM = {"autoscaling.engine": "karpenter"} | groups(
 @named_cases(
     "other_usd, lines, saving",
     {
-        "8.5% of the workers": (45, [node_line(40, "system"), node_line(1000)], "$85/month, or 9%"),
-        "exactly 4%": (0, [node_line(40, "system"), node_line(1000)], "$40/month, or 4%"),
+        "8.6%": (46, [node_line(40, "system"), node_line(1000)], "$86/month, or about 9%"),
+        "4.2%": (2, [node_line(40, "system"), node_line(1000)], "$42/month, or about 4%"),
+        "never 0%": (2, [node_line(1000)], "$2/month, or about 1%"),
         "the same total": (0, [node_line(1000)], ""),
         "cheaper already": (100, [node_line(800)], ""),
         "no workers": (1085, [node_line(40, "system")], ""),

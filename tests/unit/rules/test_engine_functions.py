@@ -11,10 +11,11 @@ from hypothesis import strategies as st
 
 from advisor.catalog import bundled
 from advisor.errors import RuleError
+from advisor.model.dollars import format_whole_dollars
 from advisor.rules import functions as f
 from advisor.rules.engine import build_rule_environment
 from advisor.rules.functions import MissingFact
-from advisor.rules.message import format_dollars, format_value, parse_template, render_template
+from advisor.rules.message import format_value, parse_template, render_template
 
 ranges = st.builds(
     lambda address, prefix: str(ipaddress.ip_network((address, prefix), strict=False)),
@@ -213,4 +214,4 @@ def test_a_store_outside_s3_is_not_checked_as_a_bucket() -> None:
     ("amount", "expected"), [(955, "$955"), (1908.6, "$1,909"), (12500.4, "$12,500"), (0.2, "$0")]
 )
 def test_an_amount_is_shown_in_whole_dollars(amount, expected):
-    assert format_dollars(amount) == expected
+    assert format_whole_dollars(amount) == expected

@@ -202,7 +202,8 @@ def build_header(
             *describe_template_bucket(commands[0], draft.design.placement.region),
             *map(Command, commands),
             (
-                "If the deployment fails, delete the stack as under Tear down, and deploy again. "
+                "If the deployment fails, delete the stack and deploy again. The README's section "
+                '"Tear down" has the commands. '
                 "Add --disable-rollback to keep the instances, and run journalctl -u k8s-machine "
                 "on them to find the cause."
             ),
