@@ -77,7 +77,7 @@ def _propose_upgrade(now: Evaluation, catalog: Catalog) -> Candidate | None:
             changes[f"nodes.pools[{pool.name}].kubernetes_version"] = target
     plan = f"Plan the {steps} steps" if steps > 1 else "Plan the upgrade"
     reason = f"{plan} with: upgrade --to {target}" if is_imported(now.design) else ""
-    fee = f"The fee returns on {calendar.eks_standard_end(target)} without another upgrade."
+    fee = f"You can upgrade again by {calendar.eks_standard_end(target)}, when the fee returns."
     return Candidate(
         f"End extended support: upgrade {current} -> {target}",
         changes,
@@ -139,7 +139,7 @@ def _propose_single_nat(design: Design) -> Candidate | None:
         SavingKind.NAT,
         "",
         (SettingChange("nat", "NAT gateways", "One per AZ", "Single"),),
-        ("The cluster may lose egress in all AZs when one fails.",),
+        ("You can accept losing egress in all AZs when one fails.",),
     )
 
 

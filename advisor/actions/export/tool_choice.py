@@ -15,7 +15,7 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
 from advisor.model.sentences import lower_first_word
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import NatMode, Tool
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.resources import ResourceKind
 from advisor.recommend import OptionRow
@@ -162,14 +162,11 @@ def _find_architecture_change(label: str, before: Design, after: Design) -> Obst
 
 def _find_added_nat_gateways(label: str, row: OptionRow) -> Obstacle | None:
     """Cluster API accepts the answer of a single NAT gateway, but builds one in each AZ."""
-    chosen, built = (
-        each.plan.resources.count(ResourceKind.NAT_GATEWAY)
-        for each in (row.baseline, row.evaluation or row.baseline)
-    )
-    if built <= chosen:
+    if row.evaluation is None or row.baseline.design.network.nat.mode is not NatMode.SINGLE:
         return None
-    explanation = f"{label} would create {built} NAT gateways, but the design has {chosen}."
-    return Obstacle("adds NAT gateways", explanation)
+    built = row.evaluation.plan.resources.count(ResourceKind.NAT_GATEWAY)
+    explanation = f"{label} would create {built} NAT gateways, but you chose a single one."
+    return Obstacle("adds NAT gateways", explanation) if built > 1 else None
 
 
 def _name_change(decision: Decision, new: object) -> str:
@@ -220,7 +217,7 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
     if is_self_managed_stack(winner.evaluation.design):
         reason += f" {LEARNING_STACK_WARNING}"
     elif next(iter(candidates)) not in ranked:
-        reason += " The CloudFormation stack creates them too, but is only for learning."
+        reason += " The CloudFormation stack would create the instances, but is only for learning."
     if first is not winner:
         reason += f" {explain_choice(winner, first, failed[first], 'It')}"
     return ToolRecommendation(candidates[winner], reason)

@@ -90,7 +90,7 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
     try:
         old, new = evaluate(before), evaluate(after)
         cost = describe_cost_change(old.bill, new.bill)
-        effects += _list_lost_goals(old, new)
+        effects = [*_list_lost_goals(old, new), *effects]
     except AdvisorError:
         cost = "unknown, because the earlier design cannot be priced"
     if not paths and update.effects.has_effects:
@@ -121,7 +121,7 @@ def build_edit_notice(edit: VerifiedEdit) -> Notice:
     effects = [_NEW_CLUSTER]
     if not transition.irreversible_fields:
         effects = list(_list_effects(FileEffects(groups), transition.updates, edit.losses))
-    effects += _list_lost_goals(edit.before.evaluation, edit.after.evaluation)
+    effects = [*_list_lost_goals(edit.before.evaluation, edit.after.evaluation), *effects]
     return Notice(
         _name_settings(paths) or format_count(len(edit.texts), "file"),
         _join_effects(effects),
@@ -148,12 +148,13 @@ def _list_effects(
 
 
 def _list_lost_goals(before: Evaluation, after: Evaluation) -> list[str]:
-    """Name each failure that the cluster must survive, and is known to survive no longer."""
-    return [
-        f"the cluster no longer survives {name_event(result.scenario.id)}"
+    """Return at most one effect, which leads the others because the details do not repeat it."""
+    failures = [
+        name_event(result.scenario.id)
         for result in after.scenarios.missed
         if not result.is_undecided and before.scenarios[result.scenario.id].met
     ]
+    return [f"the cluster no longer survives {' or '.join(failures)}"] if failures else []
 
 
 def _join_effects(effects: Sequence[str]) -> str:

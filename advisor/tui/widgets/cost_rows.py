@@ -79,7 +79,8 @@ class CostView(RowPage):
         caveats = [f"{len(bill.unpriced)} unpriced"] * bool(bill.unpriced)
         notes = [f"{capitalize_first(describe_price_basis(bill))}.", *describe_total(bill)]
         budget = evaluation.design.goals.monthly_budget_usd
-        if budget and bill.spot_range and bill.total <= budget < bill.spot_range.high:
+        high = bill.spot_range.high if bill.spot_range else bill.total
+        if budget and bill.fits_budget(budget) and high > budget:
             notes.append("The budget is met at typical Spot prices, but not at high ones.")
         notes += _iter_old_price_notes(evaluation)
         if largest := sorted(_list_parts(evaluation), key=lambda part: -part.usd)[:_MAX_LARGEST]:

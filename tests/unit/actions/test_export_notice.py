@@ -98,6 +98,9 @@ def test_the_notice_names_a_goal_that_the_change_gives_up():
     found = notice(after=single, changes=changes)
     assert found.disruption == "the cluster no longer survives an AZ outage"
     assert found.is_disruptive
+    losses = tuple(Loss(LossKind.DATA, "label", f"disk {n} is erased") for n in range(3))
+    crowded = notice(after=single, changes=ExportChanges((NAT,), losses=losses))
+    assert crowded.disruption.startswith(found.disruption)
     assert notice(before=single, after=single, changes=changes).disruption == NOTHING
     assert notice(before=single, changes=changes).disruption == NOTHING
 

@@ -93,10 +93,12 @@ def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
 def test_the_learning_stack_is_not_recommended_for_production(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
     session.answer(get_question("etcd-topology"), "dedicated")
+    # The design keeps the one tool that exports the whole cluster, with the advice CP-036.
+    assert session.design.provisioner.tool == "cloudformation"
     tools = [assess_target(session, target) for target in ("cloudformation", "kubeadm")]
     recommendation = recommend_tool(tools, session.evaluation)
     assert recommendation.target == "kubeadm"
-    assert recommendation.reason.endswith("creates them too, but is only for learning.")
+    assert recommendation.reason.endswith("the instances, but is only for learning.")
     alone = recommend_tool(tools[:1], session.evaluation)
     assert alone.target == "cloudformation"
     assert "scripts that you must maintain" in alone.reason
@@ -121,16 +123,18 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
     assert "switch to CloudFormation" not in obstacles["capa"].explanation
 
 
-def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context):
-    session = open_session(context, "eks-standard", chooses_tool_last=True)
+@pytest.mark.parametrize(
+    ("preset", "recommended"), [("eks-standard", "cloudformation"), ("ha-kops", "kubeadm")]
+)
+def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context, preset, recommended):
+    session = open_session(context, preset, chooses_tool_last=True)
     session.answer(get_question("nat"), "single")
     obstacles, recommendation = assess_all(session)
     assert obstacles["capa"] == (
         "adds NAT gateways",
-        "Cluster API would create 3 NAT gateways, but the design has 1.",
+        "Cluster API would create 3 NAT gateways, but you chose a single one.",
     )
-    assert "terraform" not in obstacles
-    assert recommendation.target == "cloudformation"
+    assert recommendation.target == recommended
 
 
 @pytest.mark.parametrize("tool", [Tool.CLOUDFORMATION, Tool.EKSCTL, Tool.TERRAFORM])
