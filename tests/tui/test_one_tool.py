@@ -55,6 +55,18 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
 
 
 @pytest.mark.slow
+async def test_the_dialog_offers_the_tool_that_it_recommends_for_production(app):
+    async with app.run_test(size=(120, 40)) as pilot:
+        user = await ask_for_external_etcd(pilot)
+        await user.wait_for("Switch to kubeadm")
+        await user.press("a", without=DIALOG)
+        assert describe(app.work.design) == ("kubeadm", "dedicated")
+        app.screen.action_view("export")
+        await user.wait_for_export()
+        assert "files for kubeadm" in screen_text(app)
+
+
+@pytest.mark.slow
 async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_undone(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)

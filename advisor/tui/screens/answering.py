@@ -40,7 +40,8 @@ class AnswerController:
             return
         from advisor.tui.screens.tool_switch import confirm_tool_switch  # not for the first paint
 
-        confirm_tool_switch(self._pane.app, row, question.title, go_on, self._pane.move_to_answer)
+        pane = self._pane
+        confirm_tool_switch(pane.app, row, question.title, go_on, pane.move_to_answer, self._work)
 
     def settle_recommended_tool(
         self, question: WizardQuestion, go_on: Callable[[], object]

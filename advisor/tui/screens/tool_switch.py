@@ -13,7 +13,7 @@ from advisor.actions.export.tool_choice import (
 )
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import name_tool
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
 if TYPE_CHECKING:
@@ -32,22 +32,27 @@ def confirm_tool_switch(
     title: str,
     go_on: Callable[[], object],
     stay: Callable[[], object],
+    work: OpenDesign,
 ) -> None:
-    """Call ``go_on`` if the user takes the tool that the answer in ``row`` needs, or ``stay``."""
+    """Call ``go_on`` if the user takes a tool that supports the answer in ``row``, or ``stay``."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
     text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
-    choices = (
+    choices = [
         DialogChoice("stay", "k", f"Stay with {own}"),
         DialogChoice(_SWITCH, "s", f"Switch to {other}"),
-    )
+    ]
+    if is_self_managed_stack(row.design) and row.design.etcd.topology is EtcdTopology.DEDICATED:
+        choices.append(DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
     dialog = Ask(f"Switch to {other}?", text + _warn_of_learning_stack(row.design), choices)
 
     def settle(choice: str | None) -> None:
-        if choice == _SWITCH:
-            go_on()
-        else:
+        if choice not in (_SWITCH, Tool.KUBEADM):
             stay()
+            return
+        go_on()
+        if choice == Tool.KUBEADM:
+            work.answer(TOOL_QUESTION, Tool.KUBEADM.value)
 
     app.push_screen(dialog, settle)
 
