@@ -308,7 +308,7 @@ choose_if:
   etcd-topology:
     stacked: you need access to etcd on the fewest instances
     stacked over dedicated: you would rather run fewer instances than isolate etcd
-    dedicated: the cluster will grow to about 1,000 nodes, and you will maintain its install scripts
+    dedicated: you expect about 1,000 nodes and can maintain etcd without kops
     managed: you would rather not operate etcd
   etcd-members:
     "1": restoring a backup after any failure is acceptable

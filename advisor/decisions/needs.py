@@ -51,7 +51,7 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "Count GPU pods only here, not in the cluster's size. A 24 GB GPU has 22.3 GiB."
+_GPU_WHY: Final = "Leave the pods that use these GPUs out of Size. For a 24 GB GPU, enter 22.3 GiB."
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
     "NVMe space for additional pods, or for all pods if you enter their count. Pods select it "
@@ -450,7 +450,8 @@ NEEDS: Final[tuple[Need, ...]] = (
             Row(
                 "AZ failure",
                 '"Survive" adds spare nodes, so that the other AZs can take over. '
-                "By default, development and part-time clusters accept an outage.",
+                "By default, development accepts an outage, as does a cluster that is off for part "
+                "of the week.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
         ),

@@ -101,6 +101,5 @@ def find_new_commitments(transition: Transition) -> Iterator[Loss]:
             LossKind.COMMITMENT,
             f"{years}-year term",
             f"billed for {12 * years} months, whether or not the nodes run",
-            "No Savings Plan or RI covers these nodes yet, and you will keep them for "
-            f"{12 * years} months.",
+            f"These nodes are needed for {12 * years} months, and have no Savings Plan or RI yet.",
         )

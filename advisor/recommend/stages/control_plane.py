@@ -92,7 +92,7 @@ def choose_etcd_topology(design: Design, most_nodes: int) -> Iterator[Choice]:
         reason = f"With up to {most_nodes:,} nodes, etcd needs its CPU and memory to itself."
         yield prefer("dedicated", "external-etcd-when-large", reason, rival="stacked")
     else:
-        reason = f"Stacked etcd is enough for this cluster's maximum of {most_nodes:,} nodes."
+        reason = f"Stacked etcd is enough for this cluster, which scales to {most_nodes:,} nodes."
         yield prefer("stacked", "stacked-etcd", reason, rival="dedicated")
 
 

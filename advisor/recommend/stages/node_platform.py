@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.model.design import Design
+from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.pod_sets import compute_peak_requests
 from advisor.recommend.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
@@ -30,7 +31,8 @@ def choose_autoscaler(design: Design) -> Iterator[Choice]:
 def choose_by_demand(design: Design) -> Choice:
     """Choose between node groups and Karpenter, for a team that operates its nodes."""
     vcpus, threshold = design.workload.cpu_requests_vcpus, get_threshold("karpenter_from_vcpus")
-    requests = f"The pods request {vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
+    estimated = "an estimated " * has_only_totals(design.workload.shapes)
+    requests = f"The pods request {estimated}{vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
     reasons = {
         Demand.WITHOUT_EKS: "Without EKS, Cluster Autoscaler is the proven way to scale nodes.",
         Demand.STEADY: "Demand is steady, so Karpenter would have little to launch or remove.",

@@ -73,6 +73,8 @@ def _describe_differing_items(part: CostPart) -> tuple[str, ...]:
             for name, usd in sorted(items.items(), key=lambda item: -(item[1] or 0))
             if usd != 0 and any(other.get(name, 0) != usd for other in by_design)
         ]
+        if differing and len(differing) < sum(usd != 0 for usd in items.values()):
+            differing.append("other items are equal")
         texts.append("; ".join(differing))
     return tuple(text or "-" for text in texts) if any(texts) else ()
 

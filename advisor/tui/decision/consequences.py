@@ -113,7 +113,7 @@ def _render_learning_stack(row: OptionRow) -> Content:
     before = row.baseline.design.provisioner.tool
     if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
         return Content.styled("▲ This CloudFormation stack is not meant for production", WARNING)
-    others = "Use kubeadm, or a CloudFormation stack that is only for learning"
+    others = "kubeadm can. The CloudFormation export is only for learning"
     text = f"▲ {name_tool(before)} cannot build this. {others}"
     return Content.styled(text, WARNING)
 

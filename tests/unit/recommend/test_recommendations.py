@@ -117,7 +117,7 @@ def test_the_budget_does_not_override_a_required_scenario():
     [
         ("ha-kops", "nat", r"^Egress must survive an AZ outage[.] "),
         ("ha-kops", "tool", r"^kops creates the instances "),
-        ("ha-kops", "etcd-topology", r"^Stacked etcd is enough for .* maximum of 16 nodes"),
+        ("ha-kops", "etcd-topology", r"^Stacked etcd is enough for .* scales to 16 nodes"),
         ("eks-standard", "etcd-topology", r"^EKS runs and backs up etcd"),
         ("dev", "nat", r"^In 1 AZ, "),
         ("dev", "load-balancer", r"^An ALB needs 2 AZs"),
