@@ -51,7 +51,7 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "Leave the pods that use these GPUs out of Size. For a 24 GB GPU, enter 22.3 GiB."
+_GPU_WHY: Final = "Do not count GPU pods in the Size field. For a 24 GB GPU, enter 22.3 GiB."
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
     "NVMe space for additional pods, or for all pods if you enter their count. Pods select it "
@@ -450,8 +450,8 @@ NEEDS: Final[tuple[Need, ...]] = (
             Row(
                 "AZ failure",
                 '"Survive" adds spare nodes, so that the other AZs can take over. '
-                "By default, development accepts an outage, as does a cluster that is off for part "
-                "of the week.",
+                "By default, there are none in development, or if the cluster is off for part of "
+                "the week.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
         ),

@@ -146,7 +146,9 @@ def list_start_items(
 
     Without ``reads_designs``, this needs no engine, and the user's designs have no titles.
     """
-    begin = StartItem(StartItemKind.PROPOSE, "Answer a few questions", "get a recommended design")
+    begin = StartItem(
+        StartItemKind.PROPOSE, "Answer a few questions", "to get a recommended design"
+    )
     newest = sorted(
         store.entries(reads=reads_designs), key=lambda entry: entry.modified, reverse=True
     )

@@ -9,8 +9,8 @@ when: >-
   && 2 * plan.nodes_min >= plan.nodes_desired
   && bill.commitment_saves_usd > 0.1 * bill.monthly_usd
 message: >-
-  No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment for all of
-  them would save {dollars(bill.commitment_saves_usd)} of the
+  No instances are covered by a Savings Plan or Reserved Instances. A one-year commitment would save
+  up to {dollars(bill.commitment_saves_usd)} of the
   {dollars(bill.monthly_usd)}/month total.
 why: >-
   The minimum node count runs all year, and On-Demand pricing costs about 50% more than a
@@ -18,8 +18,8 @@ why: >-
   whether you use it or not. This rule reports savings above 10% of the total cost.
 remedy: >-
   Buy a Savings Plan for the minimum node count, once that count has been stable for a few weeks
-  (design: `nodes.pools[].purchase`). The wizard and `explore` price that plan. The automatic fix
-  of the `fix` command is more cautious, and covers half of the nodes.
+  (design: `nodes.pools[].purchase`). The wizard's fix covers that count, and `k8s-advisor fix`
+  covers half of the nodes.
 decision: nodes.pools[].purchase
 fix:
   nodes.pools[].purchase: {on-demand: 50, savings-plan-1y: 50}

@@ -72,7 +72,8 @@ def choose_etcd_members(design: Design, most_nodes: int) -> Iterator[Choice]:
         yield prefer(5, "five-members-when-large", reason, rival=3)
     elif must_survive_zone(design) and count_zones(design) >= 3:
         reason = (
-            "The API must survive an AZ outage. With 1 etcd member per AZ, the other 2 keep quorum."
+            "The API must survive an AZ outage. If one AZ fails, the other 2 etcd members keep "
+            "quorum."
         )
         yield Choice(3, reason, rival=5)
     elif needs_redundant_control_plane(design):

@@ -62,7 +62,7 @@ def choose_by_demand(design: Design) -> Choice:
         ),
         Demand.VARYING: (
             f"{requests}, enough for Karpenter to save money by consolidating nodes after peaks. "
-            "The estimate does not include that saving."
+            "The price does not include that saving."
         ),
     }
     demand = classify_demand(design, threshold)

@@ -102,7 +102,8 @@ async def write_export(
     path = await _prompt_for_output_path(
         app,
         f"Export for {describe_target(export.target).label}",
-        f"Enter a folder for all files and a README, or a name like cluster{ending} for one file.",
+        f"Enter a folder to get all files. For only the main file, enter a name like "
+        f"cluster{ending}.",
         work.storage.export_folder
         or (f"{suggested}{ending}" if export.is_single_file else suggested),
         source,
