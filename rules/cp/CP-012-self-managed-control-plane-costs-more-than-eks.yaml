@@ -6,7 +6,7 @@ applies_to: [kops, capa]
 since: 0.1.0
 when: >-
   bill.control_plane_usd > bill.eks_fee_usd
-  && (bill.control_plane_usd > 1.5 * bill.eks_fee_usd || plan.zone_count > 1)
+  && (bill.control_plane_usd > 1.25 * bill.eks_fee_usd || plan.zone_count > 1)
   && !design.origin.given.exists(field, field in ["control_plane.managed", "control_plane.count",
     "etcd.topology", "etcd.members", "provisioner.tool", "goals.needs_control_plane_access"])
 message: >-
@@ -18,7 +18,7 @@ why: >-
   one fee. In return you control the API server flags, can use any CNI and have only the upstream
   support deadline. In extended support the EKS fee rises sixfold, from $73 to $438/month, which
   reverses the comparison. EKS also needs a second AZ, so a cluster in one AZ is reported only if
-  its control plane costs over 50% more than the fee.
+  its control plane costs over 25% more than the fee.
 remedy: >-
   Move to EKS (design: `control_plane.managed: true`), or record why you need a self-managed control
   plane (design: `notes`).
@@ -33,7 +33,7 @@ examples:
     - {preset: ha-kops}
     - {preset: dev, set: {control_plane.instance_type: m6i.xlarge}}
   quiet:
-    - {preset: dev, set: {control_plane.instance_type: t3.large, control_plane.api_load_balancer: none}}
+    - {preset: dev, set: {control_plane.instance_type: t3.medium}}
     - {preset: ha-kops, set: {origin.given: [control_plane.managed]}}
     - preset: dev
       set: {control_plane.instance_type: t3.small, control_plane.api_load_balancer: none}
