@@ -206,7 +206,8 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
     assert bool(found) is has_karpenter
     if found:
         karpenter, groups = (each.evaluation.bill for each in suggestions.designs[:2])
-        workers = sum(line.amount for line in karpenter.lines if line.group == "workers")
+        lines = [line for line in karpenter.lines if not line.separate_service]
+        workers = sum(line.amount for line in lines if line.group == "workers")
         share = 100 * (karpenter.total - groups.total) / workers
         assert int(found[1]) == round(share)
 
