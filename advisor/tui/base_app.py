@@ -21,6 +21,7 @@ from textual.css.query import NoMatches
 from textual.dom import DOMNode
 from textual.message import Message
 from textual.timer import Timer
+from textual.widget import MountError
 from textual.worker import WorkerFailed
 
 R = TypeVar("R")
@@ -144,8 +145,8 @@ class BaseApp(App[R]):
     # upgrade changes them.
 
     def _handle_exception(self, error: Exception) -> None:
-        if self.return_value is not None and isinstance(error, NoMatches):
-            return  # Textual mounts no children on a screen that opens while the app exits
+        if self.return_value is not None and isinstance(error, MountError | NoMatches):
+            return  # Textual mounts no widget while the app exits, but timers and screens go on
         if self.crash is None:
             self.crash = error.error if isinstance(error, WorkerFailed) else error  # type: ignore[assignment]
         super()._handle_exception(error)

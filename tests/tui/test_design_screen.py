@@ -14,6 +14,7 @@ from textual.widgets import OptionList
 
 from advisor import presets
 from advisor.decisions import Step
+from advisor.errors import ExitCode
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import paths
 from advisor.tui import WizardContext, WizardResult
@@ -395,6 +396,17 @@ async def test_a_key_that_is_typed_ahead_of_its_screen_waits_for_it(wizard) -> N
         app.push_screen(DesignScreen(app.work, app.opening))
         await app.run_action("view('bill')", app.screen)
         assert "Cost · $/month" in await settled(pilot)
+
+
+async def test_a_timer_that_mounts_a_widget_after_quitting_is_no_crash(wizard) -> None:
+    app = wizard(None)
+    async with app.run_test(size=(80, 24)) as pilot:
+        await settled(pilot)
+        screen = app.screen
+        screen.call_next(app.action_interrupt)
+        screen.call_next(screen.mount, OptionList())  # as the preview of the start screen does
+        await pilot.pause()
+    assert (app.crash, app.return_value) == (None, WizardResult(ExitCode.INTERRUPTED))
 
 
 async def test_a_key_that_follows_quitting_does_nothing(wizard) -> None:
