@@ -17,4 +17,5 @@ def format_whole_dollars(amount: Decimal | float) -> str:
 
 def format_dollar_change(dollars: int) -> str:
     """Format a difference such as ``+$406``, ``-$3`` or ``$0``."""
-    return f"{'+' if dollars > 0 else '-'}${abs(dollars):,}" if dollars else "$0"
+    sign = "+" if dollars > 0 else "-" if dollars else ""
+    return sign + format_whole_dollars(abs(dollars))

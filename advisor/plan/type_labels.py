@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Final
 
 from advisor.catalog.instance_labels import (
@@ -35,6 +36,7 @@ def find_label_owner(key: str) -> PoolKind | None:
     return next((kind for kind, prefix in _PREFIXES.items() if key.startswith(prefix)), None)
 
 
+@lru_cache(maxsize=256)  # sizing asks about the same few labels for every instance type
 def get_instance_attribute(key: str) -> str | None:
     """Return an ``instance-*`` label without its prefix, if the catalog has its values."""
     owner = find_label_owner(key)

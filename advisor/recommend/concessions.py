@@ -138,9 +138,9 @@ def iter_node_concessions(design: Design) -> Iterator[Concessions]:
     In production, every other platform, instance type and metrics store comes before Spot.
     """
     engine = design.autoscaling.engine
-    groups, karpenter, auto_mode = (
-        () if each is engine else (_switch_platform(engine, each),) for each in NODE_PLATFORM_NAMES
-    )
+    groups = _switch_platform(engine, NodeAutoscaler.CLUSTER_AUTOSCALER)
+    karpenter = _switch_platform(engine, NodeAutoscaler.KARPENTER)
+    auto_mode = _switch_platform(engine, NodeAutoscaler.AUTO_MODE)
     options = [(), groups, (*groups, _CHEAPEST_TYPE)]
     if design.control_plane.managed:
         options += [karpenter, (*karpenter, _CHEAPEST_TYPE), auto_mode]
@@ -164,8 +164,10 @@ def _may_store_own_metrics(design: Design) -> bool:
     return is_managed and not is_given and fits_self_managed_prometheus(design)
 
 
-def _switch_platform(old: NodeAutoscaler, new: NodeAutoscaler) -> Adjustment:
+def _switch_platform(old: NodeAutoscaler, new: NodeAutoscaler) -> tuple[Adjustment, ...]:
+    if new is old:
+        return ()
     summary = f"switches to {NODE_PLATFORM_NAMES[new]}"
     if old in NODE_PLATFORM_NAMES:
         summary = f"replaces {NODE_PLATFORM_NAMES[old]} with {NODE_PLATFORM_NAMES[new]}"
-    return Adjustment({"autoscaler": new.value}, summary=summary)
+    return (Adjustment({"autoscaler": new.value}, summary=summary),)
