@@ -13,7 +13,7 @@ from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_on_success
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command, Detail
+from advisor.formats.exporting.result import Command, Detail, Heading
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm import cluster as etcd
 from advisor.formats.kubeadm.cluster import (
@@ -62,10 +62,14 @@ def list_creation_steps(draft: KubeadmDraft) -> list[str]:
     """Return the instructions and commands that form the cluster, in order."""
     return [
         *_describe_prerequisites(draft),
+        Heading("Step 2a: Prepare etcd"),
         *_build_etcd_steps(draft),
+        Heading("Step 2b: Start the control plane"),
         *_build_first_control_plane_steps(draft),
+        Heading("Step 2c: Join the other nodes"),
         *_build_control_plane_join_steps(draft),
         *_build_worker_join_steps(draft),
+        Heading("Step 2d: Connect to the API"),
         *describe_api_host(draft.design),
         (
             "The nodes stay NotReady until the next step installs a CNI. Copy "
