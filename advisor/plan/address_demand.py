@@ -72,10 +72,17 @@ def count_node_addresses(design: Design, catalog: Catalog, *, at_max: bool) -> D
     return demand
 
 
+def keeps_warm_addresses(design: Design) -> bool:
+    """Return whether nodes take IPv4 addresses from the VPC for their current and next pods."""
+    return (
+        design.network.cni in POD_ADDRESSES_FROM_VPC and design.network.ip_family != IpFamily.IPV6
+    )
+
+
 def _count_pod_addresses(pool: NodePool, kind: InstanceType, pods: int, design: Design) -> int:
     """A node holds whole ENIs or prefixes, including a warm one. Its own address is not counted."""
     network = design.network
-    if network.cni not in POD_ADDRESSES_FROM_VPC or network.ip_family == IpFamily.IPV6:
+    if not keeps_warm_addresses(design):
         return 0
     is_separate = has_separate_pod_addresses(pool, design)
     # Auto Mode defaults to prefixes (Amazon EKS User Guide, auto-networking).

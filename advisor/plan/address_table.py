@@ -10,7 +10,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.cidrs import count_addresses, find_overlap
 from advisor.model.design import Design
 from advisor.model.vocabulary import NODE_POOL_KINDS, IpFamily
-from advisor.plan.address_demand import Consumer
+from advisor.plan.address_demand import Consumer, keeps_warm_addresses
 from advisor.plan.address_limits import (
     compute_address_capacity,
     count_smallest_vpc,
@@ -56,6 +56,8 @@ class AddressTable(NamedTuple):
     notes: tuple[str, ...]
     fits: bool = False
     """Whether the maximum size fits, so that a shortage concerns only the headroom."""
+    has_warm_addresses: bool = False
+    """Whether nodes take addresses from the VPC before they have pods for them."""
 
     @property
     def subnet_rows(self) -> tuple[tuple[str, ...], ...]:
@@ -90,6 +92,7 @@ def build_address_table(design: Design, catalog: Catalog) -> AddressTable | None
         shortage=describe_shortage(plan, design, catalog),
         notes=tuple(_iter_notes(design)),
         fits=plan is not None and not plan.missing,
+        has_warm_addresses=plan is not None and keeps_warm_addresses(design),
     )
 
 
@@ -137,14 +140,11 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
         role = "pod" if capacity.limit.consumer is Consumer.PODS else design.network.node_subnets
         first = f"The {role} subnet in {capacity.limit.zone}"
     most = sum(pool.max for pool in design.nodes.pools)
+    nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
     return (
-        f"The network has IP addresses for {_format_nodes(capacity.nodes)} with their pods. "
-        f"{first} fills first. This design scales to at most {_format_nodes(most)}."
+        f"The network has IP addresses for {nodes} with their pods, and the cluster can grow to "
+        f"{most:,}. {first} fills first."
     )
-
-
-def _format_nodes(count: int) -> str:
-    return "1 node" if count == 1 else f"{count:,} nodes"
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

@@ -15,6 +15,7 @@ from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS
 from advisor.tui.wrapping import cut_text, fit_phrases, wrap_text
 
 LEGEND: Final = "█ used · ▒ at maximum size · ░ free"
+_WARM_ADDRESSES: Final = "The counts include the spare addresses that nodes keep for new pods."
 _LABEL_WIDTH: Final = 8
 _COLUMN_WIDTHS: Final = (20, 40)
 _HEIGHT_FOR_BOTH_SENTENCES: Final = 9
@@ -41,7 +42,8 @@ def render_address_plan(table: AddressTable, width: int, height: int) -> list[Co
     room = max(0, height - len(lead))
     lines = [*head, *grid] if len(head) + len(grid) <= room else grid[:room]
     lines += lead
-    for note in table.notes:
+    notes = (*table.notes, _WARM_ADDRESSES) if table.has_warm_addresses else table.notes
+    for note in notes:
         wrapped = wrap_text(Content.styled(note, MUTED), width, _MOST_SENTENCE_LINES)
         if len(lines) + len(wrapped) <= height:
             lines += wrapped

@@ -46,8 +46,24 @@ def test_capacity(changes, nodes, first):
     assert f". {first} fills first." in capacity
 
 
+def test_capacity_names_the_most_nodes_that_the_cluster_can_have():
+    assert ", and the cluster can grow to 8." in build_table(SMALL | sizes(3, 3, 8)).capacity
+
+
+@named_cases(
+    "changes, expected",
+    {
+        "an overlay network": (SMALL, False),
+        "the VPC CNI": (EKS, True),
+        "the VPC CNI with IPv6": (EKS | {"network.ip_family": "ipv6"}, False),
+    },
+)
+def test_only_nodes_with_ipv4_pods_in_the_vpc_keep_warm_addresses(changes, expected):
+    assert build_table(changes).has_warm_addresses is expected
+
+
 def test_capacity_does_not_depend_on_which_az_has_the_odd_node():
-    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(".")[0] for most in (6, 7, 8)}
+    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(",")[0] for most in (6, 7, 8)}
     assert limits == {"The network has IP addresses for 75 nodes with their pods"}
 
 
