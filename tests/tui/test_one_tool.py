@@ -1,5 +1,7 @@
 """Under ``--export kops``, the design, the Export view and the export have one tool."""
 
+import re
+
 import pytest
 
 from advisor import api, presets
@@ -16,7 +18,7 @@ from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
 from tests.unit.recommend.test_budgets import suggest
 
-DIALOG = "Switch to CloudFormation?"
+DIALOG = "Switch to another tool?"
 
 
 @pytest.fixture
@@ -49,7 +51,7 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
         await user.press("enter", then="(leaves kops)", without=DIALOG)
-        await user.wait_for("▸ ● Stacked", without="Preview: External")
+        await user.wait_for("▸ ● Stacked", without="Preview: ")
         assert describe(app.work.design) == ("kops", "stacked")
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 
@@ -58,7 +60,9 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
 async def test_the_dialog_offers_the_tool_that_it_recommends_for_production(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
-        await user.wait_for("Switch to kubeadm")
+        text = await user.wait_for("Switch to kubeadm")
+        assert text.index("Switch to kubeadm") < text.index("Switch to CloudFormation")
+        assert re.search(r"^ Preview: \$[\d,]+/month", text, re.MULTILINE)
         await user.press("a", without=DIALOG)
         assert describe(app.work.design) == ("kubeadm", "dedicated")
         app.screen.action_view("export")

@@ -230,7 +230,7 @@ async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: 
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
         text = await open_problems(pilot)
-        assert "1 skipped rule needs values that the design does not set" in text
+        assert "1 rule was not checked, because the design lacks some values" in text
         assert "Too many name lookups" not in text
         await pilot.press("slash")
         type_text(app, "NET-904")
@@ -290,7 +290,7 @@ async def test_a_question_returns_to_the_list_and_home_moves_the_cursor(wizard: 
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("end")
-        assert "▸ ? 1 skipped rule needs" in await settled(pilot)
+        assert "▸ ? 1 rule was not checked" in await settled(pilot)
         await pilot.press("home", "right")
         assert "Esc back to Problems" in await settled(pilot)
         await pilot.press("escape")

@@ -32,6 +32,9 @@ LEARNING_STACK_WARNING: Final = (
     "The stack installs Kubernetes with scripts that you must maintain. For production, use kops "
     "or EKS. If you need external etcd, use kubeadm."
 )
+STACK_INSTEAD_OF_KUBEADM: Final = (
+    "The CloudFormation export creates the instances for you, but is not meant for production."
+)
 
 _MERITS: Final = {
     Tool.KOPS: "kops creates the instances, replaces failed ones and backs up etcd.",
@@ -217,7 +220,7 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
     if is_self_managed_stack(winner.evaluation.design):
         reason += f" {LEARNING_STACK_WARNING}"
     elif next(iter(candidates)) not in ranked:
-        reason += " The CloudFormation stack would create the instances, but is only for learning."
+        reason += f" {STACK_INSTEAD_OF_KUBEADM}"
     if first is not winner:
         reason += f" {explain_choice(winner, first, failed[first], 'It')}"
     return ToolRecommendation(candidates[winner], reason)

@@ -111,11 +111,9 @@ def leads_to_learning_stack(row: OptionRow) -> bool:
 
 def _render_learning_stack(row: OptionRow) -> Content:
     before = row.baseline.design.provisioner.tool
-    if before == Tool.CLOUDFORMATION or row.path in (TOOL, MANAGED):
+    if before in (Tool.CLOUDFORMATION, Tool.KUBEADM) or row.path in (TOOL, MANAGED):
         return Content.styled("▲ This CloudFormation stack is not meant for production", WARNING)
-    others = "kubeadm can. The CloudFormation export is only for learning"
-    text = f"▲ {name_tool(before)} cannot build this. {others}"
-    return Content.styled(text, WARNING)
+    return Content.styled(f"▲ {name_tool(before)} cannot build this, but kubeadm can", WARNING)
 
 
 def list_failure_causes(row: OptionRow) -> list[Content]:

@@ -152,12 +152,12 @@ def _name_question(path: str, design: Design) -> str:
 def _build_fold_row(
     unevaluated: tuple[Finding, ...], design: Design, *, is_unfolded: bool
 ) -> ProblemRow:
-    rules = format_count(len(unevaluated), "skipped rule needs", "skipped rules need")
-    lack = "your files do not have" if is_imported(design) else "the design does not set"
+    rules = format_count(len(unevaluated), "rule was", "rules were")
+    lack = "your files lack" if is_imported(design) else "the design lacks"
     return ProblemRow(
         _FOLD_ID,
         ("?", MUTED),
-        f"{rules} values that {lack}",
+        f"{rules} not checked, because {lack} some values",
         "Hide them" if is_unfolded else "Show what is missing",
         action=RowAction.FOLD,
     )

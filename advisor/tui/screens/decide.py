@@ -247,7 +247,8 @@ class DecideView(Vertical):
         set_border_title(self._summary, Content(title))
         if self.look.view == DECIDE:
             is_said = shown is not current or self.pane.effect_phrases
-            self.summary_bar.show(shown, () if is_said else self.look.change)
+            change = () if is_said else self.look.change
+            self.summary_bar.show(shown, change, is_preview=shown is not current)
 
     def on_focused(self, event: messages.Focused) -> None:
         """Follow the pane to another question. The screen remembers it."""

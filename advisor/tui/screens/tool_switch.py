@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.actions.export.tool_choice import (
     LEARNING_STACK_WARNING,
+    STACK_INSTEAD_OF_KUBEADM,
     TOOL_QUESTION,
     assess_target,
+    describe_merit,
     describe_target,
 )
 from advisor.decisions.conditions import is_self_managed_stack
@@ -37,14 +39,18 @@ def confirm_tool_switch(
     """Call ``go_on`` if the user takes a tool that supports the answer in ``row``, or ``stay``."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
-    text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
+    prompt = f"Switch to {other}?"
+    text = f"{own} does not support this answer ({title}: {row.option.label})."
     choices = [
         DialogChoice("stay", "k", f"Stay with {own}"),
         DialogChoice(_SWITCH, "s", f"Switch to {other}"),
     ]
-    if is_self_managed_stack(row.design) and row.design.etcd.topology is EtcdTopology.DEDICATED:
-        choices.append(DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
-    dialog = Ask(f"Switch to {other}?", text + _warn_of_learning_stack(row.design), choices)
+    if _adds_external_etcd_to_stack(row.baseline.design, row.design):
+        prompt = "Switch to another tool?"
+        text += f" {describe_merit(Tool.KUBEADM, row.design)} {STACK_INSTEAD_OF_KUBEADM}"
+        choices.insert(1, DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
+    else:
+        text += f" {other} does.{_warn_of_learning_stack(row.design)}"
 
     def settle(choice: str | None) -> None:
         if choice not in (_SWITCH, Tool.KUBEADM):
@@ -54,7 +60,7 @@ def confirm_tool_switch(
         if choice == Tool.KUBEADM:
             work.answer(TOOL_QUESTION, Tool.KUBEADM.value)
 
-    app.push_screen(dialog, settle)
+    app.push_screen(Ask(prompt, text, choices), settle)
 
 
 async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> None:
@@ -70,6 +76,12 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
         choices.insert(0, DialogChoice(_SWITCH, "s", f"Switch the design to {other}"))
     if await app.push_screen_wait(Ask(f"Switch to {other}?", text, choices)) == _SWITCH:
         work.answer(TOOL_QUESTION, wanted.value)
+
+
+def _adds_external_etcd_to_stack(before: Design, after: Design) -> bool:
+    if before.etcd.topology is EtcdTopology.DEDICATED:
+        return False
+    return after.etcd.topology is EtcdTopology.DEDICATED and is_self_managed_stack(after)
 
 
 def _warn_of_learning_stack(design: Design) -> str:

@@ -56,15 +56,20 @@ class SummaryBar(Widget):
         super().__init__(id="summary")
         self._evaluation = evaluation
         self._change: tuple[str, ...] = ()
+        self._label = Content()
 
-    def show(self, evaluation: Evaluation, change: tuple[str, ...] = ()) -> None:
+    def show(
+        self, evaluation: Evaluation, change: tuple[str, ...] = (), *, is_preview: bool = False
+    ) -> None:
         """Draw the figures of ``evaluation``. ``change`` is the effect of the last edit."""
         self._evaluation, self._change = evaluation, change
+        self._label = Content.styled("Preview: " if is_preview else "", "$text-secondary")
         self.refresh()
 
     def render(self) -> Content:
         """Render the figures, followed by the effects of the last change that fit whole."""
-        line = render_summary_line(self._evaluation, self.size.width)
+        room = self.size.width - self._label.cell_length
+        line = self._label + render_summary_line(self._evaluation, room)
         for position, phrase in enumerate(self._change):
             text = Content.styled(f"{' · ' if position else '   '}{phrase}", "$text-secondary")
             if line.cell_length + text.cell_length > self.size.width:
