@@ -34,6 +34,7 @@ from advisor.tui.theme import (
 _CAPACITY_RULES: Final = frozenset({"AZ-006", "NODE-047", "NODE-048", "NODE-074"})
 """Rules that report insufficient node capacity for the workload."""
 _TOO_FEW_NODES: Final = Content.styled("but too few nodes", WARNING)
+_AT_TYPICAL_PRICES: Final = Content.styled(" at typical Spot prices", WARNING)
 _VERDICTS: Final = {
     True: ("✓", "met", SUCCESS),
     False: ("✖", "missed", ERROR),
@@ -70,6 +71,14 @@ def _has_too_few_nodes(evaluation: Evaluation) -> bool:
     return any(finding.rule in _CAPACITY_RULES for finding in evaluation.findings.fired)
 
 
+def misses_budget_at_high_spot_prices(evaluation: Evaluation) -> bool:
+    """Return whether the design meets its budget only as long as Spot prices do not rise."""
+    bill, budget = evaluation.bill, evaluation.design.goals.monthly_budget_usd
+    if not budget or bill.spot_range is None:
+        return False
+    return bool(bill.fits_budget(budget)) and bill.spot_range.high > budget
+
+
 def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
     """Render the budget and each required scenario as met or missed, with any exceptions."""
     requirements = list_requirements(evaluation)
@@ -95,6 +104,8 @@ def _render_requirement(
     lines = _wrap_row(title, Content.styled(verdict, style), width)
     if requirement.exceptions:
         lines.append(Content("  ") + _render_exceptions(requirement.exceptions, width - 2))
+    if requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation):
+        lines.append(Content(" ") + _AT_TYPICAL_PRICES)
     return lines
 
 
@@ -172,6 +183,9 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
             parts.append(_count_requirements(rest, room - 3, more=position > 0))
             break
         part = _append_exceptions(part, requirement.exceptions, available)
+        is_at_risk = requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation)
+        if is_at_risk and part.cell_length + _AT_TYPICAL_PRICES.cell_length <= available:
+            part += _AT_TYPICAL_PRICES
         parts.append(part)
         room -= part.cell_length + 3
     caveat = Content.styled(format_exclusions(evaluation.bill), MUTED)

@@ -1,11 +1,37 @@
-"""A Spot percentage says whether it is of all nodes or of one node group."""
+"""A Spot percentage names its base, and a budget that depends on Spot prices says so."""
+
+from math import ceil, floor
+
+import pytest
 
 from advisor import presets
 from advisor.model import paths
 from advisor.report.summary.comparison_decisions import _describe_node_groups
+from advisor.tui.summary import render_requirements, render_summary_line
 
 
 def test_the_percentage_of_a_node_group_names_its_base():
     changes = {"nodes.pools[0].spot_percent": 70, "nodes.pools[0].on_demand_base": 3}
     design = paths.replace(presets.load("ha-kops"), changes)
     assert "70% Spot in this group above 3 On-Demand" in _describe_node_groups(design)
+
+
+@pytest.mark.parametrize(
+    ("choose_budget", "has_caveat"),
+    [
+        (lambda bill: floor(bill.total) - 1, False),
+        (lambda bill: ceil(bill.total), True),
+        (lambda bill: ceil(bill.spot_range.high), False),
+        (lambda bill: None, False),
+    ],
+    ids=["missed", "met at typical prices", "met at high prices", "no budget"],
+)
+def test_a_budget_that_high_spot_prices_would_break_has_a_caveat(judge, choose_budget, has_caveat):
+    design = presets.load("spot-saver")
+    budget = choose_budget(judge(design).bill)
+    evaluation = judge(paths.replace(design, {"goals.monthly_budget_usd": budget}))
+    line = render_summary_line(evaluation, 120).plain
+    pane = " ".join(each.plain for each in render_requirements(evaluation, 40))
+    assert ("met at typical Spot prices" in line) is has_caveat
+    assert pane.count("at typical Spot prices") == has_caveat
+    assert "Spot" not in render_summary_line(evaluation, 60).plain

@@ -33,6 +33,7 @@ from advisor.tui.messages import JumpWanted
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
 from advisor.tui.picture.rows import Row
+from advisor.tui.summary import misses_budget_at_high_spot_prices
 from advisor.tui.theme import MUTED, WARNING
 from advisor.tui.widgets.architecture import describe_for_pane
 from advisor.tui.widgets.row_page import PageRow, RowPage, build_heading
@@ -78,9 +79,7 @@ class CostView(RowPage):
         bill, opening = evaluation.bill, self._opening
         caveats = [f"{len(bill.unpriced)} unpriced"] * bool(bill.unpriced)
         notes = [f"{capitalize_first(describe_price_basis(bill))}.", *describe_total(bill)]
-        budget = evaluation.design.goals.monthly_budget_usd
-        high = bill.spot_range.high if bill.spot_range else bill.total
-        if budget and bill.fits_budget(budget) and high > budget:
+        if misses_budget_at_high_spot_prices(evaluation):
             notes.append("The budget is met at typical Spot prices, but not at high ones.")
         notes += _iter_old_price_notes(evaluation)
         if largest := sorted(_list_parts(evaluation), key=lambda part: -part.usd)[:_MAX_LARGEST]:
