@@ -13,7 +13,7 @@ async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
         await settled(pilot)
         page = app.screen.query_one("#bill")
         about = Content("A note.\n" * 25 + "The last note.")
-        source = Source("Commands", "true\n" * 99)
+        source = Source("Commands", "true\n" * 99, "shell")
         rows = [
             PageRow("long", Content("Long"), title="Long", about=about, source=lambda: source),
             PageRow("short", Content("Short"), title="Short"),
@@ -29,3 +29,19 @@ async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
         assert "PgDn more" in await settled(pilot)
         await pilot.press("down")
         assert "PgDn more" not in await settled(pilot)
+
+
+async def test_a_long_prose_preview_has_a_hint_until_its_end(wizard):
+    app = wizard()
+    async with app.run_test(size=(80, 24)) as pilot:
+        await pilot.press("3")
+        await settled(pilot)
+        source = Source("In full", "A step.\n" * 25 + "The last step.")
+        row = PageRow("steps", Content("Steps"), source=lambda: source)
+        page = app.screen.query_one("#bill")
+        page.query_one(".page-about").styles.height = 9
+        page.show_rows(Content("Rows"), [row], app.work.evaluation)
+        assert "PgDn more" in await settled(pilot)
+        await pilot.press(*["pagedown"] * 4)
+        screen = await settled(pilot)
+        assert ("The last step." in screen, "PgDn more" in screen) == (True, False)

@@ -13,6 +13,8 @@ from textual.scroll_view import ScrollView
 from textual.strip import Strip
 from textual.visual import Visual
 
+from advisor.tui.widgets.borders import set_border_subtitle
+
 _WRAPPED: Final = ("markdown", "text", "shell")
 """Languages that wrap long lines, as commands do. Others scroll horizontally."""
 
@@ -61,6 +63,17 @@ class SourceView(ScrollView, can_focus=True):
         self._lines, self._highlighted = lines, []
         self.virtual_size = Size(max(map(cell_len, lines), default=0), len(lines))
         self.refresh()
+        self.call_after_refresh(self._draw_hint)
+
+    def watch_scroll_y(self, old_value: float, new_value: float) -> None:
+        """Keep the hint up to date with the scroll position."""
+        super().watch_scroll_y(old_value, new_value)
+        self._draw_hint()
+
+    def _draw_hint(self) -> None:
+        """Prose can end at a paragraph, and then looks complete."""
+        has_more = self._language == "text" and self.scroll_y < self.max_scroll_y
+        set_border_subtitle(self, Content("PgDn more" if has_more else ""))
 
     def render_line(self, y: int) -> Strip:
         """Render one visible line."""
