@@ -211,7 +211,7 @@ def test_external_etcd_says_that_its_stack_is_for_learning(catalog, open_session
     assert "External" in row
     assert "More instances to operate" in row
     assert "(leaves kops)" in row
-    warning = "kops cannot build this, but kubeadm can"
+    warning = "kops cannot build this. You will choose kubeadm or CloudFormation"
     assert any(warning in line.text.plain for line in lines)
 
 

@@ -12,9 +12,8 @@ from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
-from advisor.model.vocabulary import EtcdTopology, Tool
+from advisor.model.vocabulary import EtcdTopology
 from advisor.recommend.capabilities import describe_losses_briefly
-from advisor.recommend.given import MANAGED, TOOL
 from advisor.report.wording.scenarios import name_failure
 from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
@@ -109,11 +108,20 @@ def leads_to_learning_stack(row: OptionRow) -> bool:
     return is_self_managed_stack(after) and not is_self_managed_stack(row.baseline.design)
 
 
+def needs_tool_for_external_etcd(row: OptionRow) -> bool:
+    """Return whether an option is external etcd, and the design's tool cannot create it."""
+    if row.design is None or row.path != "etcd.topology" or not leads_to_learning_stack(row):
+        return False
+    switches_tool = row.design.provisioner.tool is not row.baseline.design.provisioner.tool
+    return switches_tool and row.design.etcd.topology is EtcdTopology.DEDICATED
+
+
 def _render_learning_stack(row: OptionRow) -> Content:
-    before = row.baseline.design.provisioner.tool
-    if before in (Tool.CLOUDFORMATION, Tool.KUBEADM) or row.path in (TOOL, MANAGED):
+    if not needs_tool_for_external_etcd(row):
         return Content.styled("▲ This CloudFormation stack is not meant for production", WARNING)
-    return Content.styled(f"▲ {name_tool(before)} cannot build this, but kubeadm can", WARNING)
+    before = name_tool(row.baseline.design.provisioner.tool)
+    text = f"▲ {before} cannot build this. You will choose kubeadm or CloudFormation"
+    return Content.styled(text, WARNING)
 
 
 def list_failure_causes(row: OptionRow) -> list[Content]:

@@ -10,10 +10,12 @@ from typing import TYPE_CHECKING, Any
 from advisor import decisions
 from advisor.errors import AdvisorError
 from advisor.tui.answers import describe_rejection, parse_typed_answer
+from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.questions import QuestionKind, WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.model.design import Design
+    from advisor.recommend import OptionRow
     from advisor.tui.navigation import NavigationState
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.widgets.question_pane import QuestionPane
@@ -30,18 +32,23 @@ class AnswerController:
     def settle_tool(
         self, question: WizardQuestion, value: Any, go_on: Callable[[], object]
     ) -> None:
-        """Call ``go_on``, after asking if the answer ``value`` would replace the given tool."""
+        """Call ``go_on``, after asking if the answer ``value`` needs a choice of tool."""
         row = None
         if question.decision is not None and question.decision.id != "tool":
             with suppress(AdvisorError):  # applying the answer reports it
                 row = self._work.session.preview(question.decision, value, question.pool)
-        if row is None or row.design is None or not self._work.leaves_given_tool(row.design):
+        if row is None or not self._must_ask_for_tool(row):
             go_on()
             return
         from advisor.tui.screens.tool_switch import confirm_tool_switch  # not for the first paint
 
         pane = self._pane
         confirm_tool_switch(pane.app, row, question.title, go_on, pane.move_to_answer, self._work)
+
+    def _must_ask_for_tool(self, row: OptionRow) -> bool:
+        if row.design is None:
+            return False
+        return self._work.leaves_given_tool(row.design) or needs_tool_for_external_etcd(row)
 
     def settle_recommended_tool(
         self, question: WizardQuestion, go_on: Callable[[], object]

@@ -1,4 +1,4 @@
-"""Asks before a design leaves the tool that the user gave, so that there is always one tool."""
+"""Asks before a design leaves the tool that the user gave, and which tool builds external etcd."""
 
 from __future__ import annotations
 
@@ -15,7 +15,8 @@ from advisor.actions.export.tool_choice import (
 )
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import name_tool
-from advisor.model.vocabulary import EtcdTopology, Tool
+from advisor.model.vocabulary import Tool
+from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ def confirm_tool_switch(
         DialogChoice("stay", "k", f"Stay with {own}"),
         DialogChoice(_SWITCH, "s", f"Switch to {other}"),
     ]
-    if _adds_external_etcd_to_stack(row.baseline.design, row.design):
+    if needs_tool_for_external_etcd(row):
         prompt = "Switch to another tool?"
         text += f" {describe_merit(Tool.KUBEADM, row.design)} {STACK_INSTEAD_OF_KUBEADM}"
         choices.insert(1, DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
@@ -76,12 +77,6 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
         choices.insert(0, DialogChoice(_SWITCH, "s", f"Switch the design to {other}"))
     if await app.push_screen_wait(Ask(f"Switch to {other}?", text, choices)) == _SWITCH:
         work.answer(TOOL_QUESTION, wanted.value)
-
-
-def _adds_external_etcd_to_stack(before: Design, after: Design) -> bool:
-    if before.etcd.topology is EtcdTopology.DEDICATED:
-        return False
-    return after.etcd.topology is EtcdTopology.DEDICATED and is_self_managed_stack(after)
 
 
 def _warn_of_learning_stack(design: Design) -> str:
