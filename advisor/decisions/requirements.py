@@ -358,9 +358,9 @@ _RELEASED_WORKLOAD_DECISIONS: Final = (
         "east-west-traffic",
         "east_west_gb_month",
         "Pod-to-pod traffic",
-        "Enter roughly how many GB a month your pods send to each other (1 MB/s is 2,600 GB), "
-        "or keep the estimate. With three AZs, two thirds of it crosses AZs at {cross_az_gb}/GB "
-        "in each direction. 10 TB of cross-AZ traffic costs {cross_az_10_tb}/month.",
+        "Enter the GB a month between pods (1 MB/s is 2,600), or keep the estimate. With three "
+        "AZs, two thirds of this traffic crosses AZs at {cross_az_gb}/GB in each direction. "
+        "10 TB of cross-AZ traffic costs {cross_az_10_tb}/month.",
         "GB/month",
         shown_in=Step.INGRESS,
         source="EKS best practices cost/cost_opt_networking",

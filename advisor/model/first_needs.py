@@ -89,8 +89,8 @@ RUNS: Final = FormNeed(
     FormField(
         Row(
             "Runs here",
-            "Press Space to select. Where jobs, databases or GPU inference dominate, Karpenter "
-            "removes only empty nodes. Manifests set this answer.",
+            "Press Space to select what the cluster mainly runs. Jobs, databases and GPU inference "
+            "should not be moved, so Karpenter removes only empty nodes.",
         ),
         {
             "Services": WorkloadKind.SERVICES,

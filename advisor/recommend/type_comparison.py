@@ -132,7 +132,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"It has little memory. To leave the pods 33% extra memory, it needs {nodes}."
+    sentence = f"It has little memory. The requests and a 33% safety margin need {nodes}."
     return Drawback("Needs more nodes", sentence)
 
 

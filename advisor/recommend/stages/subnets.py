@@ -115,7 +115,7 @@ def summarize_addresses(design: Design, catalog: Catalog) -> list[str]:
         listed = [subnet.cidr for subnet in design.network.pod_subnets]
         cidr = ", ".join(listed) or design.network.pod_vpc_cidr
         sentences.append(
-            f"Routable addresses are short, so the design adds {cidr} to the VPC for the pods. "
+            f"The VPC has too few IP addresses for the pods, so the design adds {cidr} to it. "
             f"{IPV6_ALTERNATIVE}"
         )
     if shortage := describe_shortage(plan_addresses(design, catalog), design, catalog):

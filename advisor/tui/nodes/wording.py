@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
 
 _LIMITS_IN_FULL: Final = {
-    "addresses": "the IP addresses of its ENIs",
+    "addresses": "its ENI IP addresses",
     "placement": "anti-affinity or host ports",
 }
 _RESOURCES: Final = dict(zip(Resources._fields, RESOURCE_NAMES, strict=True))

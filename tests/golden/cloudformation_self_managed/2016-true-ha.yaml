@@ -6,7 +6,7 @@
 #   cluster. For production, use kops, which is a maintained equivalent.
 # The template exceeds 51,200 bytes, so the AWS CLI must upload it to S3 for CloudFormation. Run
 #   export BUCKET=NAME with any private bucket of yours in eu-central-1. To create one, run aws s3
-#   mb s3://NAME --region eu-central-1. The stack does not depend on it.
+#   mb s3://NAME --region eu-central-1. The stack does not need the bucket afterwards.
 #   $ aws cloudformation deploy --region eu-central-1 --stack-name k8s-2016-true-ha --template-file 2016-true-ha.yaml --capabilities CAPABILITY_IAM --s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}" --parameter-overrides KeyName=...
 # The kubeconfig is /etc/kubernetes/admin.conf on the control plane nodes. They stay NotReady
 #   until you install a CNI and the AWS cloud controller manager.

@@ -257,7 +257,8 @@ def describe_template_bucket(deploy_command: str, region: str) -> list[str]:
     note = (
         f"The template exceeds {MAX_INLINE_BYTES:,} bytes, so the AWS CLI must upload it to S3 for "
         f"CloudFormation. Run export BUCKET=NAME with any private bucket of yours in {region}. To "
-        f"create one, run aws s3 mb s3://NAME --region {region}. The stack does not depend on it."
+        f"create one, run aws s3 mb s3://NAME --region {region}. The stack does not need the "
+        "bucket afterwards."
     )
     return [note] if BUCKET_OPTION in deploy_command else []
 
