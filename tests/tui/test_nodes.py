@@ -52,7 +52,7 @@ def read_text(question, state=None):
     [
         (100, 100, "3 average pods, limited by CPU"),
         (10, 400, "3 average pods, limited by memory"),
-        (1, 1, "52 average pods, limited by the IP addresses"),  # 58, less 6 DaemonSets
+        (1, 1, "52 average pods, limited by its ENI IP addresses"),  # 58, less 6 DaemonSets
         (500, 100, "No pod of this group fits"),
     ],
 )
