@@ -205,7 +205,8 @@ def _typed(annotation: Any, luck: random.Random) -> Any:
         return luck.choice([0, 1, 2, 3, 5, 7, 10, 30, 64, 100, 110, 125, 250, 1000, 3000])
     if get_origin(one) is Literal:
         return luck.choice(get_args(one))
-    return luck.choice(list(one)).value if issubclass(one, Enum) else None
+    is_enum = isinstance(one, type) and issubclass(one, Enum)
+    return luck.choice(list(one)).value if is_enum else None
 
 
 def _pool_list(design: Design, luck: random.Random) -> dict[str, Any]:
