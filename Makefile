@@ -12,7 +12,6 @@ CONFORMANCE = tests/conformance
 AWS_CLI = 1.45.11
 CHECKOV = 3.4.5
 GO = 1.27.3
-NEWEST_PYTHON = 3.14.8
 KUBERNETES = 1.34.3
 ETCD = 3.4.16
 HELM = 4.2.0
@@ -29,8 +28,7 @@ REQUIRE_MICROMAMBA = command -v micromamba >/dev/null || { \
 
 .POSIX:
 .PHONY: help run test test-slow test-rest test-all coverage corpus lint docs site pictures bench clean
-.PHONY: oracles opentofu terragrunt kubernetes checkov aws-cli newest-python
-.PHONY: conformance conformance-full
+.PHONY: oracles opentofu terragrunt kubernetes checkov aws-cli conformance conformance-full
 
 help:
 	@echo "make run               start the wizard; without a terminal, print results for $(DESIGN)"
@@ -49,7 +47,6 @@ help:
 	@echo "make kubernetes        install etcd, Helm and the Kubernetes binaries (needs micromamba)"
 	@echo "make checkov           install checkov"
 	@echo "make aws-cli           install the AWS CLI, for conformance-full"
-	@echo "make newest-python     install the Python of CI's slow tests (needs micromamba)"
 	@echo "make docs              regenerate the reference pages and the figures of the examples"
 	@echo "make site              build the manual in site/ and check its links"
 	@echo "make pictures          regenerate the pictures in docs/ (needs rsvg-convert, chromium)"
@@ -109,8 +106,6 @@ kubernetes: $(VENV)/.kubernetes-$(KUBERNETES)-$(ETCD)-$(HELM)
 checkov: $(VENV)/.checkov-$(CHECKOV)
 
 aws-cli: $(VENV)/.aws-cli-$(AWS_CLI)
-
-newest-python: $(VENV)/.python-$(NEWEST_PYTHON)
 
 # One oracle run serves all tests of a file, so each file stays on one worker.
 conformance: $(VENV)/.installed-dev $(VENV)/.go-$(GO)
@@ -203,14 +198,6 @@ $(VENV)/.kubernetes-$(KUBERNETES)-$(ETCD)-$(HELM): $(VENV)/.created
 	@micromamba create --quiet --yes --prefix "$$(cd $(VENV) && pwd)/kubernetes" --channel conda-forge \
 		kubernetes-server==$(KUBERNETES) kubernetes-client==$(KUBERNETES) etcd==$(ETCD) \
 		kubernetes-helm==$(HELM) >&2
-	@touch $@
-
-$(VENV)/.python-$(NEWEST_PYTHON): $(VENV)/.created
-	@$(REQUIRE_MICROMAMBA)
-	@echo "Installing Python $(NEWEST_PYTHON) into $(VENV)/python ..." >&2
-	@rm -rf $(VENV)/python $(VENV)/newest $(VENV)/.python-*
-	@micromamba create --quiet --yes --prefix "$$(cd $(VENV) && pwd)/python" --channel conda-forge \
-		python==$(NEWEST_PYTHON) python-gil >&2
 	@touch $@
 
 $(VENV)/.go-$(GO): $(VENV)/.created

@@ -1,4 +1,4 @@
-"""A pytest plug-in that applies ``slow(except_first=True)`` and orders the files for CI."""
+"""A pytest plug-in that applies ``slow(except_first=True)`` and selects and orders tests for CI."""
 
 from __future__ import annotations
 
@@ -9,6 +9,11 @@ import pytest
 
 LONGEST_FILES: Final = (
     "tests/corpus/test_corpus.py",
+    "tests/contract/test_guards.py",
+    "tests/cli/test_team_folder.py",
+    "tests/unit/sizing/test_hardware_selectors.py",
+    "tests/tui/test_route_screens.py",
+    "tests/unit/recommend/test_budgets.py",
     "tests/contract/test_estimate_matches_export.py",
     "tests/contract/test_inputs.py",
     "tests/tui/test_new_design.py",
@@ -25,12 +30,19 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         action="store_true",
         help="start with the test files that take longest, so that all workers finish together",
     )
+    parser.addoption(
+        "--every-second-case",
+        action="store_true",
+        help="run every test function, but only the first, third and so on of its cases",
+    )
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]):
     _unmark_first_cases(items)  # before -m reads the markers
     yield
+    if config.getoption("every_second_case"):
+        _deselect_every_second_case(config, items)
     if config.getoption("longest_first"):
         _sort_longest_first(items)
 
@@ -45,6 +57,17 @@ def _unmark_first_cases(items: list[pytest.Item]) -> None:
         for marker in list(item.own_markers):
             if marker.name == "slow" and marker.kwargs.get("except_first"):
                 item.own_markers.remove(marker)
+
+
+def _deselect_every_second_case(config: pytest.Config, items: list[pytest.Item]) -> None:
+    case_counts = Counter[str]()
+    kept, left_out = [], []
+    for item in items:
+        function = item.nodeid.partition("[")[0]
+        case_counts[function] += 1
+        (kept if case_counts[function] % 2 else left_out).append(item)
+    items[:] = kept
+    config.hook.pytest_deselected(items=left_out)
 
 
 def _sort_longest_first(items: list[pytest.Item]) -> None:
