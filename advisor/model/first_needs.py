@@ -89,8 +89,8 @@ RUNS: Final = FormNeed(
     FormField(
         Row(
             "Runs here",
-            "Press Space to select what the cluster mainly runs. Jobs, databases and GPU inference "
-            "should not be moved, so Karpenter removes only empty nodes.",
+            "Press Space to select what the cluster mainly runs. For jobs, databases or GPU "
+            "inference, Karpenter is set to remove only empty nodes.",
         ),
         {
             "Services": WorkloadKind.SERVICES,
