@@ -50,7 +50,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def _unmark_first_cases(items: list[pytest.Item]) -> None:
     seen_functions = set()
     for item in items:
-        function = item.nodeid.partition("[")[0]
+        function = _get_function(item)
         if function in seen_functions:
             continue
         seen_functions.add(function)
@@ -63,7 +63,7 @@ def _deselect_every_second_case(config: pytest.Config, items: list[pytest.Item])
     case_counts = Counter[str]()
     kept, left_out = [], []
     for item in items:
-        function = item.nodeid.partition("[")[0]
+        function = _get_function(item)
         case_counts[function] += 1
         (kept if case_counts[function] % 2 else left_out).append(item)
     items[:] = kept
@@ -91,6 +91,10 @@ def _sort_longest_first(items: list[pytest.Item]) -> None:
         return (file not in conformance_files, file in go_files, position, -test_counts[file], file)
 
     items.sort(key=rank_file)
+
+
+def _get_function(item: pytest.Item) -> str:
+    return item.nodeid.partition("[")[0]
 
 
 def _get_file(item: pytest.Item) -> str:

@@ -1,15 +1,73 @@
-"""A slow CI host runs half of the cases, but every test function."""
+"""The markers alone decide which tests `make test` runs, and in which order CI runs the rest."""
 
-from types import SimpleNamespace
-from unittest.mock import Mock
+import os
+import subprocess
+import sys
+from pathlib import Path
 
-from tests.support.selection import _deselect_every_second_case
+import pytest
+
+from tests.support.selection import LONGEST_FILES
+
+ROOT = Path(__file__).parents[2]
+SAMPLE = """
+def test_fast(): pass
+
+@pytest.mark.slow
+def test_slow(): pass
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize("case", "abc")
+def test_contract(case): pass
+"""
+ONE_TEST = "def test_it(): pass\n"
 
 
-def test_every_function_keeps_its_first_case_and_the_rest_is_reported():
-    ids = ["a::f[0]", "a::f[1]", "a::f[2]", "a::g", "a::h", "b::f[0]", "b::f[1]"]
-    items, config = [SimpleNamespace(nodeid=each) for each in ids], Mock()
-    _deselect_every_second_case(config, items)
-    left_out = config.hook.pytest_deselected.call_args.kwargs["items"]
-    assert [item.nodeid for item in items] == ["a::f[0]", "a::f[2]", "a::g", "a::h", "b::f[0]"]
-    assert [item.nodeid for item in left_out] == ["a::f[1]", "b::f[1]"]
+def collect_tests(folder, sources, *options):
+    (folder / "pytest.ini").write_text("[pytest]\n")
+    for name, source in sources.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(f"import pytest\n{source}")
+    command = [sys.executable, "-m", "pytest", "-q", "--collect-only", "-p", "selection", *options]
+    variables = {"PYTHONPATH": str(ROOT / "tests/support"), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    done = subprocess.run(
+        command, cwd=folder, env=os.environ | variables, capture_output=True, text=True, check=True
+    )
+    return [line.split("::") for line in done.stdout.splitlines() if "::" in line]
+
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize(
+    ("markers", "expected"),
+    [
+        ("not slow", ["test_fast", "test_contract[a]"]),
+        ("slow", ["test_slow", "test_contract[b]", "test_contract[c]"]),
+    ],
+)
+def test_each_case_is_in_exactly_one_tier(tmp_path, markers, expected):
+    tests = collect_tests(tmp_path, {"test_sample.py": SAMPLE}, "-m", markers)
+    assert [name for _, name in tests] == expected
+
+
+@pytest.mark.slow
+def test_conformance_files_lead_and_the_others_run_longest_first(tmp_path):
+    sources = {
+        "test_z_oracle.py": f"pytestmark = pytest.mark.conformance\n{ONE_TEST}",
+        "test_y_go.py": f"@pytest.mark.needs('go')\n@pytest.mark.conformance\n{ONE_TEST}",
+        LONGEST_FILES[0]: ONE_TEST,
+        "test_b_many.py": SAMPLE,
+        "test_a_few.py": ONE_TEST,
+    }
+    tests = collect_tests(tmp_path, sources, "--longest-first")
+    assert list(dict.fromkeys(file for file, _ in tests)) == list(sources)
+
+
+def test_every_second_case_leaves_out_no_function(tmp_path):
+    sources = {"test_a.py": SAMPLE, "test_b.py": SAMPLE}
+    tests = collect_tests(tmp_path, sources, "--every-second-case")
+    kept = ["test_fast", "test_slow", "test_contract[a]", "test_contract[c]"]
+    assert tests == [[file, name] for file in sources for name in kept]
+
+
+def test_the_longest_files_exist():
+    assert [file for file in LONGEST_FILES if not (ROOT / file).is_file()] == []
