@@ -1,6 +1,7 @@
 """Under ``--export kops``, the design, the Export view and the export have one tool."""
 
 import re
+from types import SimpleNamespace
 
 import pytest
 
@@ -8,6 +9,7 @@ from advisor import api, presets
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
 from advisor.recommend.answers import get_question
+from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.screens.start import StartChosen
 from advisor.tui.start_items import StartItem, StartItemKind
@@ -124,3 +126,27 @@ async def test_no_budget_replaces_the_tool_of_the_export(app):
         assert (work.export_target, work.is_saved) == ("kops", True)
         work.answer(get_question("budget"), 900)
         assert work.export_target == "kops"
+
+
+@pytest.mark.parametrize(
+    ("path", "before", "after", "expected"),
+    [
+        ("etcd.topology", "ha-kops", ("cloudformation", "dedicated"), True),
+        ("provisioner.tool", "ha-kops", ("cloudformation", "dedicated"), False),
+        ("etcd.topology", "ha-kops", ("cloudformation", "stacked"), False),
+        ("etcd.topology", "ha-kops", ("kubeadm", "dedicated"), False),
+        ("etcd.topology", "ha-kops", None, False),
+        ("etcd.topology", "eks-standard", ("cloudformation", "dedicated"), False),
+    ],
+)
+def test_only_external_etcd_that_the_tool_lacks_asks_for_a_tool(path, before, after, expected):
+    tool = "kops" if before == "ha-kops" else "cloudformation"
+    baseline = SimpleNamespace(
+        design=paths.replace(presets.load(before), {"provisioner.tool": tool})
+    )
+    design = None
+    if after:
+        changes = {"provisioner.tool": after[0], "etcd.topology": after[1]}
+        design = paths.replace(presets.load("ha-kops"), changes)
+    row = SimpleNamespace(path=path, baseline=baseline, design=design)
+    assert needs_tool_for_external_etcd(row) is expected

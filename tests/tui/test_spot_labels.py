@@ -35,3 +35,12 @@ def test_a_budget_that_high_spot_prices_would_break_has_a_caveat(judge, choose_b
     assert ("met at typical Spot prices" in line) is has_caveat
     assert pane.count("at typical Spot prices") == has_caveat
     assert "Spot" not in render_summary_line(evaluation, 60).plain
+
+
+def test_the_caveat_appears_as_soon_as_the_line_has_room(judge):
+    design = paths.replace(presets.load("spot-saver"), {"goals.survive_zone_loss": False})
+    budget = ceil(judge(design).bill.total)
+    evaluation = judge(paths.replace(design, {"goals.monthly_budget_usd": budget}))
+    lines = {width: render_summary_line(evaluation, width).plain for width in range(30, 120)}
+    narrowest = min(width for width, line in lines.items() if "Spot prices" in line)
+    assert len(lines[narrowest]) == narrowest
