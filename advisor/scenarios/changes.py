@@ -81,3 +81,14 @@ def list_regressions(
 ) -> tuple[ScenarioChange, ...]:
     """Return the scenarios that get worse. A change is safe only if there are none."""
     return tuple(change for change in map(ScenarioChange, before, after) if change.worse)
+
+
+def list_unconfirmed_fixes(
+    before: Iterable[ScenarioResult], after: Iterable[ScenarioResult]
+) -> tuple[ScenarioResult, ...]:
+    """Return the new results of the outages that a change turns into an unknown outcome."""
+    return tuple(
+        new
+        for old, new in zip(before, after, strict=True)
+        if old.outcome is Outcome.DOWN and new.outcome is Outcome.UNKNOWN
+    )

@@ -106,6 +106,25 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
     )
 
 
+async def test_an_outage_keeps_its_row_until_its_fix_is_known_to_work(prepare):
+    caveat = "The fixed cluster may not survive an AZ outage"
+    Path("shop.yaml").write_text(ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
+    app = AdvisorApp(prepare())
+    async with app.run_test(size=(120, 40)) as pilot:
+        await until(pilot, lambda text: "used for" in text)
+        await pilot.press("p")
+        assert caveat not in await wait_for_problems(pilot)
+        await pilot.press("enter")
+        text = await until(pilot, lambda text: f"▸ ? {caveat}" in text)
+        assert "Set: Total CPU requests" in text
+        await pilot.press("w")
+        await until(pilot, lambda text: "Write this change" in text and f"▲ {caveat}" in text)
+        await pilot.press("escape", "2")
+        load = {"pods": 4, "cpu_requests_vcpus": 0.5, "memory_requests_gib": 1}
+        app.work.apply({f"workload.{name}": value for name, value in load.items()}, "Load")
+        await until(pilot, lambda text: "Problems, worst first" in text and caveat not in text)
+
+
 async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsaved(prepare):
     Path("shop.yaml").write_text(EKSCTL.replace('"1.34"', '"1.24"'))
     app = AdvisorApp(prepare(environment="production"))

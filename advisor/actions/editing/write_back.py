@@ -41,6 +41,8 @@ from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
 from advisor.model.text import printable
 from advisor.rules import Finding, Severity
+from advisor.scenarios import ScenarioResult
+from advisor.scenarios.changes import list_unconfirmed_fixes
 
 _NO_SETTING: Final = "the file has no setting for it"
 
@@ -132,6 +134,14 @@ class WriteBack:
             rules = {finding.rule for finding in added}
             added += (finding for finding in answered.added_findings if finding.rule not in rules)
         return tuple(finding for finding in added if finding.severity is not Severity.ADVICE)
+
+    @cached_property
+    def unconfirmed_fixes(self) -> tuple[ScenarioResult, ...]:
+        """The outages of the files that the edits may or may not remove."""
+        if not self.edits:
+            return ()
+        before, after = self.edit.before.evaluation, self.read_with_answers().evaluation
+        return list_unconfirmed_fixes(before.scenarios, after.scenarios)
 
     @cached_property
     def shared_edits(self) -> tuple[SharedEdit, ...]:

@@ -13,6 +13,7 @@ from advisor.report.changes.edit_effects import (
     describe_edit_effects,
 )
 from advisor.report.wording.fields import name_setting
+from advisor.report.wording.outages import describe_unconfirmed_fix
 from advisor.report.wording.repairs import describe_unapplied, value_text
 
 
@@ -46,7 +47,8 @@ def list_write_warnings(write_back: WriteBack) -> list[str]:
     effects = write_back.effects
     unapplied = describe_unapplied(effects.transition.unapplied) if effects.transition else ()
     urgent = (*unapplied, *describe_added_findings(effects), *describe_rollout_effects(write_back))
-    return list(dict.fromkeys((*urgent, *describe_write_back(write_back))))
+    unconfirmed = map(describe_unconfirmed_fix, write_back.unconfirmed_fixes)
+    return list(dict.fromkeys((*urgent, *unconfirmed, *describe_write_back(write_back))))
 
 
 def describe_unwritten_change(unwritten: UnwrittenChange) -> str:

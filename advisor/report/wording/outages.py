@@ -54,6 +54,12 @@ def name_event(scenario: ScenarioId) -> str:
     return name[0].lower() + name[1:]
 
 
+def describe_unconfirmed_fix(result: ScenarioResult) -> str:
+    """Say why a fix may not be enough, if its scenario now has an unknown outcome."""
+    event = name_event(result.scenario.id)
+    return f"The fixed cluster may not survive {event}: {printable(result.cause)}."
+
+
 def suggest_scenario(scenario: str) -> str:
     """Return the next step for an outage that no rule reports."""
     return f"Run `whatif --scenario {scenario}` on this cluster to see what would help."

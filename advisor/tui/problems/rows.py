@@ -15,12 +15,14 @@ from advisor.model.design import Design, is_imported
 from advisor.model.text import printable
 from advisor.report.layout.text import format_count
 from advisor.report.problems import format_price, name_fix, name_problem
+from advisor.report.wording.outages import describe_unconfirmed_fix
 from advisor.report.wording.repairs import describe_unapplied
 from advisor.rules import Finding
+from advisor.scenarios import ScenarioResult
 from advisor.tui.field_lookup import find_finding_field, locate_question
 from advisor.tui.problem_marks import PROBLEM_SYMBOLS
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.theme import MUTED, SUCCESS, WAIVED
+from advisor.tui.theme import MUTED, SUCCESS, WAIVED, WARNING
 
 _FOLD_ID: Final = "not-evaluated"
 
@@ -65,12 +67,21 @@ class ProblemRow(NamedTuple):
 
 
 def build_problem_rows(
-    problems: Sequence[Problem], evaluation: Evaluation, *, is_unfolded: bool
+    problems: Sequence[Problem],
+    evaluation: Evaluation,
+    *,
+    is_unfolded: bool,
+    unconfirmed: Sequence[ScenarioResult] = (),
 ) -> list[ProblemRow]:
-    """Build a row for each problem and unused waiver, and one for the rules that did not run."""
+    """Build a row for each problem and unused waiver, and one for the rules that did not run.
+
+    An outage whose fix is ``unconfirmed`` keeps a row, or it would seem to be solved.
+    """
     design, findings = evaluation.design, evaluation.findings
     rows = [_build_row(problem, design) for problem in problems]
-    if all(problem.kind >= ProblemKind.SAVING for problem in problems):
+    position = sum(problem.kind <= ProblemKind.ERROR for problem in problems)
+    rows[position:position] = (_build_unconfirmed_row(result, design) for result in unconfirmed)
+    if not unconfirmed and all(problem.kind >= ProblemKind.SAVING for problem in problems):
         passed = format_count(len(findings.passed), "rule")
         rows.insert(0, ProblemRow("none", ("✓", SUCCESS), f"No problems: {passed} passed"))
     rows += (
@@ -124,6 +135,16 @@ def _build_row(problem: Problem, design: Design) -> ProblemRow:
         instructions=tuple(describe_unapplied(unapplied)),
         question=question,
     )
+
+
+def _build_unconfirmed_row(result: ScenarioResult, design: Design) -> ProblemRow:
+    row_id, title = f"unconfirmed:{result.scenario.id}", describe_unconfirmed_fix(result)
+    row = ProblemRow(row_id, ("?", WARNING), title)
+    path = result.impact.missing_field
+    if not (path and locate_question(path, design, None)):
+        return row
+    fix = f"Set: {_name_question(path, design)}"
+    return row._replace(fix=fix, action=RowAction.QUESTION, path=path)
 
 
 def mark_pending_fix(row: ProblemRow) -> ProblemRow:

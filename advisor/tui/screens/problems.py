@@ -213,7 +213,11 @@ class ProblemsView(Vertical):
         rule, self._wanted_rule = self._wanted_rule, ""
         self._is_unfolded |= any(f.rule == rule for f in self._listed.findings.not_evaluated)
         problems = use_design_remedies(self._problems, self._listed.design, self._opening.rules)
-        rows = build_problem_rows(problems, self._listed, is_unfolded=self._is_unfolded)
+        write_back = self._work.cluster.preview.write_back if self._work.cluster else None
+        unconfirmed = write_back.unconfirmed_fixes if write_back else ()
+        rows = build_problem_rows(
+            problems, self._listed, is_unfolded=self._is_unfolded, unconfirmed=unconfirmed
+        )
         rows = [mark_pending_fix(row) if self._is_pending(row) else row for row in rows]
         rows = [
             row._replace(action=RowAction.EXPLAIN) if self._find_obstacle(row) else row

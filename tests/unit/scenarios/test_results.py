@@ -13,6 +13,8 @@ from advisor.scenarios import (
     list_differences,
     list_regressions,
 )
+from advisor.scenarios.changes import list_unconfirmed_fixes
+from tests.unit.recommend.records import sketch
 from tests.unit.scenarios.designs import NIGHT_SIZE, WEB, A, B, change, evaluate, sized
 
 UNAFFECTED, UNKNOWN, DEGRADED, DOWN = Outcome
@@ -233,3 +235,11 @@ def test_one_particular_az():
     results = evaluate("eks-standard", {"network.nat.mode": "single"})
     assert [results.fail_zone(zone).outcome for zone in (A, B)] == [DOWN, UNAFFECTED]
     assert results[ScenarioId.ZONE].zone == A
+
+
+@pytest.mark.parametrize("before", Outcome)
+@pytest.mark.parametrize("after", Outcome)
+def test_a_fix_is_unconfirmed_only_if_an_outage_becomes_unknown(before, after):
+    results = (sketch(zone=outcome.value).scenarios for outcome in (before, after))
+    listed = [result.scenario.id for result in list_unconfirmed_fixes(*results)]
+    assert listed == ([ScenarioId.ZONE] if (before, after) == (DOWN, UNKNOWN) else [])
