@@ -33,13 +33,14 @@ def open_wizard(context, reference, **options):
 async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
     design = paths.replace(api.propose(context, pods=60).recommended, {"name": "shop"})
     saved = DesignStore(context.home).save("shop", design)
-    page = Path("shop-with-3-azs-vs-shop-with-2-azs.html")
+    page = Path("shop-3-az-vs-2-az.html")
     page.write_text("mine")
     async with open_wizard(context, "shop").run_test(size=SIZE) as pilot:
         user = User(pilot)
         assert "with 3 AZs" not in await user.press("c", then="shop with 2 AZs")
         await user.press("enter", then="half of the nodes are spare with two AZs")
-        await user.wait_for("─ shop with 2 AZs ─")
+        await user.wait_for("─ 2-AZ ─")
+        await user.wait_for("2 variants of shop")
 
         await user.press("w", then="Write the comparison")
         await user.type(str(saved.path))
@@ -52,12 +53,12 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         assert any(str(page.absolute()) in note.message for note in user.app._notifications)
 
         await pilot.resize_terminal(80, 24)
-        await user.wait_for("Why shop with 2 AZs costs more", without="$/month")
-        await user.press("m", then="Choose shop with 3 AZs.", without="Why shop")
+        await user.wait_for("Why 2-AZ costs more", without="$/month")
+        await user.press("m", then="Choose 3-AZ.", without="Why 2-AZ")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
-    assert "<h1>shop with 3 AZs compared with shop with 2 AZs</h1>" in page.read_text()
-    assert "Why shop with 2 AZs costs more" in page.read_text()
+    assert "<h1>3-AZ compared with 2-AZ</h1>" in page.read_text()
+    assert "Why 2-AZ costs more" in page.read_text()
 
 
 async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context, delivered):

@@ -12,7 +12,7 @@ from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.recommend import Verdict
-from advisor.report.layout.text import format_count, join_words
+from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.cost_causes import describe_causes
@@ -115,12 +115,13 @@ def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
     if len(results) == 1:
         (result,) = results
         subject = "API" if result.api.outcome is Outcome.UNKNOWN else "workloads"
-        effect = f"the effect of {name_event(result.scenario.id)}"
+        effect = "its effect"
         if result.api.outcome is not result.workloads.outcome:
             effect += f" on the {subject}"
-        yield f"In both designs, {effect} is unknown."
+        event = capitalize_first(name_event(result.scenario.id))
+        yield f"{event} is not compared, because {effect} is unknown in both."
     elif results:
-        yield f"In both designs, the effect of {len(results)} scenarios is not fully known."
+        yield f"{len(results)} scenarios are not compared, because their effect is unknown in both."
 
 
 def _iter_failure_risks(risks: Risks, name: str, rival: Evaluation) -> Iterator[str]:

@@ -51,9 +51,15 @@ class CompareScreen(WizardScreen[None]):
         Binding("q", "app.leave", "Quit", id="compare.quit"),
     ]
 
-    def __init__(self, designs: Sequence[ComparedDesign], opening: WizardContext) -> None:
-        """Create the screen. With rules, changes from the first design are also checked."""
+    def __init__(
+        self, designs: Sequence[ComparedDesign], opening: WizardContext, variants_of: str = ""
+    ) -> None:
+        """Create the screen. With rules, changes from the first design are also checked.
+
+        ``variants_of`` is the name of the design that all of them are variants of, if they are.
+        """
         super().__init__()
+        self._variants_of = variants_of
         self._designs, self._opening = tuple(designs), opening
         self._names = names = tuple(design.name for design in designs)
         self._evaluations = evaluations = tuple(design.evaluation for design in designs)
@@ -72,7 +78,8 @@ class CompareScreen(WizardScreen[None]):
     def compose_body(self) -> ComposeResult:
         """Create the verdict, the table and the pictures."""
         today = self._evaluations[0].today
-        yield build_banner("Compare", f"{len(self._names)} designs, as of {today}")
+        subject = f"variants of {self._variants_of}" if self._variants_of else "designs"
+        yield build_banner("Compare", f"{len(self._names)} {subject}, as of {today}")
         with Container(id="compare-body"):
             with Vertical(id="compare-text"):
                 with VerticalScroll(id="verdict", classes="pane") as verdict:
@@ -164,7 +171,7 @@ class CompareScreen(WizardScreen[None]):
     @in_background(exclusive=True, group="dialog")
     async def action_write(self) -> None:
         """Write the comparison as the page of ``compare -o FILE.html``."""
-        await write_comparison_page(self.app, self._designs, self._opening)
+        await write_comparison_page(self.app, self._designs, self._opening, self._variants_of)
 
     def action_pictures(self) -> None:
         """Show or hide the architecture of each design."""

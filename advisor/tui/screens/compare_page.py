@@ -30,7 +30,7 @@ class ComparedDesign(NamedTuple):
 
 
 async def write_comparison_page(
-    app: App[Any], designs: Sequence[ComparedDesign], opening: WizardContext
+    app: App[Any], designs: Sequence[ComparedDesign], opening: WizardContext, variants_of: str
 ) -> None:
     """Ask where to write the page that compares the first design with another, and say where."""
     from advisor.report.record import RecordContext, build_comparison_record, html
@@ -46,6 +46,8 @@ async def write_comparison_page(
     names = (first.name, other.name)
     page = html(build_comparison_record((first.evaluation, other.evaluation), (own, others), names))
     suggested = "-vs-".join(slugify_design_name(Path(name).stem) for name in names) + ".html"
+    if variants_of:
+        suggested = f"{slugify_design_name(Path(variants_of).stem)}-{suggested}"
     inputs = [file for design in designs for file in design.files]
     outcome = await write_page(app, "comparison", page, suggested, opening.store, inputs)
     if outcome is not None and not app.is_web:  # a download announces itself

@@ -32,17 +32,19 @@ class _Variant(NamedTuple):
     question: str
     value: Value
     label: str
+    short_name: str
+    """Its name in a comparison in which all designs differ in this one answer."""
 
 
 _VARIANTS: Final = (
-    _Variant("zone-count", 2, "with 2 AZs"),
-    _Variant("zone-count", 3, "with 3 AZs"),
-    _Variant("control-plane", True, "with EKS"),
-    _Variant("control-plane", False, "without EKS"),
-    _Variant("etcd-topology", "stacked", "with stacked etcd"),
-    _Variant("etcd-topology", "dedicated", "with external etcd"),
-    _Variant("nat", "single", "with one NAT gateway"),
-    _Variant("nat", "per-zone", "with a NAT gateway per AZ"),
+    _Variant("zone-count", 2, "with 2 AZs", "2-AZ"),
+    _Variant("zone-count", 3, "with 3 AZs", "3-AZ"),
+    _Variant("control-plane", True, "with EKS", "AWS-managed"),
+    _Variant("control-plane", False, "without EKS", "Self-managed"),
+    _Variant("etcd-topology", "stacked", "with stacked etcd", "Stacked-etcd"),
+    _Variant("etcd-topology", "dedicated", "with external etcd", "External-etcd"),
+    _Variant("nat", "single", "with one NAT gateway", "Single-NAT"),
+    _Variant("nat", "per-zone", "with a NAT gateway per AZ", "NAT-per-AZ"),
 )
 
 
@@ -86,22 +88,29 @@ async def choose_designs(
         except AdvisorError as problem:
             await show_error_dialog(app, "Cannot compare these designs", problem)
             return None
-    if work is not None:
-        name = _name_open_design(subject, work, chosen)
+    if work is None:
+        return CompareScreen(designs, opening)
+    if short_names := _list_short_names(work, references):
+        designs = [
+            design._replace(name=name) for design, name in zip(designs, short_names, strict=True)
+        ]
+        return CompareScreen(designs, opening, subject)
+    if subject in chosen and not work.is_saved:
+        name = f"{subject} (unsaved)"
         designs = [each._replace(name=name) if each.reference == "" else each for each in designs]
     return CompareScreen(designs, opening)
 
 
-def _name_open_design(subject: str, work: OpenDesign, others: Sequence[str | _Variant]) -> str:
-    """Tell the open design apart from its saved version, or from the variants of one answer."""
-    if subject in others:
-        return subject if work.is_saved else f"{subject} (unsaved)"
-    questions = {other.question if isinstance(other, _Variant) else None for other in others}
-    for variant in _VARIANTS:
-        is_varied = questions == {variant.question}
-        if is_varied and get_answer(get_question(variant.question), work.design) == variant.value:
-            return f"{subject} {variant.label}"
-    return subject
+def _list_short_names(work: OpenDesign, references: Sequence[str | _Variant]) -> list[str]:
+    """Name the open design and its variants by the one answer in which they differ, if they do."""
+    variants = [other for other in references[1:] if isinstance(other, _Variant)]
+    questions = {variant.question for variant in variants}
+    if len(variants) < len(references) - 1 or len(questions) != 1:
+        return []
+    (question,) = questions
+    answer = get_answer(get_question(question), work.design)
+    own = [each for each in _VARIANTS if (each.question, each.value) == (question, answer)]
+    return [variant.short_name for variant in (*own, *variants)] if own else []
 
 
 def _list_variants(work: OpenDesign, subject: str) -> list[PickerItem]:

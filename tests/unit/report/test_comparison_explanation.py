@@ -478,7 +478,9 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     design = api.propose(get_context(), pods=60).recommended
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert "In both designs, the effect of an STS outage on the workloads is unknown." in text.risks
+    assert text.risks.endswith(
+        "An STS outage is not compared, because its effect on the workloads is unknown in both."
+    )
 
 
 @named_cases(
