@@ -138,6 +138,13 @@ class AdvisorApp(StartingApp):
         """Return the variables that Textual's built-in themes lack."""
         return derive_theme_variables(self.current_theme)
 
+    def refresh_css(self, animate: bool = True) -> None:
+        """Apply the theme. Before the first screen exists, Textual would parse all CSS twice."""
+        if self.screen_stack:
+            super().refresh_css(animate)
+        else:
+            self.stylesheet.set_variables(self.get_css_variables())
+
     def get_line_filters(self) -> Sequence[LineFilter]:
         """Add the reverse-video cursor filter on terminals with few colors."""
         few = [ReverseCursorLineFilter()] if self.native_ansi_color else []

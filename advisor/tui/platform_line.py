@@ -5,7 +5,6 @@ from __future__ import annotations
 from advisor.model.assumed_fields import knowledge
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design
-from advisor.report.wording.findings import describe_platform
 
 
 def name_platform(design: Design, *, has_preset_tool: bool = False) -> str:
@@ -19,6 +18,8 @@ def format_platform_line(design: Design, *, has_preset_tool: bool = False) -> st
     """Return ``eu-central-1 · EKS · Kubernetes 1.36``, or say which of these are unknown."""
     paths = ("placement.region", "kubernetes.version")
     if any(knowledge(design, path).is_stand_in for path in paths):
+        from advisor.report.wording.findings import describe_platform  # only imports need it
+
         return describe_platform(design)
     platform = name_platform(design, has_preset_tool=has_preset_tool)
     return f"{design.placement.region} · {platform} · Kubernetes {design.kubernetes.version}"
