@@ -48,14 +48,14 @@ async def settled(pilot: Pilot[Any]) -> str:
 
 
 async def until(pilot: Pilot[Any], condition: Callable[[str], bool]) -> str:
-    """The screen as soon as it fulfils ``condition``; the last one if it never does."""
+    """The screen as soon as it fulfils ``condition``. Fails if it never does."""
     text = ""
     for _ in range(_MOST_STEPS):
         await pilot.pause(_STEP_SECONDS)
         text = screen_text(pilot.app)
         if condition(text):
-            break
-    return text
+            return text
+    raise AssertionError(f"The screen never fulfilled the condition:\n{text}")
 
 
 async def wait_for_problems(pilot: Pilot[Any]) -> str:
