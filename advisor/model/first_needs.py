@@ -107,7 +107,7 @@ COMPLIANCE: Final = FormNeed(
         Row(
             "Regulated",
             "The regulated baseline has a private API, a year of encrypted logs, access logs "
-            "and a WAF. Space ticks a box.",
+            "and a WAF. Press Space to select.",
         ),
         {name: framework for framework, name in FRAMEWORK_NAMES.items()},
     ),

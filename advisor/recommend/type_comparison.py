@@ -120,7 +120,7 @@ def find_drawback(
 
 def _explain_steady_type(best: TypeOption, saving: int) -> Drawback:
     return Drawback(
-        "Saves by rounding",
+        "Size-dependent",
         f"It saves {format_whole_dollars(saving)}/month only at this pod count. "
         f"{best.node.instance.name} stays a good fit as the count changes.",
     )
@@ -132,7 +132,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"It has little memory. The requests and a 33% safety margin need {nodes}."
+    sentence = f"It has little memory, so the pods need {nodes}, with a 33% safety margin."
     return Drawback("Needs more nodes", sentence)
 
 

@@ -41,6 +41,8 @@ def check_ingress(
         share := _compute_request_share(cluster, failure.degraded_zones)
     ):
         cause = f"{share:.0%} of requests reach the faulty AZ"
+        if share < 1:  # or no AZ is left to shift to
+            cause = f"without a zonal shift, {cause}"
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, cause, served=1 - share))
     if REGION_NETWORK in names:
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, "requests fail in every AZ"))

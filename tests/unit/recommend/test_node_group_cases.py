@@ -324,14 +324,14 @@ def beside_spot(name, other, usd):
         "both do": (
             typed("m6a.xlarge", 12, 900, TINY_VPC),
             typed("m6i.xlarge", 12, 1000, TINY_VPC),
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "crowded nodes": (typed("m6a.4xlarge", 3, 900, MANY_SMALL_PODS), BEST, "Over 110 pods"),
         "no node in one AZ": (typed("m6a.xlarge", 2, 900), BEST, "Too few nodes"),
         "neither has one": (
             typed("m6a.xlarge", 2, 900),
             typed("m6i.xlarge", 2, 1000),
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "a third of the capacity on one node": (
             typed("m6a.4xlarge", 3, 900),
@@ -339,15 +339,15 @@ def beside_spot(name, other, usd):
             "Too few nodes",
         ),
         "the same price is no excuse": (typed("m6i.4xlarge", 3, 1000), BEST, "Too few nodes"),
-        "a quarter of it": (typed("m6a.2xlarge", 4, 900), BEST, "Saves by rounding"),
+        "a quarter of it": (typed("m6a.2xlarge", 4, 900), BEST, "Size-dependent"),
         "a third, on nodes of the same size": (
             typed("m6a.xlarge", 3, 900),
             BEST,
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "13 small nodes": (typed("m6a.large", 13, 900), BEST, "Many nodes"),
-        "12 small nodes": (typed("m6a.large", 12, 900), BEST, "Saves by rounding"),
-        "13 larger nodes": (typed("m6a.xlarge", 13, 900), BEST, "Saves by rounding"),
+        "12 small nodes": (typed("m6a.large", 12, 900), BEST, "Size-dependent"),
+        "13 larger nodes": (typed("m6a.xlarge", 13, 900), BEST, "Size-dependent"),
         "96 vCPUs": (
             typed("m6a.24xlarge", 4, 900, CAPPED),
             typed("m6i.xlarge", 96, 1000),
@@ -356,24 +356,24 @@ def beside_spot(name, other, usd):
         "64 vCPUs": (
             typed("m6a.16xlarge", 4, 900, CAPPED),
             typed("m6i.xlarge", 96, 1000),
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "96 vCPUs with GPUs": (
             typed("g5.24xlarge", 4, 900, CAPPED),
             typed("g6.xlarge", 96, 1000),
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "2 GiB for each vCPU": (typed("c6i.xlarge", 12, 900), BEST, "Little memory"),
         "enough for these pods": (
             typed("c6i.xlarge", 12, 900, LITTLE_MEMORY),
             BEST,
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "burstable": (typed("t3.xlarge", 12, 900), BEST, "Burstable"),
         "both are burstable": (
             typed("t3a.xlarge", 12, 900),
             typed("t3.xlarge", 12, 1000),
-            "Saves by rounding",
+            "Size-dependent",
         ),
         "an older generation": (typed("m5a.xlarge", 12, 900), BEST, "Older"),
         "older and dearer": (typed("m5.xlarge", 15, 1100), BEST, None),
@@ -388,9 +388,13 @@ def beside_spot(name, other, usd):
         "cheaper either way": (
             typed("m6a.xlarge", 12, 900, SPOT),
             typed("m6i.xlarge", 12, 1000, SPOT),
-            "Saves by rounding",
+            "Size-dependent",
         ),
-        "a dearer type without Spot": (typed("m7i.xlarge", 12, 900), BEST, "Saves by rounding"),
+        "a dearer type without Spot": (
+            typed("m7i.xlarge", 12, 900),
+            BEST,
+            "Size-dependent",
+        ),
         "another type than the Spot group": (
             beside_spot("m6a.xlarge", "m6i.xlarge", 900),
             beside_spot("m6i.xlarge", "m6i.xlarge", 1000),
