@@ -20,6 +20,7 @@ from advisor.model.vocabulary import (
     ServiceDns,
     VolumeType,
 )
+from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.layout import control_plane_zones
 from advisor.versions import parse_version
 
@@ -40,7 +41,6 @@ RETIRED_CNI: Final = {
     Cni.EXTERNAL: Cni.BYO,
 }
 """CNI plugins that kops no longer supports, mapped to the closest supported one."""
-_POD_ADDRESSES_FROM_VPC = (Cni.AMAZON_VPC, Cni.CILIUM_ENI)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +78,7 @@ def is_cilium(design: Design) -> bool:
 
 def pods_use_vpc_addresses(design: Design) -> bool:
     """Return whether pods get VPC IP addresses instead of overlay addresses."""
-    return get_exported_cni(design) in _POD_ADDRESSES_FROM_VPC
+    return get_exported_cni(design) in POD_ADDRESSES_FROM_VPC
 
 
 def uses_external_dns(design: Design) -> bool:

@@ -18,7 +18,8 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Taint
 from advisor.model.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
 from advisor.model.text import printable
-from advisor.model.vocabulary import ApiDns, Cni, EtcdTopology, IpFamily, NodeSubnets, SubnetRole
+from advisor.model.vocabulary import ApiDns, EtcdTopology, IpFamily, NodeSubnets, SubnetRole
+from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.layout import control_plane_zones, etcd_zones, subnets
 from advisor.versions import parse_version
 
@@ -90,8 +91,6 @@ def build_extra_args(found: Mapping[str, Any]) -> list[dict[str, Any]] | None:
 
 # The parts of a design that kubeadm supports.
 
-_POD_ADDRESSES_FROM_VPC: Final = (Cni.AMAZON_VPC, Cni.CILIUM_ENI)
-
 
 def has_dedicated_etcd(design: Design) -> bool:
     """Return whether etcd runs on dedicated nodes."""
@@ -105,7 +104,7 @@ def is_dual_stack(design: Design) -> bool:
 
 def pods_use_vpc_addresses(design: Design) -> bool:
     """Return whether pods get VPC IP addresses instead of overlay addresses."""
-    return design.network.cni in _POD_ADDRESSES_FROM_VPC
+    return design.network.cni in POD_ADDRESSES_FROM_VPC
 
 
 def list_joinable_node_groups(design: Design) -> tuple[NodePool, ...]:

@@ -86,7 +86,7 @@ def describe_switch(row: OptionRow | None) -> str:
     before, after = row.baseline.design, row.design
     if before.control_plane.managed != after.control_plane.managed:
         return "needs EKS" if after.control_plane.managed else "leaves EKS"
-    if row.path == "etcd.topology" and leads_to_learning_stack(row):
+    if needs_tool_for_external_etcd(row):
         return f"leaves {name_tool(before.provisioner.tool)}"  # kubeadm can build it too
     # A tool that is still to be chosen matters only if it changes the architecture.
     moves_etcd = before.etcd.topology != after.etcd.topology and row.path != "etcd.topology"
