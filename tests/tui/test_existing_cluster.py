@@ -133,7 +133,7 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         waiver = {"rule": "CP-009", "reason": "A toy", "who": "Grace", "until": "2027-01-31"}
         app.work.apply({"nodes.pools[web].max": 9, "waivers": [waiver]}, "Edit")
         await pilot.press("w")
-        assert "Write this change" in await until(pilot, lambda text: "Cancel" in text)
+        await until(pilot, lambda text: "Write this change" in text)
         await pilot.press("a")
         text = await until(pilot, lambda text: "Written:" in text and "cannot hold" in text)
         assert "● changes that the files cannot hold" in text

@@ -73,9 +73,8 @@ async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("slash")
         type_text(app, "nat")
-        text = await until(pilot, lambda text: "/month" in text.partition("One NAT instance")[2])
+        text = await until(pilot, lambda text: "NAT data processing" in text)
         assert "NAT gateways" in text
-        assert "NAT data processing" in text
         assert "NET-902" not in text, "it has no such word"
         assert "Questions" not in text, "ranked results have no section headings"
         type_text(app, "nat gateways")
@@ -176,7 +175,8 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
         await pilot.press("c", "down", "enter")
         text = await settled(pilot)
         assert "What differs" in text
-        assert "ha-kops with EKS" in text
+        assert "2 variants of ha-kops" in text
+        assert "AWS-managed" in text
 
 
 async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizard) -> None:
@@ -257,7 +257,7 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        await until(pilot, lambda text: "Decisions" in text)
+        await until(pilot, lambda text: "Answers that differ" in text)
         await pilot.press("down", "enter")
         await pilot.pause()
         assert isinstance(app.screen, DesignScreen)

@@ -64,7 +64,7 @@ async def test_a_design_without_a_location_asks_for_its_files(wizard):
         await pilot.press(*"shop.yaml", "enter")
         await until(pilot, lambda screen: "Write this change to shop.yaml?" in screen)
         await pilot.press("a")
-        await until(pilot, lambda screen: "shop.yaml (unchanged)" in screen)
+        await until(pilot, lambda screen: "Files written" in screen)
         assert [pool.name for pool in app.work.design.nodes.pools] == ["web-2"]
     expected = EKSCTL.replace("m6i", "m7i").replace("name: web", "name: web-2")
     assert Path("shop.yaml").read_text() == expected + "# ours\n"
@@ -100,7 +100,7 @@ async def test_another_path_is_edited_or_questioned_by_its_content(wizard):
             await pilot.press("w")
             await until(pilot, lambda screen: "Write this change to shop.yaml?" in screen)
             await pilot.press("e")
-            await until(pilot, lambda screen: "Enter a file name" in screen)
+            await until(pilot, lambda screen: "Enter a folder to get all files" in screen)
             await pilot.press("ctrl+u", *name, "enter")
             await until(pilot, lambda screen, text=question: text in screen)
             await pilot.press(key)
