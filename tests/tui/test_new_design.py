@@ -335,3 +335,14 @@ async def test_no_row_of_the_form_is_cut_off(app, size):
         rows = [row for row in app.screen.query("FormRow") if row.display]
         assert len(rows) > 5
         assert [r.label for r in rows if r.children[-1].region.right > r.region.right] == []
+
+
+@pytest.mark.slow
+async def test_enter_leaves_the_settings_and_a_question_mark_is_no_name(app):
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.wait_for("★ Recommended", without="Searching")
+        await user.press("m", then="The name of the design")
+        await user.press("question_mark", then="What happens if")
+        await user.press("escape", then="The name of the design", without="What happens if")
+        await user.press("enter", then="⏎ Decisions")

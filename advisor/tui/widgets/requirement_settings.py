@@ -84,7 +84,7 @@ def _build_name_row() -> FormRow:
     return FormRow(
         "Name",
         "The name of the design and of its cluster.",
-        TextField("name", parse_name, DEFAULT_NAME),
+        _NameField("name", parse_name, DEFAULT_NAME),
     )
 
 
@@ -96,12 +96,18 @@ def _build_address_rows() -> Iterator[FormRow]:
     )
     yield FormRow(
         "VPC",
-        "Type a CIDR, the ID of an existing VPC, or both. Press b to browse the VPCs and "
-        "subnets in AWS CLI output or your account.",
+        "Type a CIDR, the ID of an existing VPC, or both. Press b to choose a VPC from "
+        "your account, or to paste AWS CLI output.",
         _VpcField("vpc_id", parse_vpc, placeholder="CIDR or VPC ID (default: a new VPC)"),
     )
 
 
+class _NameField(TextField):
+    def is_command(self, character: str | None) -> bool:
+        return character == "?"
+
+
 class _VpcField(TextField):
     def is_command(self, character: str | None) -> bool:
-        return character == "b" and "v" not in self.value  # a VPC ID is hexadecimal
+        is_browsing = character == "b" and "v" not in self.value  # a VPC ID is hexadecimal
+        return is_browsing or character == "?"

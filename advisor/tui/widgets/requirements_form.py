@@ -165,9 +165,8 @@ class RequirementsForm(Vertical):
 
     async def toggle_settings(self) -> None:
         """Show or hide the settings beyond the five questions."""
-        if not self._settings[
-            0
-        ].is_attached:  # even while hidden, they slow every move of the focus
+        # Even while they are hidden, they slow every move of the focus.
+        if not self._settings[0].is_attached:
             await self.query_one(_Rows).mount_all(self._settings)
         self.toggle_class(_MORE)
         self._row = self._settings[0] if self.has_class(_MORE) else self._questions[-1]
@@ -193,14 +192,14 @@ class RequirementsForm(Vertical):
             self.screen.set_focus(self._row.fields[0])
 
     def action_confirm(self) -> None:
-        """Go on to the next row, unless this one is invalid."""
+        """Go on to the next question or to the designs, unless this row is invalid."""
         self._update_note()
         if any(map(_find_problem, self._row.fields)):
             return
-        if self._row is self._questions[-1] and not self.has_class(_MORE):
-            self.post_message(self.Completed())  # the optional needs are no question
-        else:
+        if self._row in self._questions[:-1]:
             self.action_move(1)
+        else:
+            self.post_message(self.Completed())  # optional needs and settings are no question
 
     def on_descendant_focus(self, event: events.DescendantFocus) -> None:
         """Explain the row that has the focus."""
