@@ -188,14 +188,21 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
             part += _AT_TYPICAL_PRICES
         parts.append(part)
         room -= part.cell_length + 3
-    caveat = Content.styled(format_exclusions(evaluation.bill), MUTED)
-    if caveat and not with_total:
-        caveat = Content.styled("Prices ", MUTED) + caveat
-    if _has_too_few_nodes(evaluation):
-        caveat = _TOO_FEW_NODES
-    if caveat and Content("   ").join(parts).cell_length + len(caveat) < width:
-        parts[0] += caveat.pad_left(1) if with_total else caveat
+    room = width - Content("   ").join(parts).cell_length
+    for caveat in _list_price_caveats(evaluation, "" if with_total else "Prices "):
+        if len(caveat) < room:
+            parts[0] += caveat.pad_left(1) if with_total else caveat
+            break
     return Content("   ").join(filter(None, parts))
+
+
+def _list_price_caveats(evaluation: Evaluation, subject: str) -> list[Content]:
+    """Return the wordings of what qualifies the total, longest first."""
+    if _has_too_few_nodes(evaluation):
+        return [_TOO_FEW_NODES]
+    exclusions = format_exclusions(evaluation.bill)
+    texts = (exclusions, "excluding some costs") if exclusions else ()
+    return [Content.styled(f"{subject}{text}", MUTED) for text in texts]
 
 
 def render_summary(

@@ -194,6 +194,8 @@ def test_the_wizard_says_what_a_total_excludes_if_there_is_space():
     assert render_summary(price(MANAGED), 40, 20)[1] == render_requirements(price(MANAGED), 40)[0]
     assert f"/month {phrase}" in render_summary_line(evaluation, 78).plain
     assert render_summary_line(evaluation, 40).cell_length <= 40
+    whole = render_summary_line(evaluation, 78).cell_length
+    assert "/month excluding some costs" in render_summary_line(evaluation, whole - 2).plain
 
 
 @named_cases(
