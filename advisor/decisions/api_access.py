@@ -218,7 +218,7 @@ DECISIONS: Final = (
         essential=True,
         title="API allowlist (CIDRs)",
         why=(
-            "The CIDRs that may connect to the Kubernetes API. A few CIDRs usually cover "
+            "The CIDRs that may connect to the Kubernetes API. Enter those of your "
             "offices, VPN egress and CI pipelines."
         ),
         platform_notes={"eks": "EKS defaults to 0.0.0.0/0.", "kops": "kops defaults to 0.0.0.0/0."},

@@ -51,7 +51,10 @@ _REQUESTS_ROW: Final = Row(
 _LARGEST_POD_ROW: Final = Row(
     "Largest pod", "The requests of the largest pod, which must fit on one node."
 )
-_GPU_WHY: Final = "Do not count GPU pods in the Size field. For a 24 GB GPU, enter 22.3 GiB."
+_GPU_WHY: Final = (
+    "Do not count GPU pods in the Size field. GPU memory is in GiB, so enter 22.3 for a GPU that "
+    "is sold as 24 GB."
+)
 _GPU_ROW: Final = Row("GPUs", _GPU_WHY)
 _DISK_WHY: Final = (
     "NVMe space for additional pods, or for all pods if you enter their count. Pods select it "
@@ -408,7 +411,13 @@ NEEDS: Final[tuple[Need, ...]] = (
         "--hours-per-week",
         Number(1, _ALL_WEEK, "hours per week", whole=True),
         f"Hours that the pods run. Node groups scale to zero in between (default: {_ALL_WEEK}).",
-        FormField(Row("Running time", "Worker nodes scale to zero for the rest of the week.")),
+        FormField(
+            Row(
+                "Running time",
+                f"A week has {_ALL_WEEK} hours. If you enter fewer, the worker nodes scale to zero "
+                "for the others.",
+            )
+        ),
         default=_ALL_WEEK,
         metavar="HOURS",
         path="workload.hours_per_week",
@@ -421,7 +430,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         FormField(
             Row(
                 "Longest job",
-                "When a node is replaced, its jobs get this long, plus an hour, to finish.",
+                "Enter how long your longest job runs. Before a node is replaced, its jobs get "
+                "that time plus an hour to finish.",
             ),
             placeholder="not set",
         ),
@@ -450,8 +460,7 @@ NEEDS: Final[tuple[Need, ...]] = (
             Row(
                 "AZ failure",
                 '"Survive" adds spare nodes, so that the other AZs can take over. '
-                "By default, there are none in development, or if the cluster is off for part of "
-                "the week.",
+                "By default, development and part-time clusters accept the outage.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
         ),

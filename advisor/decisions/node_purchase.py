@@ -126,9 +126,9 @@ DECISIONS: Final = (
         keywords=keywords.SAVINGS,
         title="Node purchase option",
         why=(
-            "How you pay for the nodes that are not Spot. The minimum node count runs all year, "
-            "so committing to it is low risk. Do not commit to capacity that scales down at "
-            "night."
+            "How you pay for the nodes that are not Spot. The nodes up to the minimum count run "
+            "all year, so committing to them is low risk. Do not commit to capacity that scales "
+            "down at night."
         ),
         input=Input.CHOICE,
         applies_to_pool=is_ec2_node_group,

@@ -45,7 +45,7 @@ def check_ingress(
             cause = f"without a zonal shift, {cause}"
         return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, cause, served=1 - share))
     if REGION_NETWORK in names:
-        return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, "requests fail in every AZ"))
+        return ServiceHealth(INGRESS, Impact(Outcome.DEGRADED, "some requests fail in every AZ"))
     failed_nodes = failure.list_qualifiers("balancer-node:")
     depends_on_kind = failed_nodes or not names.isdisjoint((ALB, NLB, ROUTE_53))
     field = cluster.find_unknown("load_balancing.kind") if depends_on_kind else ""

@@ -13,13 +13,13 @@ message: >-
   up to {dollars(bill.commitment_saves_usd)} of the
   {dollars(bill.monthly_usd)}/month total.
 why: >-
-  The minimum node count runs all year, and On-Demand pricing costs about 50% more than a
+  The nodes up to the minimum count run all year, and cost about 50% more On-Demand than under a
   commitment. Commit only to capacity that you are sure to keep, because you pay for the full term
   whether you use it or not. This rule reports savings above 10% of the total cost.
 remedy: >-
   Buy a Savings Plan for the minimum node count, once that count has been stable for a few weeks
-  (design: `nodes.pools[].purchase`). The wizard's fix covers that count, and `k8s-advisor fix`
-  covers half of the nodes.
+  (design: `nodes.pools[].purchase`). The command `k8s-advisor fix` commits to half of the nodes
+  instead.
 decision: nodes.pools[].purchase
 fix:
   nodes.pools[].purchase: {on-demand: 50, savings-plan-1y: 50}

@@ -230,7 +230,7 @@ async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: 
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
         text = await open_problems(pilot)
-        assert "1 rule was not checked, because the design lacks some values" in text
+        assert "1 rule was not checked, because some optional questions are unanswered" in text
         assert "Too many name lookups" not in text
         await pilot.press("slash")
         type_text(app, "NET-904")

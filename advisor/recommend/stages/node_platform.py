@@ -61,8 +61,8 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            f"{requests}, enough for Karpenter to save money by consolidating nodes after peaks. "
-            "The price does not include that saving."
+            "Karpenter can save money by consolidating nodes after peaks. "
+            f"{requests}, enough to gain from that. The price does not include the saving."
         ),
     }
     demand = classify_demand(design, threshold)

@@ -38,7 +38,7 @@ _AUTOSCALERS: Final = {
         "You choose instance types", "Cluster Autoscaler scales groups of fixed instance types."
     ),
     NodeAutoscaler.KARPENTER: Difference(
-        "Instance types follow pods", "Karpenter picks instance types for Pending pods."
+        "Karpenter picks the types", "Karpenter picks instance types for Pending pods."
     ),
     NodeAutoscaler.AUTO_MODE: Difference(
         "AWS operates the nodes", "AWS launches and patches the nodes for a fee per instance."

@@ -174,11 +174,13 @@ def _build_fold_row(
     unevaluated: tuple[Finding, ...], design: Design, *, is_unfolded: bool
 ) -> ProblemRow:
     rules = format_count(len(unevaluated), "rule was", "rules were")
-    lack = "your files lack" if is_imported(design) else "the design lacks"
+    cause = "some optional questions are unanswered"
+    if is_imported(design):
+        cause = "your files lack some values"
     return ProblemRow(
         _FOLD_ID,
         ("?", MUTED),
-        f"{rules} not checked, because {lack} some values",
+        f"{rules} not checked, because {cause}",
         "Hide them" if is_unfolded else "Show what is missing",
         action=RowAction.FOLD,
     )
