@@ -275,9 +275,9 @@ def stages(monkeypatch):
 @named_cases(
     "design, question, note",
     {
-        "a need": (PLAIN, "environment", "The recommendations in later steps"),
-        "a number that is a need": (PLAIN, "pods", "The recommendations in later steps"),
-        "the traffic": (PLAIN, "clients", "The recommendations in later steps"),
+        "a need": (PLAIN, "environment", "This answer describes your needs"),
+        "a number that is a need": (PLAIN, "pods", "This answer describes your needs"),
+        "the traffic": (PLAIN, "clients", "This answer describes your needs"),
         "the name": (PLAIN, "name", ""),
         "the Region": (PLAIN, "region", "Choose by your users"),
         "a number": (PLAIN, "backend-replicas", "This is your choice."),
