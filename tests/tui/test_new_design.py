@@ -197,8 +197,8 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
         await user.type("")
         assert "Designs" in await user.press("up m", then="Tool")
         await user.type("My Shop")
-        await user.press("up m", then="✖ Name:", without="Tool")
-        await user.press("enter enter", then="Tool")
+        await user.press("up m", then="✖ Name:", without="│ Name ")
+        assert "my-shop." in await user.press("enter enter", then="│ Name "), "the error is whole"
         assert app.focused.name == "name", "choosing a design leads to the hidden mistake"
         assert app.work is None
     assert {(answers.needs["pods"], answers.manifests, answers.name) for answers in searched} <= {
