@@ -61,8 +61,8 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         # The answers that no file holds, such as the environment, decide which rules apply.
         edit = replace(
             then.edit,
-            before=now.read_with_answers(),
-            after=then.read_with_answers(),
+            before=now.files_with_answers,
+            after=then.files_with_answers,
             field_edits=tuple(e for e in then.edit.field_edits if e not in now.edit.field_edits),
         )
         diff = format_file_edits(list_file_edits(edit))

@@ -126,7 +126,7 @@ class WriteBack:
 
     def _list_added_problems(self) -> tuple[Finding, ...]:
         """Answers that no file holds, such as the environment, decide which rules apply."""
-        edit, after = self.edit, self.read_with_answers()
+        edit, after = self.edit, self.files_with_answers
         added = list(edit.added_findings)
         if after.design != edit.after.design:
             design = merge_designs(edit.after.design, edit.before.design, after.design)
@@ -140,7 +140,7 @@ class WriteBack:
         """The outages of the files that the edits may or may not remove."""
         if not self.edits:
             return ()
-        before, after = self.edit.before.evaluation, self.read_with_answers().evaluation
+        before, after = self.edit.before.evaluation, self.files_with_answers.evaluation
         return list_unconfirmed_fixes(before.scenarios, after.scenarios)
 
     @cached_property
@@ -155,8 +155,9 @@ class WriteBack:
         """The design changes that give the replaced node groups their new names."""
         return {f"nodes.pools[{g.old}].name": g.new for g in self.edit.replaced_groups}
 
-    def read_with_answers(self) -> ClusterFiles:
-        """Return the edited files, with the user's goals and other answers that no file holds."""
+    @cached_property
+    def files_with_answers(self) -> ClusterFiles:
+        """The edited files, with the user's goals and other answers that no file holds."""
         before, after = self.edit.before.design, self.edit.after.design
         # A reader cannot confirm a field that it does not read, so only the others are undone.
         undone = [
