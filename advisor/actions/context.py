@@ -262,7 +262,7 @@ def _load_rules(
     if home is not None and (home / "rules").is_dir():
         packs += find_packs_under(home / "rules", "my")
     for path in pack_paths:
-        packs += (replace(pack, required=not allow_broken) for pack in find_packs_under(Path(path)))
+        packs += (pack._replace(required=not allow_broken) for pack in find_packs_under(Path(path)))
     book = RuleBook.bundled(catalog, packs=packs, cache=home / "cache" / "rules" if home else None)
     profile = profile or (settings.profile.value if settings.profile else None)
     if profile is None and not settings.severity:

@@ -11,7 +11,7 @@ from advisor.errors import (
     AdvisorError,
 )
 from advisor.inputs import InputKind, InputOptions, LoadedDesign, ResolvedInput, resolve
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.session import apply_changes
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import append_name_suffix, is_path, validate_design_name
@@ -66,7 +66,6 @@ def size_for_workload(design: Design, catalog: Catalog) -> Design:
         UnschedulableWorkloadError: No node group on the design's platform can run a workload.
     """
     from advisor.plan.node_pools import apply_launched_counts
-    from advisor.recommend.given import cluster_exists
     from advisor.recommend.stages.subnets import choose_subnets
     from advisor.sizing.counts import grow_node_groups
     from advisor.sizing.missing_groups import add_missing_node_groups  # slow to import

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import NamedTuple
 
 from advisor.availability.failover_time import MOVE_TRAFFIC, FailoverStep
 from advisor.availability.peak_capacity import (
@@ -55,8 +56,7 @@ class Demand:
     normal_share: float = 1.0
 
 
-@dataclass(frozen=True, slots=True)
-class NetworkPaths:
+class NetworkPaths(NamedTuple):
     """The ingress and egress paths of a cluster.
 
     ``nat_zone``: the AZ of a single NAT gateway (default: the first worker AZ). ``needs_egress``:
@@ -87,8 +87,7 @@ class NetworkPaths:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class DataPlane:
+class DataPlane(NamedTuple):
     """The data plane of a design.
 
     ``groups_span_zones``: an Auto Scaling group spans several AZs and replaces a failed AZ's nodes

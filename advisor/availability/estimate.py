@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
-from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -59,8 +58,7 @@ class TargetComparison(NamedTuple):
         return TargetOutcome.UNLIKELY if self.optimistic else TargetOutcome.MISSED
 
 
-@dataclass(frozen=True, slots=True)
-class DowntimeRange:
+class DowntimeRange(NamedTuple):
     """Minutes of outage per year under optimistic, base and pessimistic parameters."""
 
     optimistic: float

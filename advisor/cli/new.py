@@ -159,7 +159,7 @@ def _protect_from_eviction(design: Design, stored: Design, kept_reference: str |
         describe_spot_interruption,
         explain_eviction_settings,
     )
-    from advisor.recommend.given import cluster_exists
+    from advisor.model.design import cluster_exists
     from advisor.recommend.layouts import uses_spot
     from advisor.session import apply_changes
 

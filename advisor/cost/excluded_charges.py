@@ -7,8 +7,7 @@ on-premises vCPUs. Listing them keeps them from looking free.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.addons.cluster import ClusterFacts
 from advisor.addons.target import infer_target
@@ -86,8 +85,7 @@ _CAPABILITY_USAGE: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class ExcludedCharge:
+class ExcludedCharge(NamedTuple):
     """A charge that the cost estimate excludes. ``rate`` is None if the price is unknown."""
 
     what: str

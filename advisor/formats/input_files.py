@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path
-from typing import Final, Protocol
+from typing import Final, NamedTuple, Protocol
 
 from advisor.model.gaps import Gap
 
@@ -59,8 +59,7 @@ class InputFile:
         return self.role in roles and not self.is_stream
 
 
-@dataclass(frozen=True, slots=True)
-class FileSet:
+class FileSet(NamedTuple):
     """The files that describe a cluster, and warnings about files that were left out."""
 
     files: tuple[InputFile, ...]

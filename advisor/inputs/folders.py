@@ -212,7 +212,7 @@ class _SearchedFolder:
             return None
         environments = [d for d in self.repository.deployments if d.folder == folder]
         gaps = dict.fromkeys((*files.gaps, *_describe_unused(environments, files)))
-        own = self._describe_files(replace(files, gaps=tuple(gaps)), reader.name)
+        own = self._describe_files(files._replace(gaps=tuple(gaps)), reader.name)
         if folder == self.repository.tree.top:
             return own
         typed = f"{self._spell_path(folder)}/"

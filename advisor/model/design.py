@@ -701,3 +701,8 @@ def is_imported(design: Design) -> bool:
     # Only a saved file import names its tool. Loaded NodePools assume only their own fields.
     assumed = origin.assumed
     return bool(assumed) and any(not path.startswith("nodes.pools[") for path in assumed)
+
+
+def cluster_exists(design: Design) -> bool:
+    """Return whether the design describes a running cluster."""
+    return design.origin.exists or is_imported(design)

@@ -97,8 +97,7 @@ class Answer(NamedTuple):
             return False
 
 
-@dataclass(frozen=True, slots=True)
-class AnswerApplier:
+class AnswerApplier(NamedTuple):
     """Computes the design that an answer leads to."""
 
     evaluate: Callable[[Design], Evaluation]

@@ -20,7 +20,7 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import record_given_fields, record_held_fields, update_origin
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.vocabulary import ServiceDns
 from advisor.plan.kubernetes_version import apply_newest_version
 from advisor.plan.node_pools import apply_launched_counts
@@ -28,7 +28,7 @@ from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.automatic_fixes import fix_new_problems
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.etcd_size import size_etcd
-from advisor.recommend.given import MANAGED, TOOL, Given, cluster_exists
+from advisor.recommend.given import MANAGED, TOOL, Given
 from advisor.recommend.needed_resources import remove_unused_addons
 from advisor.recommend.nodes import (
     NodeRequest,

@@ -16,10 +16,10 @@ from advisor.model.derived_fields import (
     list_given_fields,
     record_given_fields,
 )
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
-from advisor.recommend.given import cluster_exists, read_given
+from advisor.recommend.given import read_given
 from advisor.recommend.needed_resources import ENDPOINTS, FLOW_LOGS
 from advisor.recommend.patches import apply_patch, build_patch
 from advisor.recommend.set_aside import forget_vpc

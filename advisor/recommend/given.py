@@ -19,7 +19,7 @@ from advisor.model.derived_fields import (
     is_field,
     record_held_fields,
 )
-from advisor.model.design import Design, is_imported
+from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.model.existing_egress import list_node_subnet_roles
 from advisor.model.team_addons import TEAM
 from advisor.update_behavior import IRREVERSIBLE_FIELDS
@@ -121,11 +121,6 @@ def _list_zones_of_node_subnets(design: Design) -> list[str]:
     roles = list_node_subnet_roles(design)
     zones = {subnet.zone for subnet in design.network.subnets if subnet.role in roles}
     return sorted(zone for zone in zones if zone[:-1] == design.placement.region)
-
-
-def cluster_exists(design: Design) -> bool:
-    """Return whether the design describes a running cluster."""
-    return design.origin.exists or is_imported(design)
 
 
 def follows_from_answers(design: Design) -> bool:

@@ -9,11 +9,10 @@ from advisor.addons.cluster import lacks_internet_egress
 from advisor.decisions.conditions import has_load_balancer, is_eks, uses_kops
 from advisor.decisions.decision import Value
 from advisor.model import paths
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.existing_egress import list_tables_without_gateway_endpoint
 from advisor.model.vocabulary import Tls
 from advisor.plan.provisioning import vpc_exists
-from advisor.recommend.given import cluster_exists
 
 FLOW_LOGS: Final = "network.flow_logs"
 ENDPOINTS: Final = "network.endpoints"

@@ -22,7 +22,7 @@ from advisor.model.assumed_fields import is_assumed
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import has_derived_architecture, is_field
-from advisor.model.design import Design, is_imported
+from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.model.frameworks import FRAMEWORKS_FIELD
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend import node_options
@@ -40,7 +40,7 @@ from advisor.recommend.editing import (
 )
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.recommend.etcd_size import DATABASE_SIZE
-from advisor.recommend.given import cluster_exists, follows_from_answers
+from advisor.recommend.given import follows_from_answers
 from advisor.recommend.node_counts import follow_changes
 from advisor.recommend.nodes import choose_instance_types
 from advisor.recommend.objections import (

@@ -23,12 +23,12 @@ from advisor.model.derived_fields import (
     record_given_fields,
     update_origin,
 )
-from advisor.model.design import Design, SetAside
+from advisor.model.design import Design, SetAside, cluster_exists
 from advisor.model.frameworks import FRAMEWORKS_FIELD
 from advisor.model.protections import WAF_FIELD
 from advisor.model.vocabulary import LoadBalancerKind
 from advisor.recommend.answers import Answer
-from advisor.recommend.given import MANAGED, Given, cluster_exists, read_given
+from advisor.recommend.given import MANAGED, Given, read_given
 from advisor.recommend.patches import apply_patch, build_patch
 from advisor.recommend.set_aside import set_answers_aside
 from advisor.recommend.stages.placement import choose_zone_count

@@ -10,10 +10,9 @@ from typing import Final, NamedTuple
 from advisor import decisions
 from advisor.errors import AdvisorError
 from advisor.model.assumed_fields import is_assumed
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext, label_answer
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.given import cluster_exists
 from advisor.recommend.objections import find_objection
 from advisor.recommend.ordering import (
     ERROR_TEST,

@@ -7,13 +7,12 @@ from typing import NamedTuple
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import LARGEST_VCPUS
 from advisor.decisions.registry import find_node_group
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.dollars import format_whole_dollars, subtract_rounded
 from advisor.model.infrastructure import NodePool
 from advisor.plan.addresses import count_missing_addresses
 from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.plan.required_sizes import must_keep_spare_nodes
-from advisor.recommend.given import cluster_exists
 from advisor.recommend.layouts import compute_spot_share
 from advisor.recommend.nodes import choose_instance_types
 from advisor.recommend.option_rows import OptionRow

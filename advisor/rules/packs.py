@@ -17,7 +17,6 @@ import re
 import zlib
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -45,8 +44,7 @@ _NAME: Final = LazyPattern(r"[a-z0-9][a-z0-9-]{0,30}")
 _VERSION: Final = LazyPattern(r"[0-9A-Za-z][0-9A-Za-z.+-]{0,39}")
 
 
-@dataclass(frozen=True, slots=True)
-class RulePack:
+class RulePack(NamedTuple):
     """A directory of rules or a single rule file. The bundled pack has no name."""
 
     path: Path

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.plan.autoscaling import SettledCluster
@@ -193,7 +192,7 @@ def _reschedule_pods(
     can_grow = any(loss.can_launch for loss in losses)
     peak = None if normal_only and can_grow else workers.settled_at_peak
     pods = reschedule(peak or workers.settled, NodeLoss(failure.zones, frozenset(nodes)), limits)
-    return replace(pods, at_peak=peak is not None)
+    return pods._replace(at_peak=peak is not None)
 
 
 def _iter_application_health(

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.scenarios.definitions import Scenario
 from advisor.scenarios.outcomes import Outcome
@@ -13,8 +12,7 @@ from advisor.scenarios.results import ScenarioResult
 _NOTICEABLE_SHARE: Final = 0.01
 
 
-@dataclass(frozen=True, slots=True)
-class ScenarioChange:
+class ScenarioChange(NamedTuple):
     """The results of one scenario in two designs."""
 
     before: ScenarioResult

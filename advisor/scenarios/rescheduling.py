@@ -58,8 +58,7 @@ class StrandedWorkload(NamedTuple):
         return self.available and self.pods.cause in bound
 
 
-@dataclass(frozen=True, slots=True)
-class Rescheduling:
+class Rescheduling(NamedTuple):
     """The state of the workloads after a failure."""
 
     method: Method

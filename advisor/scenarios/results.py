@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import cached_property
+from typing import NamedTuple
 
 from advisor.availability import Parameters
 from advisor.catalog import Catalog
@@ -20,8 +20,7 @@ from advisor.scenarios.standard_failures import explain_absence, list_standard_f
 from advisor.scenarios.unprotected import UnprotectedWorkload, explain_stranded, explain_unprotected
 
 
-@dataclass(frozen=True, slots=True)
-class ScenarioResult:
+class ScenarioResult(NamedTuple):
     """What a scenario does to the workloads and to the Kubernetes API."""
 
     scenario: Scenario

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.debug import log_debug
 from advisor.errors import AdvisorError, DocumentError
-from advisor.model.document import edit_yaml, emit_yaml, validate
 from advisor.model.parse import decode_text, parse_yaml
 from advisor.store.boundary import require_inside
 from advisor.store.files import format_path, lock_folder, read_file, write_file
@@ -73,6 +72,7 @@ def _parse_defaults(text: str, path: Path) -> Tree:
 def _validate_text(text: str, path: Path) -> DefaultsFile:
     # Imported lazily: most users have no defaults.
     from advisor.model.defaults import DefaultsFile
+    from advisor.model.document import validate
     from advisor.model.validation_errors import InvalidDesign
 
     try:
@@ -103,6 +103,7 @@ def update_user_defaults(home: Path, update: Callable[[Tree], Tree]) -> str:
 
 def _edit_text(text: str, old: Tree, new: Tree, path: Path) -> str:
     from advisor.model.comment_anchors import restore_comments  # few commands save defaults
+    from advisor.model.document import edit_yaml, emit_yaml
 
     if _CONTENT.search(text):
         edited = edit_yaml(text, dict(_iter_changes(old, new, "")))

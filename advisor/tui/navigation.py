@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Final
 
 from advisor.decisions import STEPS, Step, find_decision_by_id
@@ -44,5 +44,5 @@ class NavigationState:
         decision = find_decision_by_id(key)  # an earlier release may have shown it in another step
         self.step = decision.wizard_step if decision else Step(record["step"])
         self.completed = {s for s in STEP_ORDER if s in record.get("visited", "").split()}
-        self.sight = replace(self.sight, pool=record.get("pool"), pinned=key.partition("@")[0])
+        self.sight = self.sight._replace(pool=record.get("pool"), pinned=key.partition("@")[0])
         return key

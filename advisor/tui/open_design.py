@@ -13,7 +13,7 @@ from advisor.actions.company_defaults import (
 from advisor.actions.loading.cluster import LoadedCluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.store.origins import load_original_file
 from advisor.store.recovery import RecoveredDesign
 from advisor.tui.design_edits import DesignEdits
@@ -160,7 +160,6 @@ class OpenDesign(DesignEdits):
     @property
     def needs_name(self) -> bool:
         """Whether the cluster has a default name that is neither confirmed nor exported."""
-        from advisor.recommend.given import cluster_exists
         from advisor.tui.placeholders import has_default_name  # not for the first paint
 
         if self.is_name_confirmed or self.storage.export_folder or cluster_exists(self.design):

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from typing import Final
+from dataclasses import replace
+from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.catalog import Catalog
@@ -23,8 +23,7 @@ MORE: Final = "more"
 STEP_TITLES: Final = {info.step: info.title for info in decisions.STEPS} | {Step.REVIEW: "Export"}
 
 
-@dataclass(frozen=True, slots=True)
-class QuestionFilter:
+class QuestionFilter(NamedTuple):
     """The selected node group, and which questions are shown."""
 
     pool: str | None = None

@@ -1,7 +1,6 @@
 """The architecture as text: what it shows of a design, a change and a failure, at any size."""
 
 import re
-from dataclasses import replace
 
 import pytest
 
@@ -108,7 +107,7 @@ def test_the_eks_control_plane_is_in_none_of_the_subnets(describe):
 
 def test_an_unknown_outcome_is_no_warning(describe, judge):
     result = judge(presets.load("ha-kops")).scenarios.fail_zone("eu-central-1a")
-    result = replace(result, workloads=Impact(Outcome.UNKNOWN, "the load is not known"))
+    result = result._replace(workloads=Impact(Outcome.UNKNOWN, "the load is not known"))
     lines = draw(mark_zone_failure(describe("ha-kops"), "eu-central-1a", result))
     assert lines[0].startswith("? Workloads")
 
@@ -199,7 +198,7 @@ def test_a_failure_takes_the_room_of_the_costs(describe, judge, height, has_cost
 )
 def test_the_cause_of_an_outcome_is_never_cut(describe, judge, width, cause, expected):
     result = judge(presets.load("dev")).scenarios.fail_zone("eu-central-1a")
-    result = replace(result, workloads=Impact(Outcome.DOWN, cause))
+    result = result._replace(workloads=Impact(Outcome.DOWN, cause))
     lines = draw(mark_zone_failure(describe("dev"), "eu-central-1a", result), width=width)
     assert lines[: len(expected)] == expected
 
@@ -213,7 +212,7 @@ def test_the_cause_of_an_outcome_is_never_cut(describe, judge, width, cause, exp
     ],
 )
 def test_the_total_says_whole_what_it_excludes(describe, width, note):
-    architecture = replace(describe("dev"), unseen=("ingress load balancers", "pod logs"))
+    architecture = describe("dev")._replace(unseen=("ingress load balancers", "pod logs"))
     assert re.fullmatch(rf"Total +{note} +\d+", draw(architecture, width=width)[-1])
 
 

@@ -38,8 +38,8 @@ def build_architecture(judge):
             members=tuple(Member(name, count, "") for name in names),
             cost=PartCost(Decimal(usd)),
         )
-        columns = tuple(replace(base.zones[0], name=name) for name in names)
-        return replace(base, parts=(part,), zones=columns)
+        columns = tuple(base.zones[0]._replace(name=name) for name in names)
+        return base._replace(parts=(part,), zones=columns)
 
     return build
 

@@ -35,7 +35,7 @@ def relate_units(units: Sequence[Deployment], top: Path) -> Iterator[Deployment 
             continue
         missed = additions.get(project.unit_file, {}) if unit.clusters else {}
         gaps = (_describe_unjoined(missed[path]) for path in missed if path not in project.files)
-        yield replace(unit, files=replace(unit.files, gaps=(*unit.files.gaps, *gaps)))
+        yield replace(unit, files=unit.files._replace(gaps=(*unit.files.gaps, *gaps)))
 
 
 def describe_excluded_unit(folder: Path, cause: str) -> Gap:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_stand_in
 from advisor.plan import has_known_instances
@@ -28,8 +26,7 @@ def build_architecture(
     max_node_groups: int | None = None,
 ) -> Architecture:
     """Build the diagram with the impact of ``failure``, or else the single points of failure."""
-    architecture = replace(
-        describe_architecture(evaluation, max_node_groups=max_node_groups),
+    architecture = describe_architecture(evaluation, max_node_groups=max_node_groups)._replace(
         subtitles=(describe_platform(evaluation.design), _summarize_evaluation(evaluation)),
         notes=_list_notes(evaluation),
     )

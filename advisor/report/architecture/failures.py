@@ -75,9 +75,8 @@ def mark_single_points_of_failure(
         status = part.status if part.status.critical else get_status(_list_components(graph, part))
         return replace(part, members=members, status=status)
 
-    return replace(
-        architecture,
-        zones=tuple(replace(z, status=get_status([f"zone:{z.name}"])) for z in architecture.zones),
+    return architecture._replace(
+        zones=tuple(z._replace(status=get_status([f"zone:{z.name}"])) for z in architecture.zones),
         parts=tuple(map(mark_part, architecture.parts)),
     )
 
@@ -111,14 +110,13 @@ def mark_failure(architecture: Architecture, simulation: FailureSimulation) -> A
         ends = {each.source, each.target, zonal_key(each.target, each.target_zone)}
         return "region" in down or each.source_zone in lost_zones or bool(ends & lost)
 
-    return replace(
-        architecture,
+    return architecture._replace(
         zones=tuple(
-            replace(zone, status=_LOST) if zone.name in lost_zones else zone
+            zone._replace(status=_LOST) if zone.name in lost_zones else zone
             for zone in architecture.zones
         ),
         parts=parts,
-        connections=tuple(replace(c, broken=is_broken(c)) for c in architecture.connections),
+        connections=tuple(c._replace(broken=is_broken(c)) for c in architecture.connections),
         failure=f"Simulated failure at peak load: {', '.join(c.title for c in simulation.lost)}",
         outcomes=tuple(
             Outcome(f"{each.label}: {describe_health(each)}", each.said, each.works)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.cost.lines import Line
 from advisor.evaluate import Evaluation
@@ -40,8 +39,7 @@ _KEYS_BY_ROLE: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class ResourceGroup:
+class ResourceGroup(NamedTuple):
     """The resources of one part and their cost, which is None if they have no cost lines."""
 
     resources: tuple[Resource, ...] = ()

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import Enum, StrEnum, auto
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor import scenarios
 from advisor.cost.lines import Line
@@ -152,8 +152,7 @@ class Part:
     """Whether an import only assumed that the part exists."""
 
 
-@dataclass(frozen=True, slots=True)
-class Zone:
+class Zone(NamedTuple):
     """An Availability Zone, drawn as a column."""
 
     name: str
@@ -162,8 +161,7 @@ class Zone:
     is_assumed: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class SubnetRow:
+class SubnetRow(NamedTuple):
     """The subnets of one role. ``addresses`` holds the CIDRs and IDs for each AZ that has any."""
 
     role: SubnetRole | Area
@@ -171,8 +169,7 @@ class SubnetRow:
     addresses: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class Connection:
+class Connection(NamedTuple):
     """An arrow between two keys, in the direction in which connections are opened."""
 
     source: str
@@ -194,8 +191,7 @@ class Outcome:
     """Whether a function that does not work is down, degraded or unknown."""
 
 
-@dataclass(frozen=True, slots=True)
-class Architecture:
+class Architecture(NamedTuple):
     """Everything that a diagram shows. The costs of ``parts`` add up to the estimate's total."""
 
     title: str

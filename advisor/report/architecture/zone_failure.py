@@ -30,9 +30,8 @@ def mark_zone_failure(
         for title, impact in (("Workloads", result.workloads), ("API", result.api))
     )
     is_assumed = any(each.is_assumed for each in architecture.zones if each.name == zone)
-    return replace(
-        architecture,
-        zones=tuple(replace(z, status=_LOST) if z.name == zone else z for z in architecture.zones),
+    return architecture._replace(
+        zones=tuple(z._replace(status=_LOST) if z.name == zone else z for z in architecture.zones),
         parts=tuple(_mark_part(part, zone) for part in architecture.parts),
         failure=f"{model.ASSUMED * is_assumed}{zone} is down",
         outcomes=outcomes,

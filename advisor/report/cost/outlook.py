@@ -15,7 +15,7 @@ from advisor.cost.excluded_charges import ExcludedCharge
 from advisor.cost.lines import format_plain_number, format_unit_price
 from advisor.cost.outlook import CostOutlook, EksSupportChange, EndpointSavings, ScaleToZeroSavings
 from advisor.evaluate import Evaluation
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.gaps import GapKind
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.address_table import describe_shortage, has_known_addresses
@@ -539,7 +539,6 @@ def describe_ip_shortage(design: Design, catalog: Catalog, *, names_fields: bool
     plan = plan_addresses(design, catalog) if has_known_addresses(design) else None
     if plan is None or plan.has_reserve:
         return ""
-    from advisor.recommend.given import cluster_exists  # rarely needed
     from advisor.recommend.stages.subnets import LAYOUT, choose_subnets
 
     shortage = f"IP addresses are running low. {describe_shortage(plan, design, catalog)}"

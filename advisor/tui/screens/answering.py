@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from advisor import decisions
@@ -76,7 +75,7 @@ class AnswerController:
             self._show_rejection(question, problem)
             return False
         if decision.id == "pool-name":
-            self._look.sight = replace(self._look.sight, pool=value)
+            self._look.sight = self._look.sight._replace(pool=value)
         self._pane.update_state(problem="", typed=None)
         self.show_effects(question, before)
         self.announce_region_change(before)

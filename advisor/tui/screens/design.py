@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from asyncio import Handle
-from dataclasses import replace
 from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, ClassVar, Final
@@ -424,7 +423,7 @@ class DesignScreen(WizardScreen[None]):
         offered = decisions.list_wizard_decisions(self.work.design)
         decision = next(each for each in offered if each.id == decision_id)
         group = get_selected_node_group(self.work.design, self.look.sight.pool)
-        self.look.sight = replace(self.look.sight, pinned=decision_id)
+        self.look.sight = self.look.sight._replace(pinned=decision_id)
         self.go_to(
             decision.wizard_step,
             f"{decision_id}@{group.name}" if decision.pool and group else decision_id,
@@ -449,8 +448,8 @@ class DesignScreen(WizardScreen[None]):
             self._open_location(found)
 
     def _open_location(self, found: QuestionLocation) -> None:
-        self.look.sight = replace(
-            self.look.sight, pool=found.pool or self.look.sight.pool, pinned=found.decision_id
+        self.look.sight = self.look.sight._replace(
+            pool=found.pool or self.look.sight.pool, pinned=found.decision_id
         )
         self.go_to(found.step, found.key)
         self._pane.choose_question()
@@ -589,7 +588,7 @@ class DesignScreen(WizardScreen[None]):
 
     def action_more(self) -> None:
         """Toggle the advanced questions."""
-        self.look.sight = replace(self.look.sight, everything=not self.look.sight.everything)
+        self.look.sight = self.look.sight._replace(everything=not self.look.sight.everything)
         self._decide.draw()
 
     @in_background(exclusive=True, group="dialog")

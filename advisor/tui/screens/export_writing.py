@@ -27,7 +27,7 @@ from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
 from advisor.formats.exporting.result import Command
 from advisor.inputs.overlap import list_input_files
-from advisor.recommend.given import cluster_exists
+from advisor.model.design import cluster_exists
 from advisor.report.changes.export_changes import (
     describe_changed_files,
     describe_changes,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
 from textual.widget import Widget
@@ -163,7 +162,7 @@ class NodeGroupEditor:
         self._show_group(shown)
 
     def _show_group(self, name: str | None) -> None:
-        self._look.sight = replace(self._look.sight, pool=name)
+        self._look.sight = self._look.sight._replace(pool=name)
         self._redraw()
 
     @contextmanager

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from textual import events
@@ -48,7 +47,7 @@ class DecisionText(LinesWidget):
 
     def show(self, question: WizardQuestion | None, state: DecisionState, max_lines: int) -> None:
         """Draw ``question`` in this state. Moving the cursor reuses the layout."""
-        moved = replace(self._state, cursor=state.cursor, typed=state.typed)
+        moved = self._state._replace(cursor=state.cursor, typed=state.typed)
         if (self._question, moved, self._max_lines) != (question, state, max_lines):
             self._fitted = None
         self._question, self._state, self._max_lines = question, state, max_lines

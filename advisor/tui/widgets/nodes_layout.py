@@ -6,8 +6,8 @@ from typing import Final
 
 from textual.content import Content
 
+from advisor.model.design import cluster_exists
 from advisor.model.dollars import format_whole_dollars
-from advisor.recommend.given import cluster_exists
 from advisor.recommend.type_comparison import TypeOption
 from advisor.sizing.node_split import PodBasis
 from advisor.tui.decision.state import DecisionState

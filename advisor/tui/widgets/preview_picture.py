@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from textual import events
@@ -146,7 +145,7 @@ class PreviewPicture(ArchitecturePicture):
             zones = sorted(self._previewed.design.placement.zones, key=lambda name: name != worst)
             zone = zones[min(self._failures, len(zones)) - 1]
             result = scenarios.fail_zone(zone)
-            result = replace(result, workloads=_name_missing_answer(result.workloads))
+            result = result._replace(workloads=_name_missing_answer(result.workloads))
             architecture = mark_zone_failure(architecture, zone, result)
             failure = Content.styled(f" · ✖ {architecture.failure}", ERROR)
             self._titles.append(self._titles[0] + failure)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual import events, on
@@ -170,7 +169,7 @@ class QuestionPane(Vertical, can_focus=True):
 
     def update_state(self, **fields: object) -> None:
         """Change fields of the active question's ``DecisionState`` and redraw."""
-        self.state = replace(self.state, **fields)  # type: ignore[arg-type]
+        self.state = self.state._replace(**fields)  # type: ignore[arg-type]
         self._draw()
 
     def limit_height(self, lines: int) -> None:

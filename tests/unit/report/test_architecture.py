@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
 from xml.etree.ElementTree import fromstring
@@ -207,7 +206,7 @@ def test_wrapping_keeps_every_character_of_a_name():
 
 def test_names_stay_text_in_both_formats():
     plain = get_architecture("dev")
-    drawing = lay_out_diagram(replace(plain, title=HOSTILE_NAME, vpc=HOSTILE_NAME))
+    drawing = lay_out_diagram(plain._replace(title=HOSTILE_NAME, vpc=HOSTILE_NAME))
     svg = fromstring(render_svg(drawing))
     expected = {each.tag for each in fromstring(render_svg(lay_out_diagram(plain))).iter()}
     assert {each.tag for each in svg.iter()} == expected

@@ -60,12 +60,11 @@ LETTER, A4 = (8.5, 11), (8.27, 11.69)
 
 
 def with_hostile_names(architecture: Architecture) -> Architecture:
-    return replace(
-        architecture,
+    return architecture._replace(
         title=HOSTILE_NAME,
         region=HOSTILE_NAME,
         vpc=HOSTILE_NAME,
-        zones=tuple(replace(zone, title=HOSTILE_NAME) for zone in architecture.zones),
+        zones=tuple(zone._replace(title=HOSTILE_NAME) for zone in architecture.zones),
         parts=tuple(
             replace(p, title=HOSTILE_NAME, detail=HOSTILE_NAME) for p in architecture.parts
         ),

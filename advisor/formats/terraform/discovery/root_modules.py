@@ -80,7 +80,7 @@ def find_root_modules(scope: SearchScope) -> Iterator[Deployment | Gap]:
             yield _describe_uncalled_module(module.path)
         elif module.clusters:
             warning = f"{module.path} is a module, so the result is for its defaults."
-            files = replace(module.files, warnings=(*module.files.warnings, warning))
+            files = module.files._replace(warnings=(*module.files.warnings, warning))
             yield _add_callers(replace(module, files=files), outlines[module.path], scope)
 
 
@@ -126,7 +126,7 @@ def _add_callers(deployment: Deployment, root: ModuleOutline, scope: SearchScope
     remedy = f"Run: k8s-advisor check {quote_shell_word(str(scope.top))}"
     gaps = (Gap(GapKind.FILE, str(path), reason, remedy, file=str(path)) for path in callers)
     return replace(
-        deployment, files=replace(deployment.files, gaps=(*deployment.files.gaps, *gaps))
+        deployment, files=deployment.files._replace(gaps=(*deployment.files.gaps, *gaps))
     )
 
 
