@@ -180,6 +180,32 @@ def test_a_low_pane_ends_with_the_other_parts(describe, height, last_lines):
     assert starts == last_lines
 
 
+@pytest.mark.parametrize(
+    ("height", "width", "label"),
+    [
+        (6, 90, "Other"),
+        (5, 90, "Ingress, other"),
+        (4, 90, "NAT, Ingress, other"),
+        (4, 50, "All the rest"),
+    ],
+)
+def test_the_bottom_line_names_the_main_parts_that_it_adds(describe, height, width, label):
+    lines = draw(describe("eks-standard"), height=height, width=width)
+    assert lines[-1].partition("╰")[0].strip() == label
+
+
+def test_all_azs_of_a_row_have_the_same_spacing(describe):
+    counts = {f"nodes.pools[0].{size}": 17 for size in ("max", "desired", "min")}
+    architecture = describe("eks-standard", counts | {"nodes.pools[0].group_per_zone": False})
+    seen = set()
+    for width in range(60, 100):
+        boxes = read_boxes(find_line(draw(architecture, width=width), "workers"))
+        gaps = {"■ ■" in box for box in boxes if box.count("■") > 1}
+        assert len(gaps) <= 1, boxes
+        seen |= gaps
+    assert seen == {True, False}
+
+
 @pytest.mark.parametrize(("height", "has_costs"), [(5, False), (20, True)])
 def test_a_failure_takes_the_room_of_the_costs(describe, judge, height, has_costs):
     result = judge(presets.load("ha-kops")).scenarios.fail_zone("eu-central-1a")

@@ -94,7 +94,11 @@ class ZoneColumns:
         if not row.cells:
             return self._draw_bar(row)
         color, room = _COLORS.get(row.part.symbol, MUTED), self._inner - self._indent
-        return self._draw_boxes({z: _draw_cell(cell, color, room) for z, cell in row.cells.items()})
+        # With gaps in only some AZs, five nodes would look like more than six.
+        gap = " " if all(_fits_symbols(cell, " ", room) for cell in row.cells.values()) else ""
+        return self._draw_boxes(
+            {zone: _draw_cell(cell, color, gap, room) for zone, cell in row.cells.items()}
+        )
 
     def _draw_boxes(self, contents: Mapping[str, Content]) -> Content:
         boxes = []
@@ -159,7 +163,18 @@ def _describe_bar(row: Row, room: int) -> str:
     return f" {', '.join(facts)} " if facts else ""
 
 
-def _draw_cell(cell: Cell, color: str, room: int) -> Content:
+def _describe_difference(cell: Cell) -> str:
+    difference = cell.member.count - cell.before
+    return f" {difference:+}" if difference else ""
+
+
+def _fits_symbols(cell: Cell, gap: str, room: int) -> bool:
+    """Return whether there is room for a symbol for each instance, also for removed ones."""
+    symbols = gap.join(NODE * max(cell.member.count, cell.before))
+    return len(symbols + _describe_difference(cell)) <= room
+
+
+def _draw_cell(cell: Cell, color: str, gap: str, room: int) -> Content:
     """Draw a symbol for each instance if they fit, or else their number, and then the change."""
     member, difference = cell.member, cell.member.count - cell.before
     if not member.count and room >= len("□ removed") and cell.before == 1:
@@ -172,12 +187,10 @@ def _draw_cell(cell: Cell, color: str, room: int) -> Content:
         *[(LOST_NODE, ERROR)] * member.lost,
         *[(REMOVED_NODE, FAINT)] * -difference,
     ]
-    note = (f" {difference:+}" if difference else "", CHANGED)
-    for gap in (" ", ""):
-        if len(symbols) * (1 + len(gap)) - len(gap) + len(note[0]) <= room:
-            return Content(gap).join(
-                Content.styled(*symbol) for symbol in symbols
-            ) + Content.styled(*note)
+    note = (_describe_difference(cell), CHANGED)
+    if _fits_symbols(cell, gap, room):
+        drawn = Content(gap).join(Content.styled(*symbol) for symbol in symbols)
+        return drawn + Content.styled(*note)
     symbol, style = (LOST_NODE, ERROR) if member.count and not running else (NODE, color)
     count = running or member.count
     if len(f"{symbol} {count}{note[0]}") <= room:

@@ -223,12 +223,20 @@ class _Layout:
 
     def _draw_bottom(self, others: Sequence[Row], rest: Dollars) -> Content:
         if others:
-            line = self._align(Content("Other"), self._zones.draw_bottom())
+            line = self._align(Content(self._name_others(others)), self._zones.draw_bottom())
             return line + self._draw_rest(others, rest)
         cells = (cell for row in self._picture.rows for cell in row.cells.values())
         has_spot = any(cell.member.spot for cell in cells)
         legend = Content.styled(f"{SPOT_NODE} Spot" if has_spot else "", FAINT)
         return self._align(legend, self._zones.draw_bottom())
+
+    def _name_others(self, others: Sequence[Row]) -> str:
+        """Name the main parts that a low pane adds to Other, since they change its amount."""
+        folded = [row.label for row in others if _is_core(row)]
+        if not folded:
+            return "Other"
+        named = ", ".join((*folded, "other"))
+        return named if len(named) < self._label_width else "All the rest"
 
     def _draw_software(self) -> Content:
         styles = {Change.ADDED: ("+ ", CHANGED), Change.REMOVED: ("- ", f"strike {FAINT}")}
