@@ -10,7 +10,7 @@ from advisor.formats.aws.writing.access_entries import describe_listed_roles, li
 from advisor.formats.aws.writing.access_steps import grant_creator_policies
 from advisor.formats.aws.writing.account import format_stack_tags, is_imported_stack
 from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
-from advisor.formats.aws.writing.features import get_control_plane_log_group
+from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
 from advisor.formats.aws.writing.in_cluster import (
     describe_eks_deployment,
     describe_self_managed_upgrades,
@@ -49,6 +49,7 @@ from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.model.design import Design
+from advisor.plan.layout import pool_zones
 
 
 def describe_deployment(draft: ExportDraft) -> Deployment:
@@ -109,6 +110,14 @@ def list_delete_steps(design: Design) -> list[str]:
     ]
 
 
+def _describe_counts_per_zone(design: Design) -> Iterator[str]:
+    """Yield why the command has lower node counts than the design, if it has."""
+    pools = list_node_group_pools(design)
+    split = [pool.name for pool in pools if pool.group_per_zone and pool_zones(pool, design)[1:]]
+    if split:
+        yield f"The node counts of {', '.join(split)} apply to each AZ, not to the whole cluster."
+
+
 def _describe_failed_deployment(design: Design) -> Iterator[str]:
     """Yield how to start again. CloudFormation cannot update a stack that it has rolled back."""
     protected = (
@@ -149,6 +158,7 @@ def build_header(
             *map(Command, commands),
             *describe_private_endpoint(draft.design),
             Command(format_kubeconfig_command(draft.design)),
+            *_describe_counts_per_zone(draft.design),
             *_describe_failed_deployment(draft.design),
         ],
         create_from_file=[

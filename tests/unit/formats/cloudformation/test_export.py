@@ -660,3 +660,17 @@ def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     assert "        # We upgrade every spring.\n        SupportType: STANDARD\n" in text
     assert "  # Four carry the peak.\n  WorkersMin:\n" in text
     assert text.endswith("#   goals.rto_minutes: Agreed with support.\n")
+
+
+@pytest.mark.parametrize(
+    ("per_zone", "zones", "is_noted"),
+    [(True, "abc", True), (True, "a", False), (False, "abc", False)],
+)
+def test_the_readme_says_which_node_counts_are_per_az(per_zone, zones, is_noted):
+    changes = {
+        "nodes.pools[0].group_per_zone": per_zone,
+        "nodes.pools[0].zones": [f"eu-central-1{zone}" for zone in zones],
+    }
+    files = list_files_with_readme(exported(changes=changes))
+    readme = next(file for file in files if file.name == "README.md")
+    assert ("The node counts of workers apply to each AZ" in readme.text) is is_noted
