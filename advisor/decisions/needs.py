@@ -401,7 +401,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         "Peak demand as a multiple of the requests, for stateless pods without an HPA "
         f"(default: {DEFAULT_PEAK_FACTOR}).",
         FormField(
-            Row("Peak", "The nodes are sized for the peak demand."), initial=DEFAULT_PEAK_FACTOR
+            Row("Peak", "The cluster must be able to scale out to this multiple of the requests."),
+            initial=DEFAULT_PEAK_FACTOR,
         ),
         metavar="FACTOR",
         path="workload.peak_factor",

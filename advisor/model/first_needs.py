@@ -114,8 +114,8 @@ COMPLIANCE: Final = FormNeed(
 )
 _OPERATIONS_ROW: Final = Row(
     "Optional",
-    "With EKS Auto Mode, AWS patches and replaces the nodes for a fee. A steady load has no "
-    "peak. Tick Monitoring if your team has no metrics and logs yet.",
+    "With EKS Auto Mode, AWS operates the nodes for a fee. Tick Steady load if demand has no "
+    "peaks, and Monitoring if you collect no metrics and logs yet.",
 )
 AWS_OPERATES_NODES: Final = FormNeed(
     "aws_operates_nodes", Switch(), FormField(_OPERATIONS_ROW, {"AWS operates nodes": True})

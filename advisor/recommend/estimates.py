@@ -61,6 +61,14 @@ def estimate_requests(pods: int, per_pod: float, largest: float | None) -> float
     return round(per_pod * pods, 3)
 
 
+def has_estimated_vcpus(design: Design, catalog: Catalog) -> bool:
+    """Return whether the CPU requests follow from the pod count. A draft has no record of that."""
+    workload = design.workload
+    per_pod, _ = get_default_pod_requests(catalog)
+    estimate = estimate_requests(workload.pods, per_pod, design.goals.largest_pod_vcpus)
+    return has_only_totals(workload.shapes) and workload.cpu_requests_vcpus == estimate
+
+
 def list_estimates(design: Design) -> list[str]:
     """Return the fields of ``design`` that hold an estimate."""
     return [path for path in ESTIMATES if is_derived(design, path)]

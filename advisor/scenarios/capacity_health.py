@@ -137,7 +137,7 @@ def _compare_with_peak(
     nodes = sum(counts[index] for index, loss in enumerate(losses) if not loss.group.is_fargate)
     cause = "the pods at peak need more nodes"
     if eventually < 1 or stuck:
-        cause = _describe_shortfall(nodes, eventually, "peak", stuck)
+        cause = _describe_shortfall(nodes, eventually, "peak load", stuck)
     if SPOT not in failure.names and any(loss.reclaimed and loss.lost for loss in losses):
         cause += " after Spot interruptions"
     if failure.zones and LAUNCHES not in failure.names:

@@ -33,7 +33,8 @@ LEARNING_STACK_WARNING: Final = (
     "or EKS. If you need external etcd, use kubeadm."
 )
 STACK_INSTEAD_OF_KUBEADM: Final = (
-    "The CloudFormation export creates the instances for you, but is not meant for production."
+    "CloudFormation creates the instances for you, but its self-managed cluster is not meant "
+    "for production."
 )
 
 _MERITS: Final = {

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.catalog import bundled
 from advisor.model.design import Design
-from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.pod_sets import compute_peak_requests
 from advisor.recommend.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
+from advisor.recommend.estimates import has_estimated_vcpus
 from advisor.recommend.preferences import get_threshold
 from advisor.recommend.stages.choice import Choice, fall_back, keep, prefer
 
@@ -31,7 +32,7 @@ def choose_autoscaler(design: Design) -> Iterator[Choice]:
 def choose_by_demand(design: Design) -> Choice:
     """Choose between node groups and Karpenter, for a team that operates its nodes."""
     vcpus, threshold = design.workload.cpu_requests_vcpus, get_threshold("karpenter_from_vcpus")
-    estimated = "an estimated " * has_only_totals(design.workload.shapes)
+    estimated = "an estimated " if has_estimated_vcpus(design, bundled()) else ""
     requests = f"The pods request {estimated}{vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
     reasons = {
         Demand.WITHOUT_EKS: "Without EKS, Cluster Autoscaler is the proven way to scale nodes.",
@@ -62,7 +63,8 @@ def choose_by_demand(design: Design) -> Choice:
         ),
         Demand.VARYING: (
             "Karpenter can save money by consolidating nodes after peaks. "
-            f"{requests}, enough to gain from that. The price does not include the saving."
+            f"{requests}, so there are enough nodes to consolidate. "
+            "The price does not include the saving."
         ),
     }
     demand = classify_demand(design, threshold)

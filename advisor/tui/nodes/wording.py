@@ -125,7 +125,7 @@ def list_caveats(group: NodePool, node: NodeSplit, basis: PodBasis, design: Desi
     """Return what the figures of one node leave out for this group."""
     notes = []
     if group.kind in NODE_POOL_KINDS and (group.instance_categories or group.instance_types[1:]):
-        notes.append(f"{_KINDS[group.kind]} picks each node for Pending pods, so types can vary.")
+        notes.append(f"{_KINDS[group.kind]} may launch other types to fit the pending pods.")
     elif group.instance_types[1:]:
         notes.append(f"The bars show the smallest of {len(group.instance_types)} instance types.")
     omitted = {

@@ -404,6 +404,18 @@ def test_demand(design, demand, engine):
 
 
 @named_cases(
+    "design, words",
+    {
+        "from the pod count": (eks({"workload.pods": 100}, vcpus(20)), "request an estimated 20 "),
+        "entered": (eks({"workload.pods": 100}, vcpus(30)), "request 30 "),
+        "from manifests": (eks({"workload.pods": 100}, vcpus(20), pods()), "request 20 "),
+    },
+)
+def test_only_estimated_requests_are_called_so(design, words):
+    assert words in node_platform.choose_by_demand(design).reason
+
+
+@named_cases(
     "environment, because",
     {
         "production": ("production", "The cluster must survive an AZ outage."),

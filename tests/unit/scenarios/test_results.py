@@ -54,13 +54,13 @@ def test_less_redundancy_is_worse_in_named_scenarios(preset, worse, scenarios):
 
 def test_minimum_at_the_peak_survives_a_launch_outage_and_a_smaller_one_does_not():
     night = evaluate("eks-standard", NIGHT_SIZE)[ScenarioId.NO_LAUNCHES]
-    assert (night.outcome, night.cause) == (DEGRADED, "3 nodes hold 37% of the peak")
+    assert (night.outcome, night.cause) == (DEGRADED, "3 nodes hold 37% of the peak load")
     assert evaluate("eks-standard", NIGHT_SIZE | sized(9, 15))[ScenarioId.NO_LAUNCHES].survived
 
 
 def test_launch_outage_says_why_fewer_spot_nodes_run():
     cause = evaluate("spot-saver")[ScenarioId.NO_LAUNCHES].cause
-    assert cause == "5 nodes hold 63% of the peak after Spot interruptions"
+    assert cause == "5 nodes hold 63% of the peak load after Spot interruptions"
 
 
 def test_external_etcd_changes_no_outcome_but_separates_the_failures():
