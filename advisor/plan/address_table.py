@@ -140,11 +140,15 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
         role = "pod" if capacity.limit.consumer is Consumer.PODS else design.network.node_subnets
         first = f"The {role} subnet in {capacity.limit.zone}"
     most = sum(pool.max for pool in design.nodes.pools)
-    nodes = "1 node" if capacity.nodes == 1 else f"{capacity.nodes:,} nodes"
+    nodes = _format_nodes(capacity.nodes)
     return (
-        f"The network has IP addresses for {nodes} with their pods, and the cluster can grow to "
-        f"{most:,}. {first} fills first."
+        f"The network has IP addresses for {nodes} with their pods. {first} fills first. "
+        f"The node groups scale to at most {_format_nodes(most)}."
     )
+
+
+def _format_nodes(count: int) -> str:
+    return "1 node" if count == 1 else f"{count:,} nodes"
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:

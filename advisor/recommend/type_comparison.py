@@ -131,7 +131,10 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
-    sentence = f"It has little memory, so the pods need {nodes}, with a 33% safety margin."
+    sentence = (
+        "It has little memory, so it is sized for a third more than the pods request. "
+        f"That takes {nodes} instead of {other.pool.desired:,}."
+    )
     return Drawback("Needs more nodes", sentence)
 
 

@@ -116,7 +116,7 @@ def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assess
     if shifted and protectable.outcome is Outcome.UNAFFECTED:
         seconds = max(_ZONAL_SHIFT_SECONDS, protectable.failover_seconds or 0)
         protectable = Impact(
-            Outcome.UNAFFECTED, "a zonal shift that you trigger moves the traffic", seconds
+            Outcome.UNAFFECTED, "traffic leaves the AZ once you start a zonal shift", seconds
         )
         workloads = protectable if workloads.outcome is Outcome.UNAFFECTED else workloads
     assumptions = list_assumptions(cluster, failure, losses, capacity, pods)

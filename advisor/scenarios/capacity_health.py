@@ -126,7 +126,8 @@ def _compare_with_peak(
 
     if fits_now:
         seconds = cluster.timings.load_balancer_switch_seconds if lost else None
-        cause = f"{healthy} of {total} nodes hold the peak" if lost else "the nodes hold the peak"
+        holders = f"{healthy} of {total} nodes" if lost else "the nodes"
+        cause = f"{holders} hold the peak load"
         return ServiceHealth(CAPACITY, Impact(Outcome.UNAFFECTED, cause, seconds), detail)
     grows = sum(counts) > sum(loss.healthy for loss in losses)
     fits_eventually = eventually >= 1 and grows and not stuck

@@ -85,5 +85,5 @@ def test_the_summary_describes_the_design_and_not_the_preset_it_came_from(run: R
 def test_the_page_of_a_comparison_describes_the_second_design_even_if_it_loses(run: Run) -> None:
     page = run("compare", "eks-standard", "ha-kops", "--format", "html", "--at", "2026-12-01").out
     assert "<h1>ha-kops compared with eks-standard</h1>" in page
-    assert "Why ha-kops costs more than eks-standard" in page
+    assert "why ha-kops costs more than eks-standard" in page
     assert "followed by the decision record of ha-kops" in page

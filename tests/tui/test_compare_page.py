@@ -53,12 +53,12 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         assert any(str(page.absolute()) in note.message for note in user.app._notifications)
 
         await pilot.resize_terminal(80, 24)
-        await user.wait_for("Why 2-AZ costs more", without="$/month")
+        await user.wait_for("why 2-AZ costs more", without="$/month")
         await user.press("m", then="Choose 3-AZ.", without="Why 2-AZ")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
     assert "<h1>3-AZ compared with 2-AZ</h1>" in page.read_text()
-    assert "Why 2-AZ costs more" in page.read_text()
+    assert "why 2-AZ costs more" in page.read_text()
 
 
 async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context, delivered):

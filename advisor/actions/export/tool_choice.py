@@ -33,8 +33,8 @@ LEARNING_STACK_WARNING: Final = (
     "or EKS. If you need external etcd, use kubeadm."
 )
 STACK_INSTEAD_OF_KUBEADM: Final = (
-    "CloudFormation creates the instances for you, but its self-managed cluster is not meant "
-    "for production."
+    "The CloudFormation export also creates the instances. It is not meant for production, "
+    "because you must maintain its installation scripts."
 )
 
 _MERITS: Final = {
@@ -44,7 +44,8 @@ _MERITS: Final = {
     Tool.EKSCTL: "eksctl creates {resources} from one short config file.",
     Tool.TERRAFORM: "Terraform creates {resources} from plain resources.",
     Tool.CAPA: "Cluster API creates the instances and replaces failed ones.",
-    Tool.KUBEADM: "kubeadm sets up this control plane on instances that you create.",
+    Tool.KUBEADM: "kubeadm sets up this control plane on instances that you create. It does not "
+    "back up etcd.",
 }
 """Why to use each tool. Among equivalent tools, the first has the least to set up and operate."""
 _LEARNING_STACK_RULE: Final = "CP-036"

@@ -63,7 +63,8 @@ def describe_explanations(
     for each in explain_differences(evaluations):
         first, name = names[0], names[each.position]
         if has_amount and each.usd and each.parts:
-            lead = f"Why {name} costs {'more' if each.usd > 0 else 'less'} than {first}:"
+            reasons = "The main reasons" if each.parts[1:] else "The main reason"
+            lead = f"{reasons} why {name} costs {'more' if each.usd > 0 else 'less'} than {first}:"
         else:
             change = describe_cost_change(evaluations[0], evaluations[each.position])
             lead = f"Compared with {first}, {name} {change}."

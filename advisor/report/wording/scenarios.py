@@ -50,10 +50,10 @@ def qualify_change(change: ScenarioChange) -> str:
 
 
 def describe_impact(impact: Impact) -> str:
-    """Return ``Down: etcd loses quorum`` or ``Unaffected: other replicas take over (30 s)``."""
+    """Return ``Down: etcd loses quorum`` or ``Unaffected: others take over (30 s failover)``."""
     text = f"{OUTCOME_LABELS[impact.outcome]}: {printable(impact.cause, _MAX_CAUSE_LENGTH)}"
     if impact.failover_seconds:
-        text += f" ({format_duration(impact.failover_seconds)})"
+        text += f" ({format_duration(impact.failover_seconds)} failover)"
     return text
 
 

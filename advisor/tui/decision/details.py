@@ -7,7 +7,11 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from advisor.report.wording.setup import explain_setup
-from advisor.tui.decision.consequences import list_consequences, list_failure_causes
+from advisor.tui.decision.consequences import (
+    list_consequences,
+    list_failure_causes,
+    needs_tool_for_external_etcd,
+)
 from advisor.tui.decision.notable_changes import select_notable_changes
 from advisor.tui.questions import QuestionChoice
 from advisor.tui.theme import FRAME, MUTED
@@ -98,6 +102,8 @@ def _render_dependent_changes(row: OptionRow, width: int) -> list[Content]:
     changes = select_notable_changes(
         row.dependent_changes, row.decision, before, row.design or before
     )
+    if needs_tool_for_external_etcd(row):  # the user chooses the tool next
+        changes = [change for change in changes if change.path != "provisioner.tool"]
     line = Content.styled("Also changes", f"bold {MUTED}")
     for position, change in enumerate(changes):
         left = len(changes) - position

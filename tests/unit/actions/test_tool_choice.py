@@ -98,7 +98,7 @@ def test_the_learning_stack_is_not_recommended_for_production(context):
     tools = [assess_target(session, target) for target in ("cloudformation", "kubeadm")]
     recommendation = recommend_tool(tools, session.evaluation)
     assert recommendation.target == "kubeadm"
-    assert recommendation.reason.endswith("self-managed cluster is not meant for production.")
+    assert recommendation.reason.endswith("you must maintain its installation scripts.")
     alone = recommend_tool(tools[:1], session.evaluation)
     assert alone.target == "cloudformation"
     assert "scripts that you must maintain" in alone.reason

@@ -47,7 +47,9 @@ def test_capacity(changes, nodes, first):
 
 
 def test_capacity_names_the_most_nodes_that_the_cluster_can_have():
-    assert ", and the cluster can grow to 8." in build_table(SMALL | sizes(3, 3, 8)).capacity
+    assert (
+        "The node groups scale to at most 8 nodes." in build_table(SMALL | sizes(3, 3, 8)).capacity
+    )
 
 
 @named_cases(

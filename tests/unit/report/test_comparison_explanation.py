@@ -430,7 +430,7 @@ def test_totals_that_omit_different_items_get_no_amounts():
 
 
 def test_the_lead_has_an_amount_unless_the_verdict_has():
-    assert explain({}, ONE_NAT)[0].lead == "Why b costs less than a:"
+    assert explain({}, ONE_NAT)[0].lead == "The main reason why b costs less than a:"
     assert explain({}, {})[0].list_paragraphs() == ["Compared with a, b costs the same."]
     assert explain({}, ONE_NAT, nodes(8))[1].lead.startswith("Compared with a, c costs $")
 
