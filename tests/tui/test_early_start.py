@@ -215,7 +215,7 @@ async def click_text(pilot, text, times=1):
     await pilot.click(offset=(lines[y].index(text), y), times=times)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("before", "clicks", "after"),
     [
@@ -257,7 +257,7 @@ def may_list_alternatives(app, monkeypatch):
     event.set()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("move", "row"), [("down", 1), ("end", -1)])
 async def test_an_early_move_to_an_alternative_waits_for_the_list(
     early, may_list_alternatives, searches, move, row

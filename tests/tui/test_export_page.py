@@ -18,8 +18,6 @@ from tests.support.screen import settled
 from tests.tui.conftest import TODAY
 from tests.tui.test_new_design import User
 
-pytestmark = pytest.mark.slow
-
 WIDE = (120, 40)
 
 
@@ -64,6 +62,7 @@ def load_named(preset, changes=None):
     return LoadedDesign(InputKind.PRESET, design, None)
 
 
+@pytest.mark.slow
 async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=(120, 50)) as pilot:
@@ -100,6 +99,7 @@ async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
         assert app.work.design.platform.gitops == "team"
 
 
+@pytest.mark.slow
 async def test_accepting_all_lists_the_new_node_groups_and_is_one_edit(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=WIDE) as pilot:
@@ -113,6 +113,7 @@ async def test_accepting_all_lists_the_new_node_groups_and_is_one_edit(start):
         assert app.work.design == before
 
 
+@pytest.mark.slow
 async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard):
     app = wizard("eks-auto")
     async with app.run_test(size=WIDE) as pilot:
@@ -127,6 +128,7 @@ async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard
         assert app.work.design == presets.load("eks-auto")
 
 
+@pytest.mark.slow
 async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
     app = wizard("eks-standard")
     async with app.run_test(size=(60, 24)) as pilot:
@@ -158,6 +160,7 @@ async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
             assert f" {symbol} " in text
 
 
+@pytest.mark.slow
 async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
     async with wizard("eks-standard").run_test(size=WIDE) as pilot:
         page = (await open_export(pilot)).export
@@ -169,6 +172,7 @@ async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
         assert page.current_row.id == below
 
 
+@pytest.mark.slow
 async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, tmp_path):
     app = wizard(source=load_named("ha-kops", {"etcd.topology": "dedicated"}))
     async with app.run_test(size=WIDE) as pilot:
@@ -185,6 +189,7 @@ async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, 
     assert (tmp_path / "mine.yaml").read_text() == expected.replace("-f shop.yaml", "-f mine.yaml")
 
 
+@pytest.mark.slow
 async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path):
     app, folder = wizard(source=load_named("spot-saver")), tmp_path / "shop-eksctl"
     folder.mkdir()
@@ -206,6 +211,7 @@ async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path
     assert f"Write {count} files" in screen
 
 
+@pytest.mark.slow
 async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_question(wizard, tmp_path):
     app, config = wizard(source=load_named("ha-kops")), tmp_path / "shop-kops/shop.yaml"
     async with app.run_test(size=WIDE) as pilot:
@@ -244,6 +250,7 @@ async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
         assert all(line[:100] in screen for line in app.clipboard.splitlines()[-20:])
 
 
+@pytest.mark.slow
 async def test_a_report_is_previewed_and_written(wizard, catalog, tmp_path):
     app = wizard(rules=RuleBook.bundled(catalog))
     async with app.run_test(size=WIDE) as pilot:
@@ -269,6 +276,7 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, sto
     assert "name: mine" in text
 
 
+@pytest.mark.slow
 async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, catalog):
     text = (
         "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"

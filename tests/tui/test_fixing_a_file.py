@@ -46,7 +46,6 @@ def join_lines(text):
     return " ".join(text.replace("│", " ").split())
 
 
-@pytest.mark.slow
 async def test_each_row_does_what_it_offers(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:

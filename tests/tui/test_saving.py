@@ -22,8 +22,6 @@ from advisor.tui.screens.start import StartScreen
 from tests.support.screen import screen_text, settled, until
 from tests.tui.typing_text import type_text
 
-pytestmark = pytest.mark.slow
-
 Wizard = Callable[..., AdvisorApp]
 WIDE = (120, 40)
 
@@ -53,6 +51,7 @@ async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: Desig
     assert RecoveryStore(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_a_saved_design_is_saved_again_without_a_question(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -65,6 +64,7 @@ async def test_a_saved_design_is_saved_again_without_a_question(
     assert len(store.versions("mine")) == 1
 
 
+@pytest.mark.slow
 async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -74,6 +74,7 @@ async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) ->
         assert "Try my-prod." in screen_text(app)
 
 
+@pytest.mark.slow
 async def test_another_design_is_not_overwritten_unasked(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -94,6 +95,7 @@ async def test_another_design_is_not_overwritten_unasked(
     assert store.load("taken").design.name == "taken"
 
 
+@pytest.mark.slow
 async def test_a_concurrent_change_is_not_lost(wizard: Wizard, store: DesignStore) -> None:
     store.save("shared", presets.load("dev"))
     app = wizard(source=open_design("shared", store))
@@ -105,6 +107,7 @@ async def test_a_concurrent_change_is_not_lost(wizard: Wizard, store: DesignStor
     assert any("conflict" in name for name in store.names())
 
 
+@pytest.mark.slow
 async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -113,6 +116,7 @@ async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     assert app.return_value == WizardResult()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "left", "kept"), [("d", True, False), ("c", False, True), ("escape", False, True)]
 )
@@ -133,6 +137,7 @@ async def test_leaving_unsaved_work_asks(
     assert RecoveryStore(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -143,6 +148,7 @@ async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     assert store.names() == ["my-ha-kops"]
 
 
+@pytest.mark.slow
 async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -154,6 +160,7 @@ async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: Des
     assert recovery.design().goals.environment == "staging"
 
 
+@pytest.mark.slow
 async def test_unsaved_work_is_offered_first_and_recovered(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -178,6 +185,7 @@ async def test_unsaved_work_is_offered_first_and_recovered(
     assert RecoveryStore(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignStore) -> None:
     store.save("mine", presets.load("dev"))
     left = RecoveryStore(store.root).begin()
@@ -188,6 +196,7 @@ async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignSt
         assert "just now: Size in pods" in text
 
 
+@pytest.mark.slow
 async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStore) -> None:
     left = RecoveryStore(store.root).begin()
     left.write(presets.load("dev"), origin="mine")
@@ -199,6 +208,7 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStor
     assert RecoveryStore(store.root).pending() == []
 
 
+@pytest.mark.slow
 async def test_a_broken_design_is_listed_with_its_problem(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -215,6 +225,7 @@ async def test_a_broken_design_is_listed_with_its_problem(
         assert isinstance(app.screen, StartScreen)
 
 
+@pytest.mark.slow
 async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> None:
     path = tmp_path / "x.yaml"
     path.write_text(presets.text("dev"))
@@ -230,6 +241,7 @@ async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> N
         assert isinstance(app.screen, StartScreen)
 
 
+@pytest.mark.slow
 async def test_the_file_of_another_tool_is_opened_by_its_path(
     wizard: Wizard, tmp_path: Path
 ) -> None:
@@ -251,6 +263,7 @@ async def test_the_file_of_another_tool_is_opened_by_its_path(
         assert app.work.design.name == "theirs"
 
 
+@pytest.mark.slow
 async def test_a_defect_in_a_handler_reaches_the_caller(
     wizard: Wizard, store: DesignStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -271,6 +284,7 @@ async def test_a_defect_in_a_handler_reaches_the_caller(
     assert isinstance(app.crash, ZeroDivisionError)
 
 
+@pytest.mark.slow
 def test_without_a_terminal_the_wizard_refuses(opening: Callable[..., WizardContext]) -> None:
     with pytest.raises(AdvisorError, match="must be a terminal") as refused:
         run(opening())
@@ -278,6 +292,7 @@ def test_without_a_terminal_the_wizard_refuses(opening: Callable[..., WizardCont
     assert "k8s-advisor ask" in refused.value.hint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("term", ["", "dumb"])
 def test_a_terminal_without_a_cursor_is_refused(term: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("advisor.tui._is_terminal", lambda _: True)
@@ -286,6 +301,7 @@ def test_a_terminal_without_a_cursor_is_refused(term: str, monkeypatch: pytest.M
         require_terminal()
 
 
+@pytest.mark.slow
 async def test_interrupt_while_a_screen_opens_is_no_crash(wizard):
     app = wizard()
     async with app.run_test() as pilot:
@@ -307,6 +323,7 @@ async def test_an_edit_that_was_queued_before_ctrl_c_is_recovered(wizard) -> Non
     assert recovery.design().workload.pods == 77
 
 
+@pytest.mark.slow
 def test_a_hangup_ends_the_process_even_if_the_work_cannot_be_kept(wizard, monkeypatch):
     def fail():
         raise ValueError("cannot save")

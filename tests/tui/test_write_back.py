@@ -11,8 +11,6 @@ from advisor.inputs import InputKind, LoadedDesign
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.screen import settled, until
 
-pytestmark = pytest.mark.slow
-
 WIDE = (120, 40)
 FILES = [("shop.yaml", "shop.yaml", EKSCTL), ("infra", "infra/main.tf", TERRAFORM)]
 
@@ -29,6 +27,7 @@ def open_cluster(wizard, reference):
     return wizard(None, source=cluster.as_source(), evaluator=cluster.context.evaluate)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("reference", "name", "text"), FILES, ids=["eksctl", "terraform"])
 async def test_a_change_is_applied_to_the_file_as_it_is_now(wizard, reference, name, text):
     Path(name).write_text(text)
@@ -70,6 +69,7 @@ async def test_a_design_without_a_location_asks_for_its_files(wizard):
     assert Path("shop.yaml").read_text() == expected + "# ours\n"
 
 
+@pytest.mark.slow
 async def test_a_full_export_never_replaces_the_source_file(wizard):
     Path("shop.yaml").write_text(EKSCTL)
     app = open_cluster(wizard, "shop.yaml")
@@ -85,6 +85,7 @@ async def test_a_full_export_never_replaces_the_source_file(wizard):
     assert Path("shop.yaml").read_text() == EKSCTL + "# ours\n"
 
 
+@pytest.mark.slow
 async def test_another_path_is_edited_or_questioned_by_its_content(wizard):
     Path("shop.yaml").write_text(EKSCTL)
     Path("copy.yaml").write_text(EKSCTL + "# ours\n")

@@ -63,6 +63,10 @@ def test_the_notice_counts_the_settings_that_are_listed_below_it():
     assert set(notice(**values).changes.split(", ")) == {"Size in pods", "NAT gateways"}
 
 
+def test_a_first_export_lists_no_changes():
+    assert list(describe_changes(build_update(is_first=True, changes=ExportChanges((NAT,))))) == []
+
+
 def test_a_first_or_repeated_export_has_no_notice():
     assert notice() is None
     assert notice(is_first=True, regenerated=("a",)) is None
