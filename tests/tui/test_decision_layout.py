@@ -274,3 +274,28 @@ def test_no_number_of_a_question_is_cut(ask, decision_id, width, height, cursor)
 
     background = set(NUMBER.findall(render_question_help(*asked).plain))
     assert list_numbers((width, height)) <= list_numbers((400, 60)) | background
+
+
+def test_external_etcd_names_no_tool_before_the_user_has_chosen_one(ask):
+    question, previews = ask("ha-kops", "etcd-topology")
+    row = previews.rows[1]
+    assert "provisioner.tool" in [change.path for change in row.dependent_changes]
+    details = render_option_details(question.choices[1], row, "", (400, 8))
+    for text in (render_question_help(question, previews), *details):
+        assert "kops → CloudFormation" not in text.plain
+
+
+def test_details_have_what_the_table_lacks_and_then_the_other_changes(ask):
+    question, previews = ask("ha-kops", "control-plane")
+    position = next(i for i, choice in enumerate(question.choices) if not choice.chosen)
+    choice, row = question.choices[position], previews.rows[position]
+
+    def read(visible, height):
+        lines = render_option_details(choice, row, visible, (400, height))
+        return "\n".join(line.plain for line in lines)
+
+    for phrase, sentence in choice.written.sentences.items():
+        assert sentence in read("", 8)
+        assert sentence not in read(phrase, 8)
+    assert "Also changes" in read("", 4)
+    assert "Also changes" not in read("", 3)

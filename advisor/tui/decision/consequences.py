@@ -22,7 +22,7 @@ from advisor.tui.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
-    from advisor.recommend import OptionRow
+    from advisor.recommend import FieldChange, OptionRow
 
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
 
@@ -114,6 +114,13 @@ def needs_tool_for_external_etcd(row: OptionRow) -> bool:
         return False
     switches_tool = row.design.provisioner.tool is not row.baseline.design.provisioner.tool
     return switches_tool and row.design.etcd.topology is EtcdTopology.DEDICATED
+
+
+def list_dependent_changes(row: OptionRow) -> list[FieldChange]:
+    """List what an option changes too, without a tool that the user is asked for next."""
+    if not needs_tool_for_external_etcd(row):
+        return list(row.dependent_changes)
+    return [change for change in row.dependent_changes if change.path != "provisioner.tool"]
 
 
 def _render_learning_stack(row: OptionRow) -> Content:

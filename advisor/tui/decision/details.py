@@ -9,8 +9,8 @@ from textual.content import Content
 from advisor.report.wording.setup import explain_setup
 from advisor.tui.decision.consequences import (
     list_consequences,
+    list_dependent_changes,
     list_failure_causes,
-    needs_tool_for_external_etcd,
 )
 from advisor.tui.decision.notable_changes import select_notable_changes
 from advisor.tui.questions import QuestionChoice
@@ -100,10 +100,8 @@ def _render_dependent_changes(row: OptionRow, width: int) -> list[Content]:
     """Name the changes that fit whole on one line, those on the route first, and count the rest."""
     before = row.baseline.design
     changes = select_notable_changes(
-        row.dependent_changes, row.decision, before, row.design or before
+        list_dependent_changes(row), row.decision, before, row.design or before
     )
-    if needs_tool_for_external_etcd(row):  # the user chooses the tool next
-        changes = [change for change in changes if change.path != "provisioner.tool"]
     line = Content.styled("Also changes", f"bold {MUTED}")
     for position, change in enumerate(changes):
         left = len(changes) - position
