@@ -358,7 +358,7 @@ _RELEASED_WORKLOAD_DECISIONS: Final = (
         "east-west-traffic",
         "east_west_gb_month",
         "Pod-to-pod traffic",
-        "Enter the GB a month between pods (1 MB/s is 2,600), or keep the estimate. With three "
+        "Enter GB per month, or keep the estimate. A steady 1 MB/s is about 2,600 GB. With three "
         "AZs, two thirds of this traffic crosses AZs at {cross_az_gb}/GB in each direction. "
         "10 TB of cross-AZ traffic costs {cross_az_10_tb}/month.",
         "GB/month",

@@ -41,7 +41,7 @@ async def test_a_line_item_is_explained_and_leads_to_its_question(wizard):
         assert f"${app.work.evaluation.bill.total:,.2f}/month" in screen
         assert "prices before tax" in screen
         assert re.search(r"\$[\d.]+ of the total uses outdated prices", screen)
-        assert "The largest outdated line is transfer" in screen
+        assert 'The largest share of that is "transfer' in screen
         page = app.screen.query_one("#bill")
         page.select(next(row.id for row in page.rows if row.title.startswith("NAT gateway")))
         screen = await settled(pilot)

@@ -33,8 +33,8 @@ LEARNING_STACK_WARNING: Final = (
     "or EKS. If you need external etcd, use kubeadm."
 )
 STACK_INSTEAD_OF_KUBEADM: Final = (
-    "The CloudFormation export also creates the instances. It is not meant for production, "
-    "because you must maintain its installation scripts."
+    "The CloudFormation export creates the instances and runs kubeadm. It is not meant for "
+    "production, because you must maintain its installation scripts."
 )
 
 _MERITS: Final = {

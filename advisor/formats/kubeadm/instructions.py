@@ -94,7 +94,7 @@ def _describe_prerequisites(draft: KubeadmDraft) -> Iterator[str]:
         f"kubeadm and kubectl {draft.kubernetes} from "
         f"https://pkgs.k8s.io/core:/stable:/v{draft.minor}/. Set each hostname to the instance's "
         f"private DNS name, which the cloud controller manager expects. Copy the YAML and .conf "
-        f"files of this folder to each node, and run the commands for nodes there as root. "
+        f"files of this folder to each node. On a node, run the commands as root. "
         f"kubeadm and the kubelet need these settings on every node:"
     )
     yield Command("swapoff -a && modprobe -a overlay br_netfilter")

@@ -18,7 +18,7 @@ _FAILURES: Final = {
     ScenarioId.NAT_GATEWAY: "Losing one NAT gateway",
     ScenarioId.LOAD_BALANCER_NODE: "Losing one load balancer node",
     ScenarioId.NO_LAUNCHES: "An EC2 launch outage",
-    ScenarioId.STS: "An STS outage",
+    ScenarioId.STS: "An outage of AWS credentials (STS)",
     ScenarioId.IMAGE_PULLS: "An image pull outage",
     ScenarioId.SPOT: "A Spot interruption",
     ScenarioId.DNS: "A VPC DNS outage",

@@ -107,7 +107,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
 def _build_cidr_dialog(value: str) -> AskLine:
     text = (
         "Enter the CIDR that you were allocated, such as 10.42.0.0/20. The export creates a VPC "
-        "with it. To use an existing VPC, add a space and its ID."
+        "with it. For an existing VPC, enter its ID, or its CIDR and ID with a space between them."
     )
     return AskLine("VPC CIDR or ID", text, value, parse_vpc)
 

@@ -113,9 +113,9 @@ def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
         largest = max(old, key=lambda line: line.amount or 0)
         assert largest.provenance is not None, "only a dated price can be stale"
         as_of = largest.provenance.as_of
-        since = f", with a price from {as_of}" if as_of else ""
+        since = f" That price is from {as_of}." if as_of else ""
         yield f"{usd} of the total uses outdated prices."
-        yield f"The largest outdated line is {largest.description}{since}."
+        yield f'The largest share of that is "{largest.description}".{since}'
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:

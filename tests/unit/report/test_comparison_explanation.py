@@ -479,7 +479,8 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
     assert text.risks.endswith(
-        "An STS outage is not compared, because its effect on the workloads is unknown in both."
+        "An outage of AWS credentials (STS) is not compared, because its effect on the workloads "
+        "is unknown in both."
     )
 
 
