@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.actions.kind_needs import iter_kind_needs
@@ -42,9 +43,9 @@ def merge_open_needs(needs: Iterable[OpenNeed]) -> tuple[OpenNeed, ...]:
     """Join the needs that differ only in their workloads, and put the unmet ones first."""
     workloads: dict[OpenNeed, dict[str, None]] = {}
     for need in needs:
-        names = workloads.setdefault(need._replace(workloads=()), {})
+        names = workloads.setdefault(replace(need, workloads=()), {})
         names.update(dict.fromkeys(need.workloads))
-    merged = [need._replace(workloads=tuple(names)) for need, names in workloads.items()]
+    merged = [replace(need, workloads=tuple(names)) for need, names in workloads.items()]
     return tuple(sorted(merged, key=lambda need: list(OpenNeedKind).index(need.kind)))
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
 
 from advisor.availability.failover_time import MOVE_TRAFFIC, FailoverStep
 from advisor.availability.peak_capacity import (
@@ -56,7 +55,8 @@ class Demand:
     normal_share: float = 1.0
 
 
-class NetworkPaths(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class NetworkPaths:
     """The ingress and egress paths of a cluster.
 
     ``nat_zone``: the AZ of a single NAT gateway (default: the first worker AZ). ``needs_egress``:
@@ -87,7 +87,8 @@ class NetworkPaths(NamedTuple):
         )
 
 
-class DataPlane(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class DataPlane:
     """The data plane of a design.
 
     ``groups_span_zones``: an Auto Scaling group spans several AZs and replaces a failed AZ's nodes

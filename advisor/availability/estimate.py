@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable
+from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -58,7 +59,8 @@ class TargetComparison(NamedTuple):
         return TargetOutcome.UNLIKELY if self.optimistic else TargetOutcome.MISSED
 
 
-class DowntimeRange(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class DowntimeRange:
     """Minutes of outage per year under optimistic, base and pessimistic parameters."""
 
     optimistic: float

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from math import comb
 from typing import NamedTuple
@@ -97,7 +98,7 @@ def zone_losses(serving: DataPlane) -> ZoneOutageTable:
             hint="List only the Availability Zones of one Region.",
         )
     bit = {zone: 1 << number for number, zone in enumerate(zones)}
-    by_workers = _compute_worker_outage_effects(serving._replace(ways=NetworkPaths()))
+    by_workers = _compute_worker_outage_effects(replace(serving, ways=NetworkPaths()))
     all_workers = len(by_workers) - 1
     alone = [by_workers[lost & all_workers] for lost in range(1 << len(zones))]
     balanced = _add_load_balancer_effects(serving.ways, alone, bit, all_workers)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, TypeVar
 
@@ -189,7 +189,7 @@ class SearchTableBuilder:
 
         @cache
         def own(demand: Demand, ways: NetworkPaths) -> float:
-            causes = iter_design_dependent_causes(nodes._replace(demand=demand, ways=ways))
+            causes = iter_design_dependent_causes(replace(nodes, demand=demand, ways=ways))
             return sum_downtime_minutes(causes, self.parameters.base)
 
         found = []

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
 
 
 class OpenNeedKind(StrEnum):
@@ -17,7 +17,8 @@ class OpenNeedKind(StrEnum):
     """It played no part in the design, which may or may not provide it."""
 
 
-class OpenNeed(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class OpenNeed:
     """One open need. Those that differ only in their workloads are shown as one."""
 
     kind: OpenNeedKind

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from advisor.catalog import Catalog
@@ -22,7 +23,7 @@ def list_storage_needs(
 ) -> list[OpenNeed]:
     """Return the storage without which the pods get a node, but do not work."""
     needs = [*_iter_volume_needs(pods.shape, design), *_iter_disk_needs(pods, templates, design)]
-    return [need._replace(workloads=(pods.shape.name,)) for need in needs]
+    return [replace(need, workloads=(pods.shape.name,)) for need in needs]
 
 
 def _iter_volume_needs(shape: PodShape, design: Design) -> Iterator[OpenNeed]:

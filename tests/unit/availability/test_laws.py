@@ -92,7 +92,6 @@ _ways = st.builds(
     st.lists(st.sampled_from("abcdef"), max_size=4).map(tuple),
     st.booleans(),
     st.booleans(),
-    failover=st.just(NetworkPaths().failover),
 )
 
 
@@ -105,8 +104,6 @@ def data_planes() -> st.SearchStrategy[DataPlane]:
         _ways,
         st.sampled_from(NodeScaling),
         st.booleans(),
-        rolls_per_year=st.none(),
-        launch_zones=st.just(()),
     )
 
 
@@ -302,8 +299,8 @@ def test_a_replica_more_and_spread_never_hurt_the_pods(layout: Layout) -> None:
 
 @given(data_planes())
 def test_single_nat_never_beats_one_per_zone(serving: DataPlane) -> None:
-    single = serving._replace(ways=serving.ways._replace(nat=Nat.SINGLE))
-    each = serving._replace(ways=serving.ways._replace(nat=Nat.PER_ZONE))
+    single = replace(serving, ways=replace(serving.ways, nat=Nat.SINGLE))
+    each = replace(serving, ways=replace(serving.ways, nat=Nat.PER_ZONE))
     assert minutes(each) <= minutes(single) + 1e-9
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from advisor import presets
@@ -316,7 +318,7 @@ def test_fargate_starts_pods_again_in_the_zones_that_are_left() -> None:
         paths.replace(presets.load("eks-standard"), fargate), bundled()
     )
     assert found is not None
-    assert term(found._replace(node_scaling=NodeScaling.NONE), "zone_loss") < 5
+    assert term(replace(found, node_scaling=NodeScaling.NONE), "zone_loss") < 5
 
 
 # --- what is read of the workload --------------------------------------------------------------
@@ -366,7 +368,7 @@ def test_rolls_of_the_nodes_take_lone_pods_as_often_as_the_design_or_the_paramet
     lone = plane(workers("abc"), 8, replicas=1)
     often = ROUND_RATES.with_overrides({"planned_roll.per_year": 52})
     assert term(lone, "planned", often) == pytest.approx(52 * 0.5)
-    assert term(lone._replace(rolls_per_year=4), "planned", often) == pytest.approx(4 * 0.5)
+    assert term(replace(lone, rolls_per_year=4), "planned", often) == pytest.approx(4 * 0.5)
 
 
 def test_nodes_drained_together_take_replicas_that_no_budget_protects() -> None:
