@@ -54,7 +54,7 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
 
         await pilot.resize_terminal(80, 24)
         await user.wait_for("why 2-AZ costs more", without="$/month")
-        await user.press("m", then="Choose 3-AZ.", without="Why 2-AZ")
+        await user.press("m", then="Choose 3-AZ.", without="why 2-AZ")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
     assert "<h1>3-AZ compared with 2-AZ</h1>" in page.read_text()

@@ -275,9 +275,9 @@ def stages(monkeypatch):
 @named_cases(
     "design, question, note",
     {
-        "a need": (PLAIN, "environment", "This answer describes your needs"),
-        "a number that is a need": (PLAIN, "pods", "This answer describes your needs"),
-        "the traffic": (PLAIN, "clients", "This answer describes your needs"),
+        "a need": (PLAIN, "environment", "Only you know what you need here"),
+        "a number that is a need": (PLAIN, "pods", "Only you know what you need here"),
+        "the traffic": (PLAIN, "clients", "Only you know what you need here"),
         "the name": (PLAIN, "name", ""),
         "the Region": (PLAIN, "region", "Choose by your users"),
         "a number": (PLAIN, "backend-replicas", "This is your choice."),
