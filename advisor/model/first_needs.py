@@ -115,7 +115,7 @@ COMPLIANCE: Final = FormNeed(
 _OPERATIONS_ROW: Final = Row(
     "Optional",
     "With EKS Auto Mode, AWS operates the nodes for a fee. Tick Steady load if demand has no "
-    "peaks. Tick Monitoring to add the collection of metrics and logs.",
+    "peaks. Tick Monitoring to collect metrics and logs.",
 )
 AWS_OPERATES_NODES: Final = FormNeed(
     "aws_operates_nodes", Switch(), FormField(_OPERATIONS_ROW, {"AWS operates nodes": True})

@@ -65,7 +65,7 @@ def test_only_nodes_with_ipv4_pods_in_the_vpc_keep_warm_addresses(changes, expec
 
 
 def test_capacity_does_not_depend_on_which_az_has_the_odd_node():
-    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(",")[0] for most in (6, 7, 8)}
+    limits = {build_table(SMALL | sizes(3, 3, most)).capacity.split(".")[0] for most in (6, 7, 8)}
     assert limits == {"The network has IP addresses for 75 nodes with their pods"}
 
 
