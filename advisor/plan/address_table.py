@@ -143,7 +143,7 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
     nodes = _format_nodes(capacity.nodes)
     return (
         f"The network has IP addresses for {nodes} with their pods. {first} fills first. "
-        f"The node groups scale to at most {_format_nodes(most)}."
+        f"The node groups scale to {_format_nodes(most)}."
     )
 
 
