@@ -302,7 +302,7 @@ async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
         await user.press("c", then="Compare three with")
-        screen = await user.press("enter", then="What differs")
+        screen = await user.press("enter", then="Monthly cost")
         assert "★ Choose three." in screen
         assert screen.index("Control plane node count") < screen.index("Monthly cost")
         assert "API down" in screen
