@@ -276,7 +276,6 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, sto
     assert "name: mine" in text
 
 
-@pytest.mark.slow
 async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, catalog):
     text = (
         "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"
@@ -290,7 +289,9 @@ async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, ca
         await settled(pilot)
         app.work.apply({"nodes.pools[web].instance_types": ["m7i.large"]}, "Newer instances")
         user = await open_export(pilot)
-        assert "placeholder" not in await user.wait_for("changes to shop.yaml")
+        screen = await user.wait_for("changes to shop.yaml")
+        assert "placeholder" not in screen
+        assert "Add-ons" not in screen, "an edit of a file installs none"
         await user.move_to("Effects on the running cluster")
         await user.wait_for('Node group "web" cannot be')
 

@@ -58,7 +58,6 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 
 
-@pytest.mark.slow
 async def test_the_dialog_offers_the_tool_that_it_recommends_for_production(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)

@@ -63,6 +63,13 @@ def test_the_notice_counts_the_settings_that_are_listed_below_it():
     assert set(notice(**values).changes.split(", ")) == {"Size in pods", "NAT gateways"}
 
 
+@pytest.mark.parametrize(("fixed_fields", "is_listed"), [((), True), ((NAT,), False)])
+def test_a_new_cluster_has_no_effects_on_the_running_one(fixed_fields, is_listed):
+    changes = ExportChanges((NAT,), fixed_fields=fixed_fields)
+    lines = list(describe_changes(build_update(changes=changes, effects=REPLACED)))
+    assert ("On a running cluster:" in lines) is is_listed
+
+
 def test_a_first_export_lists_no_changes():
     assert list(describe_changes(build_update(is_first=True, changes=ExportChanges((NAT,))))) == []
 

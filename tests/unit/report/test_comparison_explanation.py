@@ -6,8 +6,15 @@ from functools import cache
 import pytest
 
 from advisor import api, presets
-from advisor.compare import split_compared_costs
-from advisor.compare.causes import Change, ChargeAmount, ChargeQuantity, Reserve, SpareNodes
+from advisor.compare import _build_instance_count_rows, split_compared_costs
+from advisor.compare.causes import (
+    Change,
+    ChargeAmount,
+    ChargeQuantity,
+    RegionPrices,
+    Reserve,
+    SpareNodes,
+)
 from advisor.compare.explanation import explain_differences
 from advisor.compare.instance_causes import _grow_to_requirements
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
@@ -524,6 +531,26 @@ def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():
     (text,) = explain(KOPS, nodes(30))
     assert text.risks.endswith("other components.")
     assert "must also manage" not in explain(EKS, KOPS)[0].risks
+
+
+def test_a_component_that_both_teams_manage_is_no_risk():
+    (text,) = explain({"preset": "dev"}, {"preset": "eks-auto"})
+    components = text.explanation.risks[0].own_components
+    assert "etcd" in components
+    assert "metrics store" not in components
+
+
+def test_more_traffic_in_the_same_region_is_not_put_down_to_its_prices():
+    (text,) = explain({"workload.egress_gb_month": 100}, {"workload.egress_gb_month": 9000})
+    causes = [cause for part in text.explanation.parts for cause in part.causes]
+    assert causes
+    assert not any(isinstance(cause, RegionPrices) for cause in causes)
+
+
+def test_fargate_pods_are_counted_only_if_a_design_has_them():
+    nodes_only, fargate = build({}), build({f"{POOL}.kind": "fargate"})
+    assert _build_instance_count_rows((nodes_only, fargate))[-1].values == (0, 6)
+    assert _build_instance_count_rows((nodes_only, nodes_only))[-1].label == "Workers"
 
 
 def test_an_outage_that_both_designs_fail_is_not_called_survived():
