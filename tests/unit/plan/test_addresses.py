@@ -47,9 +47,7 @@ def test_capacity(changes, nodes, first):
 
 
 def test_capacity_names_the_most_nodes_that_the_cluster_can_have():
-    assert (
-        "The node groups scale to 8 nodes." in build_table(SMALL | sizes(3, 3, 8)).capacity
-    )
+    assert "The node groups scale to 8 nodes." in build_table(SMALL | sizes(3, 3, 8)).capacity
 
 
 @named_cases(
