@@ -140,13 +140,22 @@ class RegionPrices:
     ratio: float
 
 
+class RegionCopies(NamedTuple):
+    """What one design keeps outside its primary Region."""
+
+    clusters: tuple[str, ...]
+    backups: tuple[str, ...]
+    is_standby: bool
+    standby_percent: int | None
+    """The share of the pods that a standby runs, if it is smaller than the primary cluster."""
+
+
 @dataclass(frozen=True, slots=True)
 class OtherRegions:
-    """The designs have clusters or backups in different additional Regions."""
+    """The designs have clusters or backups in additional Regions."""
 
     kind: ClassVar = "other-regions"
-    clusters: Change[tuple[str, ...]]
-    backups: Change[tuple[str, ...]]
+    copies: Change[RegionCopies]
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,7 @@ from advisor.compare.causes import (
     EtcdPlacement,
     Instances,
     OtherRegions,
+    RegionCopies,
     RegionPrices,
     SystemNodes,
 )
@@ -23,8 +24,10 @@ from advisor.cost.charges import Category, Charge
 from advisor.cost.lines import Line
 from advisor.cost.parts import OTHER_REGIONS, SYSTEM_NODES, CostPart, sum_lines
 from advisor.evaluate import Evaluation
-from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler
+from advisor.model.design import Design
+from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler, RegionMode
 from advisor.plan.replication import backup_regions, list_additional_cluster_regions
+from advisor.plan.standby import is_standby_smaller
 
 COUNTED_CHARGES: Final = frozenset(
     {Charge.NAT_HOURS, Charge.BALANCER_HOURS, Charge.ENDPOINT_HOURS, Charge.PUBLIC_IPV4_HOURS}
@@ -77,9 +80,9 @@ def _find_architecture_cause(
     is_costlier = part.amounts[1] > part.amounts[0]
     owner = new if is_costlier else old
     if part.label == OTHER_REGIONS:
-        clusters = Change(*(tuple(list_additional_cluster_regions(d)) for d in (before, after)))
-        backups = Change(tuple(backup_regions(before)), tuple(backup_regions(after)))
-        return OtherRegions(clusters, backups)
+        copies = Change(_find_region_copies(before), _find_region_copies(after))
+        # The same backup Regions cost more only if more is copied, which the charges show.
+        return OtherRegions(copies) if copies.differs or copies.after.clusters else None
     if part.label == SYSTEM_NODES and not all(part.lines) and owner.instances.counts:
         scaling = owner.evaluation.design.autoscaling
         hosts_karpenter = (
@@ -96,6 +99,15 @@ def _find_architecture_cause(
         if place.differs and not (is_external.before and is_external.after):
             return EtcdPlacement(place)
     return None
+
+
+def _find_region_copies(design: Design) -> RegionCopies:
+    return RegionCopies(
+        clusters=list_additional_cluster_regions(design),
+        backups=backup_regions(design),
+        is_standby=design.regions.mode == RegionMode.WARM_STANDBY,
+        standby_percent=design.regions.standby_percent if is_standby_smaller(design) else None,
+    )
 
 
 def _locate_etcd(members: PricedInstances) -> Literal["eks", "stacked"] | Instances:

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import NamedTuple
 
 from advisor.compare.causes import Change
 from advisor.compare.instance_causes import PricedInstances
 from advisor.cost.charges import Category
+from advisor.cost.rates import COMMITMENT_YEARS
 from advisor.evaluate import Evaluation
+from advisor.model import paths
+from advisor.model.assumed_fields import is_stand_in
+from advisor.model.design import Design
 from advisor.model.vocabulary import ZoneLossCapacity
+from advisor.plan.provisioning import takes_etcd_backups
+from advisor.plan.replication import backup_regions
 from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.plan.zone_capacity import get_level_for_running_nodes
 from advisor.recommend.capabilities import describe_removed_capabilities
@@ -29,8 +36,12 @@ class Risks(NamedTuple):
     capacity_level: ZoneLossCapacity | None
     """Its capacity after an AZ outage, if that is lower. Each design's scenarios use its own."""
     has_more_spot: bool
-    has_commitment: bool
-    """Whether only this design's total assumes a Savings Plan or Reserved Instances."""
+    commitment_years: int | None
+    """Its longest Savings Plan or reservation, if it commits more money than the rival."""
+    lost_backups: tuple[str, ...]
+    """What only the rival backs up."""
+    lacks_backup_copies: bool
+    """Whether only the rival copies its backups to another Region."""
     lost_capabilities: tuple[str, ...]
     """Clauses that say what it lacks, or what it exposes to the internet."""
     problems: tuple[str, ...]
@@ -49,7 +60,9 @@ def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
         unknown=tuple(change.after for change in open_changes if not change.differs),
         capacity_level=_find_lower_level(design, rival),
         has_more_spot=_get_spot_percent(design) > _get_spot_percent(rival),
-        has_commitment=bool(design.bill.commitments) and not rival.bill.commitments,
+        commitment_years=_find_larger_commitment(design, rival),
+        lost_backups=_list_lost_backups(design.design, rival.design),
+        lacks_backup_copies=_lacks_backup_copies(design.design, rival.design),
         lost_capabilities=describe_removed_capabilities(rival.design, design.design),
         problems=tuple(sorted(_list_problems(design) - {f.rule for f in rival.findings.fired})),
         own_components=_list_own_components(design, rival),
@@ -105,6 +118,48 @@ def _find_lower_level(design: Evaluation, rival: Evaluation) -> ZoneLossCapacity
     own, other = (get_level_for_running_nodes(each.design) for each in (design, rival))
     levels = list(ZoneLossCapacity)
     return own if levels.index(own) > levels.index(other) else None
+
+
+def _find_larger_commitment(design: Evaluation, rival: Evaluation) -> int | None:
+    if _sum_committed_usd(design) <= _sum_committed_usd(rival):
+        return None
+    return max(COMMITMENT_YEARS[purchase] for purchase in design.bill.commitments)
+
+
+def _sum_committed_usd(evaluation: Evaluation) -> Decimal:
+    """Return what the commitments cost over their whole terms."""
+    usd = Decimal(0)
+    for line in evaluation.bill.lines:
+        if line.commitment and line.amount:
+            usd += line.amount * 12 * COMMITMENT_YEARS[line.commitment]
+    return usd
+
+
+def _list_lost_backups(design: Design, rival: Design) -> tuple[str, ...]:
+    """No failure scenario deletes data, so none of them shows that a backup is missing."""
+    lost = []
+    has_volumes = bool(design.workload.stateful_gib)
+    if has_volumes and _has_only_rival_enabled("storage.snapshots", design, rival):
+        lost.append("volumes")
+    if _has_only_rival_enabled("platform.backup_tool", design, rival):
+        lost.append("Kubernetes objects")
+    lacks_etcd_backups = not (design.control_plane.managed or takes_etcd_backups(design))
+    is_known = not is_stand_in(design, "etcd.backup.enabled")
+    if lacks_etcd_backups and is_known and takes_etcd_backups(rival):
+        lost.append("etcd")
+    return tuple(lost)
+
+
+def _has_only_rival_enabled(path: str, design: Design, rival: Design) -> bool:
+    if is_stand_in(design, path) or is_stand_in(rival, path):
+        return False
+    return bool(paths.get_plain(rival, path)) and not paths.get_plain(design, path)
+
+
+def _lacks_backup_copies(design: Design, rival: Design) -> bool:
+    if is_stand_in(design, "regions.mode"):
+        return False
+    return bool(backup_regions(rival)) and not backup_regions(design)
 
 
 def _get_spot_percent(evaluation: Evaluation) -> int:

@@ -160,8 +160,10 @@ def _describe_tie(cheaper: Candidate, other: Candidate) -> Verdict:
     if unknown := change.added if change.omits_same_gaps else (*change.added, *change.removed):
         reason = f"{names} meet the same requirements, but the cost of {unknown[0]} is unknown."
     else:
-        amount = change.describe("/month").lstrip("-") if change.usd else ""
-        cost = f"differ by only {amount}" if amount else "cost the same"
+        dollars = abs(change.whole_dollars)
+        cost = f"differ by only ${dollars:,}/month" if dollars else "cost the same"
+        if change.removed:
+            cost += ", before usage charges"
         reason = f"{names} are equivalent for these requirements and {cost}."
     return Verdict(None, reason, Criterion.EQUIVALENT)
 

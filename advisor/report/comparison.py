@@ -46,6 +46,7 @@ from advisor.report.wording.totals import (
     format_total,
     total_data,
 )
+from advisor.scenarios import ScenarioChange
 from advisor.update_behavior import UpdateBehavior
 
 _NOT_APPLICABLE: Final = "-"
@@ -148,6 +149,10 @@ def _format_scenario_differences(
         lines += screen.wrap(row.label, indent=_MARGIN)
         for name, causes in zip(names, row.details, strict=True):
             lines += screen.wrap(f"{name}: {causes}", indent=_MARGIN * 2, hanging="  ")
+    first, *others = (evaluation.scenarios for evaluation in comparison.evaluations)
+    changes = [change for other in others for change in map(ScenarioChange, first, other)]
+    if not lines and any(change.worse or change.better for change in changes):
+        lines = screen.wrap("only in the share of the load that is served", indent=_MARGIN)
     return screen.format_heading("Failure scenarios that differ") + (lines or [f"{_MARGIN}none"])
 
 

@@ -150,8 +150,12 @@ def _iter_other_risks(risks: Risks, name: str, rival: str) -> Iterator[str]:
         yield _LOWER_LEVELS[risks.capacity_level]
     if risks.has_more_spot:
         yield "Its Spot nodes can be reclaimed at 2 minutes' notice."
-    if risks.has_commitment:
-        yield "Its commitment is charged for the whole term, even if it is not used."
+    if years := risks.commitment_years:
+        yield f"Its {years}-year commitment is charged for the whole term, even if it is not used."
+    if risks.lost_backups:
+        yield f"Only {rival} backs up its {join_words(risks.lost_backups)}."
+    if risks.lacks_backup_copies:
+        yield f"Only {rival} copies its backups to another Region."
     if risks.lost_capabilities:
         yield f"Unlike in {rival}, {join_words(risks.lost_capabilities)}."
     if risks.problems:

@@ -213,21 +213,24 @@ def _describe_mix(mix: PurchaseMix) -> str:
 
 
 def _describe_other_regions(cause: causes.OtherRegions, names: _Names) -> _Sentence:
-    old = _describe_copies(cause.clusters.before, cause.backups.before)
-    new = _describe_copies(cause.clusters.after, cause.backups.after)
+    old, new = _describe_copies(cause.copies.before), _describe_copies(cause.copies.after)
     if not old:
         return names.say(f"also has {new}")
     if not new:
         return names.say_of_baseline(f"has {old}")
     if old == new:
-        return _Sentence("Both designs", f"have {new}")
+        regions = join_words(cause.copies.after.clusters)
+        return _Sentence("Each design", f"repeats its primary cluster in {regions}")
     return names.say(f"has {new} instead of {old}")
 
 
-def _describe_copies(clusters: tuple[str, ...], backups: tuple[str, ...]) -> str:
-    if clusters:
-        return f"{'clusters' if clusters[1:] else 'a cluster'} in {join_words(clusters)}"
-    return f"backup copies in {join_words(backups)}" if backups else ""
+def _describe_copies(copies: causes.RegionCopies) -> str:
+    if not copies.clusters:
+        return f"backup copies in {join_words(copies.backups)}" if copies.backups else ""
+    kind = "standby cluster" if copies.is_standby else "full-size cluster"
+    clusters = f"{kind}s" if copies.clusters[1:] else f"a {kind}"
+    size = f" for {copies.standby_percent}% of the pods" if copies.standby_percent else ""
+    return f"{clusters}{size} in {join_words(copies.clusters)}"
 
 
 def _describe_etcd(old: str | Instances, new: str | Instances, names: _Names) -> _Sentence:

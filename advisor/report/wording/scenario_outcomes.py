@@ -53,9 +53,13 @@ def explain_changes(changes: Iterable[ScenarioChange], owner: str) -> list[str]:
 
 def explain_change_with_cause(change: ScenarioChange, owner: str) -> str:
     """Return the effect of one failure, and its cause."""
+    when = name_times([change.scenario])
+    old, new = change.before.protectable.served, change.after.protectable.served
+    if not change.differs and old is not None and new is not None:
+        # Both designs are degraded, usually for the same cause, so it explains no difference.
+        return f"{owner} {_WORKLOADS} serve {new:.0%} of the peak load instead of {old:.0%} {when}."
     statement, cause = _find_effect(change)
-    because = printable(cause, _MAX_CAUSE_LENGTH)
-    return f"{owner} {statement} {name_times([change.scenario])}, because {because}."
+    return f"{owner} {statement} {when}, because {printable(cause, _MAX_CAUSE_LENGTH)}."
 
 
 def name_times(scenarios: Sequence[Scenario]) -> str:

@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 
 from advisor import api, presets
-from advisor.compare import _build_instance_count_rows, split_compared_costs
+from advisor.compare import _build_instance_count_rows, compare, split_compared_costs
 from advisor.compare.causes import (
     Change,
     ChargeAmount,
@@ -18,11 +18,13 @@ from advisor.compare.causes import (
 from advisor.compare.explanation import explain_differences
 from advisor.compare.instance_causes import _grow_to_requirements
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
-from advisor.compare.risks import _find_lower_level, _may_be_worse
-from advisor.cost.charges import Charge
+from advisor.compare.risks import _find_lower_level, _may_be_worse, find_risks, list_own_outages
+from advisor.cost.charges import Category, Charge
 from advisor.model import paths
 from advisor.recommend import choose_design
 from advisor.report.architecture.describe import describe_architecture
+from advisor.report.comparison import format_comparison_details
+from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.wording.cost_causes import describe_causes
 from advisor.scenarios import ScenarioChange, ScenarioId
@@ -44,6 +46,13 @@ SPOT = {f"{POOL}.spot_percent": 100, f"{POOL}.on_demand_base": 0}
 RESERVED = {f"{POOL}.purchase": "committed-3y"}
 UNPRICED = {f"{POOL}.instance_types": ["z9.large"]}
 EXTERNAL_ETCD = {"provisioner.tool": "kubeadm", "etcd.topology": "dedicated", "etcd.members": 3}
+ONE_REGION = {"regions.mode": "single", "regions.backup_regions": []}
+STANDBY = {
+    "regions.mode": "warm-standby",
+    "regions.additional": ["eu-west-1"],
+    "regions.standby_percent": 25,
+}
+NO_BACKUPS = {"storage.snapshots": False, "platform.backup_tool": False}
 WORKERS = "Worker nodes"
 
 
@@ -201,6 +210,43 @@ AND_EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
             {"workload.hours_per_week": 60},
             "b runs its instances 60 hours a week instead of 168.",
         ),
+        "no autoscaler": (
+            {"workload.peak_factor": 1.4},
+            {"workload.peak_factor": 1.4, "autoscaling.engine": "none"} | nodes(8),
+            f"b always runs enough nodes for the peak load. {AND_EIGHT}",
+        ),
+        "more pods that request far more": (
+            {},
+            workload(110, 21, 32) | nodes(8),
+            f"b runs pods that request 21 vCPUs instead of 16. {AND_EIGHT}",
+        ),
+        "the baseline has no spare nodes to compare": (
+            workload(cpu=40) | TWO_AZS | nodes(8),
+            workload(cpu=40) | nodes(12),
+            "b runs 12 x m6i.2xlarge instead of 8.",
+        ),
+        "the limit is that of the larger design": (
+            workload(memory=8),
+            workload(memory=200) | nodes(12),
+            (
+                "b runs pods that request 200 GiB of memory instead of 8. With 6 nodes, b would "
+                "lack the memory for the load after an AZ outage. "
+                "b runs 12 x m6i.2xlarge instead of 6."
+            ),
+        ),
+        "a Region and more nodes": (
+            {},
+            VIRGINIA | nodes(5),
+            (
+                "b runs 5 x m6i.2xlarge instead of 6. "
+                "AWS charges 17% less in us-east-1 than in eu-central-1."
+            ),
+        ),
+        "a dearer volume type": (
+            {f"{POOL}.root.size_gib": 500},
+            {f"{POOL}.root.size_gib": 510, f"{POOL}.root.type": "gp2"},
+            "b pays $364.14 for EBS volumes instead of $285.60.",
+        ),
         "root volumes": (
             {f"{POOL}.root.size_gib": 50},
             {f"{POOL}.root.size_gib": 500},
@@ -221,6 +267,7 @@ def test_add_ons_explain_the_nodes_that_follow_their_requests():
 
 KOPS = {"preset": "ha-kops"}
 EKS = {"preset": "eks-standard"}
+KUBEADM = {"provisioner.tool": "kubeadm"}
 LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
 
 
@@ -305,6 +352,36 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
             "etcd",
             "b runs 5 x m6i.large instead of 3.",
         ),
+        "stacked etcd again": (
+            KOPS | EXTERNAL_ETCD | {"etcd.instance_type": "m6i.large"},
+            KOPS,
+            "etcd",
+            "Only a runs etcd on dedicated instances (3 x m6i.large).",
+        ),
+        "larger etcd volumes": (
+            KOPS,
+            KOPS | {"etcd.volume.size_gib": 500},
+            "etcd",
+            "b pays for 3,000 GiB of EBS volumes instead of 120.",
+        ),
+        "logs in another Region": (
+            {"workload.log_gb_month": 9000},
+            VIRGINIA | {"workload.log_gb_month": 9000},
+            Category.OBSERVABILITY,
+            "AWS charges 21% less in us-east-1 than in eu-central-1.",
+        ),
+        "more logs in another Region": (
+            {"workload.log_gb_month": 900},
+            VIRGINIA | {"workload.log_gb_month": 9000},
+            Category.OBSERVABILITY,
+            "b pays for 9,034 GB of log ingestion instead of 934.",
+        ),
+        "larger system nodes": (
+            {"preset": "spot-saver"},
+            {"preset": "spot-saver", f"{POOL}.instance_types": ["m6i.2xlarge"]},
+            "System nodes",
+            "b runs 24 vCPUs on 3 instances, instead of 6 vCPUs on 3.",
+        ),
         "system nodes": (
             {"preset": "spot-saver"},
             nodes(2),
@@ -321,7 +398,34 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
             {"regions.mode": "single", "regions.backup_regions": []},
             {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]},
             "Other Regions",
-            "b also has a cluster in eu-west-1.",
+            "b also has a standby cluster in eu-west-1.",
+        ),
+        "a standby that becomes active": (
+            STANDBY,
+            STANDBY | {"regions.mode": "independent"},
+            "Other Regions",
+            (
+                "b has a full-size cluster in eu-west-1 instead of a standby cluster for 25% of "
+                "the pods in eu-west-1."
+            ),
+        ),
+        "no standby": (
+            STANDBY | {"regions.additional": ["eu-west-1", "eu-west-2"]},
+            ONE_REGION,
+            "Other Regions",
+            "Only a has standby clusters for 25% of the pods in eu-west-1 and eu-west-2.",
+        ),
+        "a second cluster that grows with the first": (
+            STANDBY | {"regions.mode": "independent"},
+            STANDBY | {"regions.mode": "independent"} | nodes(12),
+            "Other Regions",
+            "Each design repeats its primary cluster in eu-west-1.",
+        ),
+        "more backups in the same Region": (
+            {"workload.stateful_gib": 1000},
+            {"workload.stateful_gib": 9000},
+            "Other Regions",
+            "b pays for 11,700 GB of EBS snapshots instead of 1,300.",
         ),
         "cross-AZ traffic": (
             {"workload.east_west_gb_month": 3000},
@@ -355,6 +459,23 @@ def test_a_fraction_stands_only_for_nodes_that_divide_about_evenly(before, after
     assert describe_causes([SpareNodes(Change(before, after))], "b", "a") == sentence
 
 
+def test_a_fraction_needs_a_word_for_its_number_of_azs():
+    reserve = Change(None, Reserve(7, 2, 14))
+    assert "2 of its nodes" in describe_causes([SpareNodes(reserve)], "b", "a")
+
+
+@named_cases(
+    "charge, phrase",
+    {
+        "counted": (Charge.NAT_HOURS, "NAT gateways"),
+        "metered": (Charge.VOLUME_STORAGE, "EBS volumes"),
+    },
+)
+def test_an_amount_names_what_it_pays_for(charge, phrase):
+    cause = ChargeAmount(charge, Change(Decimal(2), Decimal(3)))
+    assert phrase in describe_causes([cause], "b", "a")
+
+
 def test_every_charge_can_be_named():
     change = Change(Decimal(2), Decimal(3))
     for charge in Charge:
@@ -376,7 +497,35 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
         "its finding": (ONE_NAT, {}, "1 problem that b does not have", "design, b"),
         "Spot": ({}, SPOT, "Its Spot nodes can be reclaimed", "commitment"),
         "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaimed"),
-        "a commitment": ({}, RESERVED, "Its commitment is charged", "Spot"),
+        "a commitment": ({}, RESERVED, "Its 3-year commitment is charged", "Spot"),
+        "a longer commitment": (
+            {f"{POOL}.purchase": "committed-1y"},
+            RESERVED,
+            "Its 3-year commitment is charged",
+            "design, a",
+        ),
+        "no backups": (
+            {},
+            NO_BACKUPS,
+            "Only a backs up its volumes and Kubernetes objects.",
+            "etcd",
+        ),
+        "no backups in both": (NO_BACKUPS, NO_BACKUPS | nodes(9), NO_RISK, "backs up"),
+        "no volumes to back up": (
+            {"workload.stateful_gib": 0, "workload.stateful_volumes": 0},
+            {"workload.stateful_gib": 0, "workload.stateful_volumes": 0} | NO_BACKUPS | nodes(5),
+            "Only a backs up its Kubernetes objects.",
+            "volumes",
+        ),
+        "no etcd backups": (
+            KOPS | KUBEADM | {"control_plane.count": 5},
+            KOPS | KUBEADM | {"etcd.backup.enabled": False},
+            "Only a backs up its etcd.",
+            "volumes",
+        ),
+        "EKS looks after etcd": (KOPS, EKS, "design, b", "backs up its etcd"),
+        "no copies": ({}, ONE_REGION, "Only a copies its backups to another Region.", "backs up"),
+        "no copies in both": (ONE_REGION, ONE_REGION | nodes(9), NO_RISK, "copies"),
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
         "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
         "a higher capacity level": ({}, WAITS | nodes(9), NO_RISK, "AZ outage"),
@@ -419,6 +568,32 @@ def test_the_risks_of_the_cheaper_design(before, after, present, absent):
     (text,) = explain(before, after)
     assert present in text.risks
     assert absent not in text.risks
+
+
+def build_unread(changes, *fields):
+    design = build(changes).design
+    assumed = {path: paths.get_plain(design, path) for path in fields}
+    origin = design.origin.model_copy(update={"assumed": assumed})
+    return get_context().evaluate(design.model_copy(update={"origin": origin}))
+
+
+def test_a_backup_that_an_import_did_not_read_is_not_called_lost():
+    assert not find_risks(build_unread(NO_BACKUPS, *NO_BACKUPS), build({})).lost_backups
+    assert not find_risks(build(NO_BACKUPS), build_unread({}, *NO_BACKUPS)).lost_backups
+    changes = KOPS | KUBEADM | ONE_REGION | {"etcd.backup.enabled": False}
+    risks = find_risks(build_unread(changes, "regions.mode", "etcd.backup.enabled"), build(KOPS))
+    assert (risks.lost_backups, risks.lacks_backup_copies) == ((), False)
+
+
+def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_details():
+    two = api.propose(get_context(), pods=60, environment="development").recommended
+    three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})
+    pair = [get_context().evaluate(design) for design in (two, three)]
+    (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
+    assert "serve 27% of the peak load instead of 36% when an AZ is impaired" in text.risks
+    assert "because" not in text.risks
+    details = format_comparison_details(compare(pair), "ab", "", Screen(100))
+    assert "only in the share of the load that is served" in str(list(details))
 
 
 def test_an_unknown_outcome_is_neither_a_risk_nor_a_pass():
@@ -531,6 +706,29 @@ def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():
     (text,) = explain(KOPS, nodes(30))
     assert text.risks.endswith("other components.")
     assert "must also manage" not in explain(EKS, KOPS)[0].risks
+
+
+def test_many_components_are_counted():
+    (text,) = explain(KOPS, nodes(30))
+    count = len(text.explanation.risks[0].own_components) - 2
+    assert text.risks.endswith(f" and {count} other components.")
+
+
+@named_cases(
+    "own, other, outages",
+    {
+        "the other is up": ("down", "degraded", 1),
+        "both are down": ("down", "down", 0),
+        "the other is unknown": ("down", "unknown", 0),
+    },
+)
+def test_an_outage_is_its_own_only_if_the_rival_is_known_to_be_up(own, other, outages):
+    assert len(list_own_outages(sketch(zone=own), sketch(zone=other))) == outages
+
+
+def test_a_scenario_that_is_known_to_be_worse_is_not_also_undecided():
+    risks = find_risks(sketch(zone=("down", "unknown")), sketch())
+    assert (len(risks.worse), risks.undecided) == (1, ())
 
 
 def test_a_component_that_both_teams_manage_is_no_risk():
