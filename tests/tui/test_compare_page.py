@@ -50,6 +50,7 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         await user.press("enter", then="already exists")
         assert page.read_text() == "mine"
         await user.press("r", without="already exists")
+        await user.app.workers.wait_for_complete()
         assert any(str(page.absolute()) in note.message for note in user.app._notifications)
 
         await pilot.resize_terminal(80, 24)
@@ -73,6 +74,8 @@ async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context
         await user.press("enter", then="3 designs")
         await user.press("w", then="Write a page that compares")
         await user.press("down enter", then="3 designs", without="Write a page")
+        await user.press("escape", without="3 designs")  # the page is written all the same
+        await user.app.workers.wait_for_complete()
     expected = render_record("html", api.load(other, context), api.load(first, context))
     assert delivered == {"eks-standard-vs-dev.html": expected.encode()}
     assert set(Path().rglob("*.html")) == before

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, ClassVar, Final
 
-from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Container, Vertical, VerticalScroll
@@ -20,7 +19,7 @@ from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.tui.messages import DesignWanted
 from advisor.tui.screens.compare_page import ComparedDesign, write_comparison_page
 from advisor.tui.small_terminal import WizardScreen
-from advisor.tui.theme import MUTED, SUCCESS
+from advisor.tui.theme import MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.banner import build_banner
 from advisor.tui.widgets.comparison import DifferenceTable
@@ -102,6 +101,8 @@ class CompareScreen(WizardScreen[None]):
         else:
             lead = Content.styled(f"★ {headline}", f"bold {SUCCESS}")
         paragraphs = [(Content.assemble(lead, f" {reason}"), "choice")]
+        for design in self._designs:
+            paragraphs += ((Content.styled(text, WARNING), "") for text in design.warnings)
         explanations = describe_explanations(self._evaluations, self._names, self._verdict)
         for text in explanations:
             paragraphs.append((Content(text.lead), "lead"))
@@ -168,10 +169,11 @@ class CompareScreen(WizardScreen[None]):
         if self._winner_reference is not None:
             self.post_message(DesignWanted(self._winner_reference))
 
-    @in_background(exclusive=True, group="dialog")
-    async def action_write(self) -> None:
+    def action_write(self) -> None:
         """Write the comparison as the page of ``compare -o FILE.html``."""
-        await write_comparison_page(self.app, self._designs, self._opening, self._variants_of)
+        write = write_comparison_page(self.app, self._designs, self._opening, self._variants_of)
+        # A worker of this screen would end unfinished if the user left the screen.
+        self.app.run_worker(write, group="page", exclusive=True)
 
     def action_pictures(self) -> None:
         """Show or hide the architecture of each design."""

@@ -44,12 +44,16 @@ async def write_comparison_page(
         for warnings in (first.warnings, other.warnings)
     )
     names = (first.name, other.name)
-    page = html(build_comparison_record((first.evaluation, other.evaluation), (own, others), names))
+    pair = (first.evaluation, other.evaluation)
+
+    def render_page() -> str:
+        return html(build_comparison_record(pair, (own, others), names))
+
     suggested = "-vs-".join(slugify_design_name(Path(name).stem) for name in names) + ".html"
     if variants_of:
         suggested = f"{slugify_design_name(Path(variants_of).stem)}-{suggested}"
     inputs = [file for design in designs for file in design.files]
-    outcome = await write_page(app, "comparison", page, suggested, opening.store, inputs)
+    outcome = await write_page(app, "comparison", render_page, suggested, opening.store, inputs)
     if outcome is not None and not app.is_web:  # a download announces itself
         app.notify("\n".join((outcome.status, *outcome.notes)), timeout=10, markup=False)
 

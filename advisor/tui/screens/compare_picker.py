@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from textual.app import App
 
 from advisor import presets
+from advisor.actions.export.tool_choice import LEARNING_STACK_WARNING
+from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
@@ -134,17 +137,31 @@ def _load_design(
 ) -> ComparedDesign:
     if isinstance(reference, _Variant):
         assert work is not None, "only an open design has variants"
-        name = f"{subject} {reference.label}"
-        row = work.session.preview(get_question(reference.question), reference.value)
-        if row.evaluation is None:
-            raise AdvisorError(f"{name} is not possible. {row.refused}")
-        return ComparedDesign(name, row.evaluation)
+        return _build_variant(reference, subject, work)
     if work is not None and not reference:
         return ComparedDesign(subject, work.evaluation, reference, list_design_files(work))
     loaded = opening.load_listed(reference)
     files = (loaded.saved.path,) if loaded.saved else ()
     evaluation = opening.evaluator(loaded.design)
     return ComparedDesign(reference, evaluation, reference, files, loaded.warnings)
+
+
+def _build_variant(variant: _Variant, subject: str, work: OpenDesign) -> ComparedDesign:
+    name = f"{subject} {variant.label}"
+    row = work.session.preview(get_question(variant.question), variant.value)
+    if row.evaluation is None:
+        raise AdvisorError(f"{name} is not possible. {row.refused}")
+    evaluation, design = row.evaluation, row.evaluation.design
+    warnings = []
+    if row.with_prerequisite is not None:
+        # The row has the failures of the option, but the cost from before it can take effect.
+        evaluation = replace(row.with_prerequisite, design=design)
+        warnings.append(f"The variant {variant.label} needs {row.needs}.")
+    if is_self_managed_stack(design) and not is_self_managed_stack(work.design):
+        warnings.append(
+            f"The variant {variant.label} uses CloudFormation. {LEARNING_STACK_WARNING}"
+        )
+    return ComparedDesign(name, evaluation, warnings=tuple(warnings))
 
 
 def _is_unchanged_open_design(item: PickerItem, work: OpenDesign | None) -> bool:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import asyncio
+from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
 from shlex import quote
@@ -64,6 +65,7 @@ if TYPE_CHECKING:
 
 DOWNLOADED: Final = "Files downloaded"
 UNCHANGED: Final = "Nothing to write"
+_LONGEST_RENDER_SECONDS: Final = 120
 
 
 class WriteOutcome(NamedTuple):
@@ -221,10 +223,10 @@ async def write_report(
     """Prompt for a path and write the report. Return None if nothing was written."""
     from advisor.report.record import html, markdown
 
-    text = html(record) if page == "html" else markdown(record)
+    render = partial(html if page == "html" else markdown, record)
     suggested = f"{work.design.name}.{'html' if page == 'html' else 'md'}"
     store = work.original.build_export_request().store
-    return await write_page(app, "report", text, suggested, store, list_design_files(work))
+    return await write_page(app, "report", render, suggested, store, list_design_files(work))
 
 
 def list_design_files(work: OpenDesign) -> tuple[Path | str, ...]:
@@ -236,14 +238,14 @@ def list_design_files(work: OpenDesign) -> tuple[Path | str, ...]:
 async def write_page(
     app: App[Any],
     noun: str,
-    text: str,
+    render: Callable[[], str],
     suggested: str,
     store: DesignStore,
     inputs: Iterable[Path | str],
 ) -> WriteOutcome | None:
     """Prompt for a path and write a page, but never over ``inputs``. Return None if cancelled."""
     if app.is_web:
-        send_to_browser(app, suggested, text.encode())
+        send_to_browser(app, suggested, (await _render_page(app, noun, render)).encode())
         return WriteOutcome(f"Sent to your browser: {suggested}")
     path = await _prompt_for_output_path(app, f"Write the {noun}", "Enter a file name.", suggested)
     if path is None:
@@ -252,11 +254,20 @@ async def write_page(
         reject_input(path, inputs)
         if not await _accepts_existing_file(app, path):
             return None
-        copy = replace_file(path, text, store)
+        copy = replace_file(path, await _render_page(app, noun, render), store)
     except AdvisorError as problem:
         await show_error_dialog(app, f"Cannot write the {noun}", problem)
         return None
     return WriteOutcome(f"✓ Written: {path.absolute()}", (describe_copy(copy),) if copy else ())
+
+
+async def _render_page(app: App[Any], noun: str, render: Callable[[], str]) -> str:
+    """A page can take seconds, during which the screen must respond."""
+    app.notify(f"Writing the {noun}…", timeout=_LONGEST_RENDER_SECONDS)
+    try:
+        return await asyncio.to_thread(render)
+    finally:
+        app.clear_notifications()
 
 
 def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[str, ...]:
