@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 from syrupy.assertion import SnapshotAssertion
-from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
 from advisor import presets
 from advisor.catalog import Catalog, bundled
@@ -30,15 +29,9 @@ from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
+from tests.support.snapshots import TextSnapshot
 
 TODAY = date(2026, 11, 22)
-
-
-class TextSnapshot(SingleFileSnapshotExtension):
-    """One text file for each screen: a change of a screen reads as a difference of lines."""
-
-    _write_mode = WriteMode.TEXT
-    file_extension = "txt"
 
 
 @pytest.fixture

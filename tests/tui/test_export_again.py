@@ -37,7 +37,6 @@ def test_the_likelier_steps_come_first(before, design, changes, cases):
     assert [name for name, _ in found] == cases
 
 
-@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("is_replaced_by_hand", [False, True])
 def test_filling_in_the_state_store_needs_no_new_cluster(tmp_path, is_replaced_by_hand):
     first = export("kops", presets.load("ha-kops"), bundled())

@@ -12,6 +12,7 @@ from advisor.report.architecture.zone_failure import mark_zone_failure
 from advisor.scenarios import Impact, Outcome
 from advisor.session import Session
 from advisor.tui.picture import build_picture, render_picture
+from tests.support.tables import named_cases
 
 
 @pytest.fixture
@@ -273,3 +274,22 @@ def test_the_total_says_when_the_rounded_parts_do_not_add_up(describe):
         *parts, total = (int(figure[1].replace(",", "")) for figure in figures)
         notes.add((sum(parts) == total, "of the unrounded parts" in lines[-1]))
     assert notes == {(True, False), (False, True)}
+
+
+@named_cases(
+    "preset, changes, sizes",
+    {
+        "heights": ("ha-kops", None, [(76, height) for height in (2, 3, 5, 8, 10, 12, 17, 32)]),
+        "widths": ("eks-standard", None, [(width, 13) for width in (38, 44, 57, 58, 120)]),
+        "spot": ("spot-saver", None, [(56, 7), (90, None), (110, 40)]),
+        "addition": ("ha-kops", {"etcd.topology": "dedicated"}, [(50, 12), (76, 6), (90, 30)]),
+        "removal": ("eks-standard", {"network.nat.mode": "single"}, [(76, 5), (90, 24)]),
+        "public": ("dev", None, [(44, 9), (90, 24)]),
+    },
+)
+def test_the_picture_at_each_size(describe, screens, preset, changes, sizes):
+    architecture, baseline = describe(preset, changes), describe(preset) if changes else None
+    lines = []
+    for width, height in sizes:
+        lines += [f"{width}x{height}", *draw(architecture, baseline, width, height), ""]
+    assert "\n".join(line.rstrip() for line in lines) == screens

@@ -21,6 +21,7 @@ from advisor.report.new_design import (
     describe_address_fit,
     explain_suggestion,
     label_suggestion,
+    list_suggestion_notes,
 )
 from advisor.session import Session
 from advisor.tui.problems.details import render_background, render_change
@@ -212,7 +213,6 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
         assert int(found[1]) == round(share)
 
 
-@pytest.mark.slow
 def test_a_cidr_for_the_pods_leaves_the_nodes_as_they_are():
     needs = (Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC)
     large, small = (
@@ -259,3 +259,9 @@ def test_no_tool_is_said_to_need_the_external_etcd_that_kops_displaced():
     assert assess_target(session, "capa").obstacle is None
     restores = 'Choosing kubeadm restores your earlier etcd topology, "External".'
     assert assess_target(session, "kubeadm").obstacle.explanation == restores
+
+
+def test_every_sentence_about_the_designs(screens):
+    found, by_label = suggest()
+    lines = [f"{label}: {explain_suggestion(each, found)}" for label, each in by_label.items()]
+    assert "\n".join([*lines, *list_suggestion_notes(found)]) + "\n" == screens

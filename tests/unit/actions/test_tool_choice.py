@@ -111,7 +111,6 @@ def test_choosing_a_tool_does_not_return_to_an_earlier_architecture(context):
     assert get_platform(session) == ("cloudformation", False)
 
 
-@pytest.mark.slow
 def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
     session.answer(get_question("etcd-topology"), "dedicated")

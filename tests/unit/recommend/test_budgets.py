@@ -175,7 +175,6 @@ def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
     assert explained[0].workload.pods < explained[1].workload.pods
 
 
-@pytest.mark.slow
 def test_the_size_that_fits_is_shown_before_the_other_offers():
     answers, shown = NewDesignAnswers({"region": "us-east-1", "pods": 30, "budget_usd": 500}), []
     found = suggest_designs(answers, get_context().judgement, show_first=shown.append)

@@ -1,0 +1,172 @@
+"""Walks through the first screen, Compare, Problems and Export, with the real rules."""
+
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from advisor import api, presets
+from advisor.inputs import InputOptions
+from advisor.model import paths
+from advisor.tui.app import AdvisorApp
+from advisor.tui.screens.export import ExportView
+from advisor.tui.startup import prepare_wizard
+from tests.support.existing_clusters import EKSCTL
+from tests.support.tour import Tour
+from tests.tui.conftest import TODAY
+from tests.tui.typing_text import type_text
+
+SMALL, WIDE = (80, 24), (120, 40)
+
+
+@cache
+def create_context():
+    return api.Context.create(at=TODAY)
+
+
+@pytest.fixture
+def start(tmp_path, monkeypatch):
+    (tmp_path / "repo").mkdir()
+    monkeypatch.chdir(tmp_path / "repo")
+
+    @asynccontextmanager
+    async def open_wizard(reference, size=SMALL, **options):
+        context = replace(create_context(), home=tmp_path / "advisor")
+        app = AdvisorApp(prepare_wizard(context, reference, InputOptions(), **options))
+        async with app.run_test(size=size) as pilot:
+            tour = Tour(pilot)
+            await tour.wait()
+            yield tour
+
+    return open_wizard
+
+
+async def pick(tour, *names):
+    await tour.press("c", records=False)
+    for name in names:
+        type_text(tour.app, name)
+        await tour.wait()
+        await tour.press("space ctrl+u", records=False)
+    return await tour.press("enter")
+
+
+async def test_the_first_screen(start, screens):
+    async with start(None) as tour:
+        await tour.record("start")
+        await tour.press("enter", records=False)
+        await tour.press("ctrl+u 0")
+        await tour.press("enter", records=False)
+        await tour.press("ctrl+u 6 0 enter enter enter")
+        await tour.press("enter")
+        await tour.press("down")
+        await tour.resize(*WIDE)
+        await tour.press("question_mark")
+        await tour.press("escape", records=False)
+        await tour.press("escape", records=False)
+        await tour.press("m")
+        await tour.press("escape")
+        assert "Start from a preset" in await tour.press("escape", records=False)
+    assert tour.text == screens
+
+
+async def test_compare_with_variants(start, screens):
+    async with start("ha-kops", WIDE) as tour:
+        await tour.press("c")
+        await tour.press("escape", records=False)
+        text = await pick(tour, "one NAT")
+        assert "pays for 1 NAT gateway instead of 3" in text
+        assert "needs an existing NAT gateway" in text
+        await tour.press("space")
+        await tour.resize(*SMALL)
+        await tour.press("m")
+        await tour.press("escape", records=False)
+        assert "scripts that you must" in await pick(tour, "external etcd")
+    assert tour.text == screens
+
+
+async def test_compare_saved_designs(start, screens, store, monkeypatch):
+    for name, changes in {"shop": {}, "lean": {"network.nat.mode": "single"}}.items():
+        store.save(name, paths.replace(presets.load("eks-standard"), {"name": name, **changes}))
+    monkeypatch.setattr("advisor.report.record.build_comparison_record", lambda *parts: parts[-1])
+    monkeypatch.setattr("advisor.report.record.html", " and ".join)
+    async with start("lean", (150, 45)) as tour:
+        tour.app.work.apply({"nodes.pools[0].max": 30}, "Nodes")
+        await pick(tour, "as last saved", "shop")
+        await tour.press("w")
+        await tour.press("down enter", records=False)
+        await tour.press("enter", records=False)
+        await tour.app.workers.wait_for_complete()
+        (page,) = Path().glob("*.html")
+        assert (page.name, page.read_text()) == (
+            "lean-unsaved-vs-shop.html",
+            "lean (unsaved) and shop",
+        )
+        assert tour.notifications[0] == "Writing the comparison…"
+        assert str(page.absolute()) in tour.notifications.pop()
+        assert "This design has unsaved changes" in await tour.press("o", records=False)
+    assert tour.text == screens
+
+
+async def test_export_of_a_new_cluster(start, screens):
+    async with start("dev", (100, 30)) as tour:
+        await tour.press("4")
+        export = tour.app.screen.query_one(ExportView)
+        for section in ("tool", "departures", "addons"):
+            export.action_reveal(section)
+            await tour.press("down")
+            if section == "addons":
+                await tour.press("space")
+            export.select(section)
+            await tour.press("space", records=False)
+    assert tour.text == screens
+
+
+async def test_problems_of_a_file(start, screens):
+    Path("shop.yaml").write_text(EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32"))
+    async with start("shop.yaml", (100, 30)) as tour:
+        await tour.press("p")
+        problems = tour.app.screen.views.problems
+        for rule in ("NODE-076", "UPG-002", "SEC-003", "STO-020"):
+            problems.select(rule)
+            await tour.record(rule)
+        await tour.press("question_mark")
+        await tour.press("escape", records=False)
+        problems.select("CP-011")
+        await tour.wait()
+        await tour.press("enter")
+        await tour.press("m", records=False)
+        await tour.press("4")
+    assert tour.text == screens
+
+
+async def test_problems_of_a_design(start, screens):
+    async with start("2018-kops", WIDE) as tour:
+        await tour.press("2")
+        await tour.press("down down")
+        await tour.press("right")
+        await tour.press("escape", records=False)
+        await tour.press("home", records=False)
+        await tour.press("enter")
+        await tour.press("end")
+        await tour.press("3")
+    assert tour.text == screens
+
+
+async def test_questions(start, screens):
+    async with start("eks-standard") as tour:
+        for question in ("zone-count", "vpc", "protocols", "ingress"):
+            tour.app.screen.open_question(question)
+            await tour.wait()
+            await tour.press("down")
+        tour.app.screen.open_question("nat")
+        await tour.resize(*WIDE)
+        await tour.press("down")
+        await tour.press("question_mark")
+        await tour.press("escape", records=False)
+        await tour.press("enter", records=False)
+        await tour.press("u")
+        await tour.press("slash", records=False)
+        await tour.press("e t c d")
+    assert tour.text == screens

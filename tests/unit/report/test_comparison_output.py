@@ -1,0 +1,215 @@
+"""The whole text of a comparison, and the rows and JSON behind it."""
+
+from decimal import Decimal
+from functools import cache
+
+import pytest
+
+from advisor import api, decisions
+from advisor.compare import (
+    compare,
+    find_decision_differences,
+    format_decision_value,
+    list_answering_designs,
+    pick_best_design,
+    split_compared_costs,
+)
+from advisor.model import paths
+from advisor.report.comparison import comparison_data
+from advisor.report.document import ListBlock, Paragraph
+from advisor.report.layout.screen import Screen
+from advisor.report.record.comparison_section import build_comparison
+from advisor.report.summary.comparison import summarize_comparison
+from advisor.report.summary.comparison_costs import build_part_rows
+from advisor.report.summary.comparison_explanation import serialize_explanation
+from advisor.report.summary.comparison_table import SAME_DECISIONS, SAME_OUTCOMES, ComparisonTable
+from advisor.store.designs import DesignStore
+from advisor.update_behavior import UpdateBehavior
+from tests.support.snapshots import TextSnapshot
+from tests.support.tables import named_cases
+from tests.unit.report.test_comparison_explanation import (
+    EKS,
+    EXTERNAL_ETCD,
+    KOPS,
+    ONE_NAT,
+    POOL,
+    TWO_AZS,
+    UNPRICED,
+    VIRGINIA,
+    build,
+    explain,
+    get_context,
+    nodes,
+)
+
+
+@pytest.mark.parametrize(
+    "designs",
+    [
+        pytest.param(({}, {}), id="same"),
+        pytest.param(({}, TWO_AZS | nodes(8)), id="two-azs"),
+        pytest.param((EKS, KOPS), id="eks-and-kops"),
+        pytest.param((KOPS, KOPS | EXTERNAL_ETCD), id="external-etcd"),
+        pytest.param(({}, UNPRICED), id="unpriced"),
+        pytest.param(({}, ONE_NAT, VIRGINIA), id="three-designs"),
+        pytest.param(({"preset": "dev"}, {"preset": "spot-saver"}), id="other-requirements"),
+    ],
+)
+def test_the_summary(designs, snapshot, tmp_path):
+    store, clusters = DesignStore(tmp_path), []
+    for name, changes in zip("abc", designs, strict=False):
+        design = paths.replace(build(changes).design, {"name": name})
+        clusters.append(api.load(str(store.save(name, design).path), get_context()))
+    text = summarize_comparison(api.compare(clusters), Screen(100))
+    assert text == snapshot.use_extension(TextSnapshot)
+
+
+def test_the_step_between_two_designs_is_their_difference():
+    old, new = pair = build(KOPS), build(EKS)
+    comparison = compare(pair)
+    (step,) = comparison.steps
+    assert step.usd == new.bill.total - old.bill.total
+    assert step.own_work == len(new.own_work) - len(old.own_work)
+    before, after = old.availability, new.availability
+    assert step.api_minutes == after.api.own.base - before.api.own.base
+    assert step.serving_minutes == after.serving.own.base - before.serving.own.base
+    assert comparison.minutes[0].values == (before.api.estimate, after.api.estimate)
+    *categories, total = comparison.costs
+    assert total.values == (old.bill.total, new.bill.total)
+    assert sum(row.values[0] for row in categories) == old.bill.total
+    assert all(any(row.values) for row in categories)
+
+
+def test_the_best_design_is_the_first_unless_the_verdict_names_one():
+    assert pick_best_design([build({}), build({})]) == 0
+    assert pick_best_design([build(ONE_NAT), build({})]) == 1
+
+
+def find_rows(*designs):
+    rows = find_decision_differences([build(each).design for each in designs])
+    return {row.path: row for row in rows}
+
+
+def test_a_name_and_a_description_are_no_difference():
+    assert find_rows({}, {"name": "other", "title": "Other", "story": "Once."}) == {}
+
+
+def test_only_a_fixed_field_with_two_answers_is_irreversible():
+    rows = find_rows({}, VIRGINIA | ONE_NAT)
+    assert rows["placement.region"].one_way
+    assert not rows["network.nat.mode"].one_way
+    etcd = find_rows(EKS, KOPS)["etcd.topology"]
+    assert (etcd.answers, etcd.one_way) == (("", "Stacked"), "")
+
+
+@pytest.mark.parametrize(("tool", "how"), [("eksctl", UpdateBehavior.IN_PLACE), (None, None)])
+def test_only_a_change_to_an_existing_cluster_says_how_it_is_applied(tool, how):
+    origin = {"origin.tool": tool}
+    assert find_rows(origin, origin | {f"{POOL}.max": 70})["nodes.pools[].max"].how is how
+
+
+def add_group(design, **fields):
+    (pool,) = design.nodes.pools
+    groups = [pool, pool.model_copy(update={"name": "more", **fields})]
+    return paths.replace(design, {"nodes.pools": [each.model_dump(mode="json") for each in groups]})
+
+
+@named_cases(
+    "path, fields, text",
+    {
+        "the same answer once": ("max", {}, "60 nodes"),
+        "different answers by name": ("max", {"max": 70}, "workers: 60 nodes; more: 70 nodes"),
+        "the names": ("name", {}, "workers, more"),
+    },
+)
+def test_the_answers_of_several_node_groups(path, fields, text):
+    decision = decisions.find_decision_by_path(f"nodes.pools[].{path}")
+    assert format_decision_value(decision, add_group(build({}).design, **fields)) == text
+
+
+@cache
+def propose():
+    return api.propose(get_context(), pods=60).recommended
+
+
+@named_cases(
+    "changes, path, answering",
+    {
+        "a field": (ONE_NAT, "network.nat.mode", (1,)),
+        "a field of a node group": ({f"{POOL}.max": 77}, "nodes.pools[].max", (1,)),
+    },
+)
+def test_a_derived_design_answers_only_what_was_edited(changes, path, answering):
+    pair = [get_context().evaluate(d) for d in (propose(), paths.replace(propose(), changes))]
+    assert list_answering_designs(compare(pair))[path] == answering
+
+
+def test_a_question_that_applies_to_one_preset_only_is_no_answer():
+    answering = list_answering_designs(compare([build(EKS), build(KOPS)]))
+    assert answering["control_plane.managed"] == (0, 1)
+    assert answering["etcd.topology"] == ()
+
+
+def test_an_explanation_has_the_amounts_of_the_table():
+    first, other = build({}), build(nodes(12))
+    (text,) = explain({}, nodes(12))
+    (part,) = text.explanation.parts
+    row = split_compared_costs([first, other])[0]
+    assert part.usd == row.amounts[1] - row.amounts[0]
+    assert part.dollars == row.dollars[1] - row.dollars[0]
+    data = serialize_explanation(text)
+    assert Decimal(data["monthly_usd"]) == other.bill.total - first.bill.total
+    assert data["text"] == [text.lead, str(text.causes[0]), text.risks]
+
+
+def test_the_json_names_every_scenario_whose_outcome_is_unknown():
+    (one_sided,), (shared,) = explain({}, UNPRICED), explain(UNPRICED, UNPRICED)
+    for text, results in (
+        (one_sided, one_sided.explanation.risks[1].undecided),
+        (shared, shared.explanation.risks[1].unknown),
+    ):
+        risks = {each["design"]: each for each in serialize_explanation(text)["risks"]}
+        assert results[0].scenario.id.value in risks[1]["unknown_scenarios"]
+    assert serialize_explanation(one_sided)["monthly_usd"] is None
+
+
+def test_the_json_has_the_given_names():
+    data = comparison_data(compare([build({}), build(ONE_NAT)]), ["before", "after"])
+    assert "before" in str(data)
+
+
+@named_cases(
+    "other, sentences",
+    {
+        "nothing differs": ({}, [SAME_DECISIONS, SAME_OUTCOMES]),
+        "an answer differs": ({f"{POOL}.max": 70}, [SAME_OUTCOMES]),
+        "the risks tell": (nodes(9), []),
+        "an outcome differs": (ONE_NAT, []),
+    },
+)
+def test_what_is_the_same_is_said_once(other, sentences):
+    table = ComparisonTable(compare([build({}), build(other)]))
+    assert table.list_similarities(explain({}, other)) == sentences
+    assert (SAME_OUTCOMES in table.list_similarities([])) is (other is not ONE_NAT)
+
+
+def test_a_cost_row_names_the_items_that_differ():
+    pair = [build({}), build({f"{POOL}.root.size_gib": 500})]
+    row = build_part_rows(split_compared_costs(pair), 3, pair)[0]
+    assert row.details == (
+        "EBS gp3, 64 GiB $36.57; other items are equal",
+        "EBS gp3, 500 GiB $285.60; other items are equal",
+    )
+
+
+@pytest.mark.parametrize("is_baseline", [False, True])
+def test_the_page_explains_the_comparison_from_its_baseline(is_baseline):
+    pair, rules = (build({}), build(ONE_NAT)), get_context().rules
+    (text,) = explain({}, ONE_NAT)
+    order = slice(None, None, -1 if is_baseline else 1)
+    verdict, *blocks = build_comparison(
+        *pair[order], rules, ("a", "b")[order], is_baseline=is_baseline
+    )
+    assert verdict.text.startswith("Choose a.")
+    causes = ListBlock((str(text.causes[0]),))
+    assert blocks[:3] == [Paragraph(text.lead), causes, Paragraph(text.risks)]
