@@ -1,5 +1,6 @@
 """Where an open design is saved, and what the title bar says of it. No screen is needed."""
 
+import shutil
 from dataclasses import replace
 from pathlib import Path
 
@@ -326,3 +327,19 @@ def test_an_edit_drops_the_description_of_a_preset_but_not_of_a_saved_design(sav
     assert (preset.design.title, preset.design.story) == ("", "")
     assert saved.design.title == presets.load("dev").title
     assert (saved.undo(), saved.undo(), saved.redo()) == ("Pods", "", "Pods")
+
+
+def test_a_design_file_has_the_original_text_beside_it_for_another_user(cluster, open_work, store):
+    cluster.storage.save("./design.yaml")
+    FILE.unlink()
+    shutil.rmtree(store.root, ignore_errors=True)
+    assert open_work("./design.yaml").original.imported_text().text == EKSCTL
+
+
+def test_new_prices_reach_the_files_of_a_cluster(cluster, saved, monkeypatch):
+    catalogs = []
+    monkeypatch.setattr(type(cluster.cluster), "set_catalog", lambda _, new: catalogs.append(new))
+    for work in (cluster, saved):
+        work.set_evaluator(work.session.evaluate)
+        work.set_evaluator(work.session.evaluate, work.session.catalog)
+    assert catalogs == [cluster.session.catalog]

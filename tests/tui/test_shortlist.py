@@ -265,3 +265,24 @@ def test_every_sentence_about_the_designs(screens):
     found, by_label = suggest()
     lines = [f"{label}: {explain_suggestion(each, found)}" for label, each in by_label.items()]
     assert "\n".join([*lines, *list_suggestion_notes(found)]) + "\n" == screens
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_explained"),
+    [
+        ({"workload.pods": 150}, True),
+        ({}, False),
+        ({"workload.pods": 250}, False),
+        ({"workload.pods": 150, "nodes.pools[0].instance_types": ["m6a.large"]}, False),
+    ],
+)
+def test_the_same_nodes_for_fewer_pods_are_explained_on_both_rows(changes, is_explained):
+    found, by_label = suggest()
+    eks, kops = by_label["EKS with node groups"], by_label["Self-managed with kops"]
+    (pool,) = eks.evaluation.design.nodes.pools
+    same = {f"nodes.pools[0].{f}": getattr(pool, f) for f in ("instance_types", "min", "desired")}
+    design = paths.replace(kops.evaluation.design, same | changes)
+    kops = kops._replace(evaluation=get_context().evaluate(design))
+    found = found._replace(designs=(found.designs[0], eks, kops))
+    explained = ["the same nodes have" in explain_suggestion(each, found) for each in found.designs]
+    assert explained == [False, is_explained, is_explained]

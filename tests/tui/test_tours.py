@@ -83,6 +83,8 @@ async def test_compare_with_variants(start, screens):
         await tour.press("m")
         await tour.press("escape", records=False)
         assert "scripts that you must" in await pick(tour, "external etcd")
+        await tour.press("escape", records=False)
+        assert "ha-kops with 2 AZs" in await pick(tour, "2 AZs", "one NAT")
     assert tour.text == screens
 
 
@@ -138,6 +140,13 @@ async def test_problems_of_a_file(start, screens):
         await tour.press("enter")
         await tour.press("m", records=False)
         await tour.press("4")
+        await tour.press("w")
+        await tour.press("a", records=False)
+        export = tour.app.screen.query_one(ExportView)
+        written, _, heading, step = (row.label.plain for row in export.rows[:4])
+        assert (written, heading) == ("✓ Files written", "Next steps")
+        assert step.startswith("1. eksctl utils update-cluster-vpc-config")
+    assert "privateAccess: true" in Path("shop.yaml").read_text()
     assert tour.text == screens
 
 
@@ -169,4 +178,12 @@ async def test_questions(start, screens):
         await tour.press("u")
         await tour.press("slash", records=False)
         await tour.press("e t c d")
+    assert tour.text == screens
+
+
+async def test_compare_from_the_start_screen(start, screens, store):
+    store.save("mine", presets.load("dev"))
+    async with start(None) as tour:
+        await pick(tour, "spot-saver")
+        await tour.press("question_mark")
     assert tour.text == screens

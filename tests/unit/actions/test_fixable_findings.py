@@ -8,6 +8,7 @@ from advisor.model import paths
 from advisor.store.designs import DesignStore
 from tests.cli.test_partial_fixes import AL2_CONFIG, AL2_ROOT, CASES
 from tests.support.existing_clusters import EKSCTL
+from tests.support.fixable_inputs import list_manifests
 from tests.support.tables import named_cases
 
 IMDS_V1 = EKSCTL + "    disableIMDSv1: false\n"
@@ -55,3 +56,34 @@ def test_a_design_that_is_not_deployed_takes_every_fix(context, tmp_path):
     design = paths.replace(presets.load("eks-standard"), {"network.nat.mode": "single"})
     saved = DesignStore(tmp_path).save("mine", design)
     assert list_rules(saved.path, context)[0] == {"NET-021"}
+
+
+def test_a_saved_import_is_a_running_cluster_too(context, tmp_path):
+    file = tmp_path / "shop.yaml"
+    for name, text in {"plain": AL2_CONFIG, "disks": LOCAL_DISKS}.items():
+        file.write_text(text)
+        design = paths.replace(api.load(str(file), context).design, {"origin.tool": "eksctl"})
+        saved = DesignStore(tmp_path).save(name, design)
+        assert (AL2 in list_rules(saved.path, context)[0]) is (name == "plain")
+
+
+OVERSTATED = {
+    "cloudformation-2018-eks": "fix declines NODE-005",
+    "eksctl-eks-private": "eksctl has no setting for the missing endpoint",
+    "eksctl-by-hand": "the file lists too few subnets to be exported",
+    "kops-by-hand": "the file lists too few subnets to be exported",
+}
+
+
+def mark_overstated(source):
+    reason = OVERSTATED.get(source.name)
+    marks = [pytest.mark.xfail(strict=True, reason=reason), pytest.mark.slow] if reason else []
+    return pytest.param(source, id=source.name, marks=marks)
+
+
+@pytest.mark.parametrize("source", list(map(mark_overstated, list_manifests())))
+def test_the_marked_findings_are_those_that_are_fixed(context, tmp_path, source):
+    result = api.check(api.load(str(source.write(tmp_path / "files")), context))
+    applied = api.advise(result.cluster, warnings=True).repairs.applied
+    marked = {finding.rule for finding in list_fixable_findings(result)}
+    assert marked == {fix.finding.rule for fix in applied}

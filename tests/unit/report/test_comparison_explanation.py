@@ -16,7 +16,12 @@ from advisor.compare.causes import (
     SpareNodes,
 )
 from advisor.compare.explanation import explain_differences
-from advisor.compare.instance_causes import _grow_to_requirements
+from advisor.compare.instance_causes import (
+    PricedInstances,
+    _grow_to_requirements,
+    _sum_requested_vcpus,
+    find_instance_causes,
+)
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
 from advisor.compare.risks import _find_lower_level, _may_be_worse, find_risks, list_own_outages
 from advisor.cost.charges import Category, Charge
@@ -756,3 +761,63 @@ def test_an_outage_that_both_designs_fail_is_not_called_survived():
     two = paths.replace(three, {"placement.zones": three.placement.zones[:2]})
     pair = [sketch(1000, three, zone="degraded"), sketch(1000, two, zone="degraded")]
     assert "better because an AZ outage takes a third" in choose_design(pair, "ab").reason
+
+
+def price_workers(evaluation):
+    lines = [line for line in evaluation.bill.lines if line.category is Category.NODES]
+    return PricedInstances(evaluation, lines)
+
+
+def list_cause_kinds(before, after):
+    causes = find_instance_causes(price_workers(before), price_workers(after), runs_workload=True)
+    return [type(cause).__name__ for cause in causes]
+
+
+def build_with_group(changes, **fields):
+    design = build(changes).design
+    (pool,) = design.nodes.pools
+    more = pool.model_dump(mode="json") | {"name": "more", "min": 2, "desired": 2} | fields
+    return get_context().evaluate(
+        paths.replace(design, {"nodes.pools": [pool.model_dump(mode="json"), more]})
+    )
+
+
+def test_instances_of_an_unknown_type_on_either_side_have_no_cause():
+    assert list_cause_kinds(build({}), build(UNPRICED)) == []
+    assert list_cause_kinds(build(UNPRICED), build({})) == []
+
+
+def test_a_workload_that_either_design_only_assumes_explains_no_nodes():
+    larger = workload(130, 21, 42) | nodes(8)
+    assert list_cause_kinds(build({}), build(larger)) == ["WorkloadSize", "InstanceCount"]
+    assert list_cause_kinds(build_unread({}, *workload()), build(larger)) == ["InstanceCount"]
+    assert list_cause_kinds(build({}), build_unread(larger, *workload())) == ["InstanceCount"]
+
+
+def test_no_node_is_called_spare_if_the_node_groups_span_different_azs():
+    two = TWO_AZS | nodes(8)
+    assert "SpareNodes" in list_cause_kinds(build_with_group({}), build_with_group(two))
+    uneven = build_with_group({}, zones=TWO_AZS["placement.zones"])
+    assert list_cause_kinds(uneven, build_with_group(two)) == ["InstanceCount"]
+    assert list_cause_kinds(build_with_group(two), uneven) == ["InstanceCount"]
+
+
+def test_add_ons_on_their_own_nodes_do_not_explain_the_workers():
+    taint = {"key": "CriticalAddonsOnly", "value": "true", "effect": "NoSchedule"}
+    mesh = {"mesh.kind": "istio", "mesh.mode": "ambient", "mesh.install": True}
+    before = build(workload(cpu=4))
+    after = build_with_group(workload(cpu=4) | mesh | nodes(5), taints=[taint])
+    assert _sum_requested_vcpus(after) == 0 < _sum_requested_vcpus(before)
+    assert list_cause_kinds(before, after) == ["InstanceCount"]
+    assert list_cause_kinds(after, before) == ["InstanceCount"]
+
+
+def test_more_nodes_that_still_hold_too_little_are_no_shortfall():
+    hopeless = workload(cpu=5000) | nodes(7)
+    assert list_cause_kinds(build(workload(cpu=4000)), build(hopeless))[-1] == "InstanceCount"
+    assert "NodeShortfall" not in list_cause_kinds(build({}), build(hopeless))
+
+
+def test_system_nodes_host_karpenter_only_if_it_runs_on_them():
+    on_fargate = {"preset": "spot-saver", "autoscaling.karpenter.runs_on": "fargate"}
+    assert "Karpenter" not in find_reason(on_fargate, nodes(2), "System nodes")

@@ -1,5 +1,6 @@
 """The whole text of a comparison, and the rows and JSON behind it."""
 
+from dataclasses import replace
 from decimal import Decimal
 from functools import cache
 
@@ -18,6 +19,7 @@ from advisor.model import paths
 from advisor.report.comparison import comparison_data
 from advisor.report.document import ListBlock, Paragraph
 from advisor.report.layout.screen import Screen
+from advisor.report.record import RecordContext, build_comparison_record, markdown
 from advisor.report.record.comparison_section import build_comparison
 from advisor.report.summary.comparison import summarize_comparison
 from advisor.report.summary.comparison_costs import build_part_rows
@@ -173,9 +175,10 @@ def test_the_json_names_every_scenario_whose_outcome_is_unknown():
     assert serialize_explanation(one_sided)["monthly_usd"] is None
 
 
-def test_the_json_has_the_given_names():
-    data = comparison_data(compare([build({}), build(ONE_NAT)]), ["before", "after"])
-    assert "before" in str(data)
+@pytest.mark.parametrize("names", [(), ("before", "after")])
+def test_the_json_has_the_given_names_or_those_of_the_designs(names):
+    data = comparison_data(compare([build(EKS), build(KOPS)]), names)
+    assert tuple(data["designs"]) == (names or ("eks-standard", "ha-kops"))
 
 
 @named_cases(
@@ -213,3 +216,23 @@ def test_the_page_explains_the_comparison_from_its_baseline(is_baseline):
     assert verdict.text.startswith("Choose a.")
     causes = ListBlock((str(text.causes[0]),))
     assert blocks[:3] == [Paragraph(text.lead), causes, Paragraph(text.risks)]
+
+
+def test_a_page_describes_the_winner_and_has_the_warnings_of_both_designs(snapshot):
+    context = get_context()
+    services = (context.catalog, context.parameters, context.rules, context.evaluate)
+    contexts = tuple(RecordContext(*services, (f"A warning about {name}.",)) for name in "ab")
+    pair = (build({"preset": "dev"}), build({"preset": "dev", f"{POOL}.root.size_gib": 900}))
+    record = build_comparison_record(pair, contexts, ("a", "b"))
+    assert record.title == "a compared with b"
+    text = markdown(replace(record, appendix=()))
+    assert text == snapshot.use_extension(TextSnapshot)
+
+
+def test_an_import_without_node_groups_has_unknown_answers_only_about_them():
+    design = paths.replace(build({}).design, {"nodes.pools": []})
+    origin = design.origin.model_copy(update={"assumed": {"nodes.pools": None}})
+    unread = design.model_copy(update={"origin": origin})
+    maximum, nat = map(decisions.find_decision_by_path, ("nodes.pools[].max", "network.nat.mode"))
+    assert [format_decision_value(maximum, each) for each in (unread, design)] == ["unknown", ""]
+    assert format_decision_value(nat, unread) == "One NAT gateway per AZ"
