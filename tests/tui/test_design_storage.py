@@ -343,3 +343,12 @@ def test_new_prices_reach_the_files_of_a_cluster(cluster, saved, monkeypatch):
         work.set_evaluator(work.session.evaluate)
         work.set_evaluator(work.session.evaluate, work.session.catalog)
     assert catalogs == [cluster.session.catalog]
+
+
+def test_the_findings_of_a_piped_file_are_completed_as_in_check(prepare):
+    FILE.write_text(EKSCTL)
+    opening = prepare(str(FILE))
+    work = OpenDesign(DOMNode(), opening, opening.source.design, loaded=opening.source)
+    checked = api.load(str(FILE), api.Context.create(at=TODAY)).evaluation
+    assert work.cluster is None
+    assert work.evaluation.findings.fired == checked.findings.fired

@@ -11,10 +11,11 @@ from advisor.actions.export.addon_checklist import build_addon_checklist
 from advisor.actions.export.tool_choice import assess_target
 from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
-from advisor.actions.problems import ProblemKind, iter_problem_lists
+from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists
 from advisor.model import paths
 from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
+from advisor.recommend import nodes
 from advisor.recommend.answers import get_question
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
@@ -24,7 +25,7 @@ from advisor.report.new_design import (
     list_suggestion_notes,
 )
 from advisor.session import Session
-from advisor.tui.problems.details import render_background, render_change
+from advisor.tui.problems.details import needs_confirmation, render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.screens.export_rows import build_addon_row, build_departure_row
@@ -286,3 +287,20 @@ def test_the_same_nodes_for_fewer_pods_are_explained_on_both_rows(changes, is_ex
     found = found._replace(designs=(found.designs[0], eks, kops))
     explained = ["the same nodes have" in explain_suggestion(each, found) for each in found.designs]
     assert explained == [False, is_explained, is_explained]
+
+
+def test_a_type_that_the_catalog_lacks_is_not_called_larger(monkeypatch):
+    steady = nodes._SteadyType("m6a.large", lacks_addresses=True, usual_type="")
+    monkeypatch.setattr(nodes, "_plan_steady_type", lambda *_: steady)
+    found = [
+        nodes.find_type_without_addresses(
+            paths.replace(presets.load("eks-standard"), {"nodes.pools[0].instance_types": [name]}),
+            get_context().catalog,
+        )
+        for name in ("m6a.xlarge", "m6i.large", "z9.large")
+    ]
+    assert found == ["m6a.large", "", ""]
+
+
+def test_a_problem_without_a_fix_needs_no_confirmation():
+    assert not needs_confirmation(Problem("NET-021", ProblemKind.WARNING))

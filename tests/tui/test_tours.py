@@ -10,6 +10,7 @@ import pytest
 from advisor import api, presets
 from advisor.inputs import InputOptions
 from advisor.model import paths
+from advisor.recommend.answers import get_question
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.export import ExportView
 from advisor.tui.startup import prepare_wizard
@@ -187,3 +188,13 @@ async def test_compare_from_the_start_screen(start, screens, store):
         await pick(tour, "spot-saver")
         await tour.press("question_mark")
     assert tour.text == screens
+
+
+async def test_an_undo_on_another_tab_stays_there(start):
+    async with start("dev") as tour:
+        work = tour.app.work
+        work.answer(get_question("nat"), "per-zone")
+        await tour.press("3", records=False)
+        view = tour.app.screen.look.view
+        await tour.press("u", records=False)
+        assert (work.is_saved, tour.app.screen.look.view) == (True, view)
