@@ -90,7 +90,12 @@ def _describe_risks(
         name, rival = names[position], names[other]
         if is_brief:
             failures = [f"It does worse {_name_or_count(risks.worse, 'failure scenario')}."]
-            others = _iter_other_risks(risks._replace(problems=(), own_components=()), name, rival)
+            if risks.lost_backups or risks.lacks_backup_copies:
+                failures.append("It keeps fewer backups.")
+            brief = risks._replace(
+                problems=(), own_components=(), lost_backups=(), lacks_backup_copies=False
+            )
+            others = _iter_other_risks(brief, name, rival)
         else:
             failures = list(_iter_failure_risks(risks, name, evaluations[other]))
             others = _iter_other_risks(risks, name, rival)
@@ -153,8 +158,9 @@ def _iter_other_risks(risks: Risks, name: str, rival: str) -> Iterator[str]:
     if years := risks.commitment_years:
         yield f"Its {years}-year commitment is charged for the whole term, even if it is not used."
     if risks.lost_backups:
-        yield f"Only {rival} backs up its {join_words(risks.lost_backups)}."
-    if risks.lacks_backup_copies:
+        copies = ", with copies in another Region" if risks.lacks_backup_copies else ""
+        yield f"Only {rival} backs up its {join_words(risks.lost_backups)}{copies}."
+    elif risks.lacks_backup_copies:
         yield f"Only {rival} copies its backups to another Region."
     if risks.lost_capabilities:
         yield f"Unlike in {rival}, {join_words(risks.lost_capabilities)}."

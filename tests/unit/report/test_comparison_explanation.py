@@ -530,6 +530,13 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
         ),
         "EKS looks after etcd": (KOPS, EKS, "design, b", "backs up its etcd"),
         "no copies": ({}, ONE_REGION, "Only a copies its backups to another Region.", "backs up"),
+        "neither": (
+            {},
+            NO_BACKUPS | ONE_REGION,
+            "objects, with copies in another Region.",
+            "a copies",
+        ),
+        "in brief": ({"preset": "2018-kops"}, EKS, "scenarios. It keeps fewer backups.", "Only"),
         "no copies in both": (ONE_REGION, ONE_REGION | nodes(9), NO_RISK, "copies"),
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
         "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
