@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from advisor.decisions.typed_values import format_answer
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.siblings import are_siblings
 from advisor.model.unknown_inputs import is_workload_size_unknown
@@ -161,7 +162,8 @@ def _describe_tie(cheaper: Candidate, other: Candidate) -> Verdict:
         reason = f"{names} meet the same requirements, but the cost of {unknown[0]} is unknown."
     else:
         dollars = abs(change.whole_dollars)
-        cost = f"differ by only ${dollars:,}/month" if dollars else "cost the same"
+        amount = format_whole_dollars(dollars)
+        cost = f"differ by only {amount}/month" if dollars else "cost the same"
         if change.removed:
             cost += ", before usage charges"
         reason = f"{names} are equivalent for these requirements and {cost}."

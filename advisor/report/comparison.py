@@ -149,11 +149,16 @@ def _format_scenario_differences(
         lines += screen.wrap(row.label, indent=_MARGIN)
         for name, causes in zip(names, row.details, strict=True):
             lines += screen.wrap(f"{name}: {causes}", indent=_MARGIN * 2, hanging="  ")
-    first, *others = (evaluation.scenarios for evaluation in comparison.evaluations)
-    changes = [change for other in others for change in map(ScenarioChange, first, other)]
-    if not lines and any(change.worse or change.better for change in changes):
+    if not lines and _has_other_served_shares(comparison):
         lines = screen.wrap("only in the share of the load that is served", indent=_MARGIN)
     return screen.format_heading("Failure scenarios that differ") + (lines or [f"{_MARGIN}none"])
+
+
+def _has_other_served_shares(comparison: Comparison) -> bool:
+    """With the same outcomes, a design does better or worse only by what it serves."""
+    first, *others = (evaluation.scenarios for evaluation in comparison.evaluations)
+    changes = (change for other in others for change in map(ScenarioChange, first, other))
+    return any(change.worse or change.better for change in changes)
 
 
 def _list_design_names(comparison: Comparison) -> list[str]:
