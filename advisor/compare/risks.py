@@ -138,8 +138,10 @@ def _sum_committed_usd(evaluation: Evaluation) -> Decimal:
 def _list_lost_backups(design: Design, rival: Design) -> tuple[str, ...]:
     """No failure scenario deletes data, so none of them shows that a backup is missing."""
     lost = []
-    has_volumes = bool(design.workload.stateful_gib)
-    if has_volumes and _has_only_rival_enabled("storage.snapshots", design, rival):
+    # A backup tool covers the volumes too.
+    may_have_tool = design.platform.backup_tool or is_stand_in(design, "platform.backup_tool")
+    needs_snapshots = bool(design.workload.stateful_gib) and not may_have_tool
+    if needs_snapshots and _has_only_rival_enabled("storage.snapshots", design, rival):
         lost.append("volumes")
     if _has_only_rival_enabled("platform.backup_tool", design, rival):
         lost.append("Kubernetes objects")

@@ -597,6 +597,11 @@ def test_a_backup_that_an_import_did_not_read_is_not_called_lost():
     assert (risks.lost_backups, risks.lacks_backup_copies) == ((), False)
 
 
+def test_volumes_that_a_backup_tool_may_cover_are_not_called_unprotected():
+    assert not find_risks(build({"storage.snapshots": False}), build({})).lost_backups
+    assert not find_risks(build_unread(NO_BACKUPS, "platform.backup_tool"), build({})).lost_backups
+
+
 def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_details():
     two = api.propose(get_context(), pods=60, environment="development").recommended
     three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})
