@@ -6,11 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import fields, replace
 from typing import Any, BinaryIO, Final
 
-from advisor.actions.loading.workload import (
-    read_workload,
-    workload_from_totals,
-    workload_requirements,
-)
+from advisor.actions.loading.workload import workload_from_totals, workload_requirements
+from advisor.actions.loading.workload_files import read_workload
 from advisor.catalog import Catalog
 from advisor.decisions.need import Need
 from advisor.decisions.needs import NEEDS

@@ -182,11 +182,8 @@ def _apply_workload(
     design: Design, profile: str | None, manifests: Sequence[str], kept_reference: str | None
 ) -> Design:
     from advisor.actions.designs import size_for_workload
-    from advisor.actions.loading.workload import (
-        list_manifest_answers,
-        read_workload,
-        workload_changes,
-    )
+    from advisor.actions.loading.workload import list_manifest_answers, workload_changes
+    from advisor.actions.loading.workload_files import read_workload
     from advisor.plan.workloads import apply_workload_profile
     from advisor.recommend.patches import apply_patch, build_patch
     from advisor.report.cost.outlook import describe_ip_shortage

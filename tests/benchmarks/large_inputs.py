@@ -15,7 +15,8 @@ from typing import Any
 import yaml
 
 from advisor import api, presets
-from advisor.actions.loading.workload import apply_workload, read_workload
+from advisor.actions.loading.workload import apply_workload
+from advisor.actions.loading.workload_files import read_workload
 from advisor.explore import find_platform_fronts
 from advisor.model import paths
 from tests.benchmarks.measurement import Measurement, take_turns

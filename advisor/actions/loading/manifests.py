@@ -13,7 +13,8 @@ from advisor.actions.loading.node_pools import add_node_pools
 from advisor.actions.loading.object_sources import Evidence, ObjectSource, attach_folder_sources
 from advisor.actions.loading.script_releases import build_script_source
 from advisor.actions.loading.volume_hosts import mark_volume_hosts
-from advisor.actions.loading.workload import apply_workload, collect_objects
+from advisor.actions.loading.workload import apply_workload
+from advisor.actions.loading.workload_files import collect_objects
 from advisor.actions.loading.workload_gaps import join_names, list_workload_gaps
 from advisor.formats.input_files import Role
 from advisor.formats.objects.inventory import Inventory, KubernetesObject, merge_inventories
