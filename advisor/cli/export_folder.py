@@ -11,7 +11,7 @@ from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.export.folder import (
     FolderUpdate,
     preview_export_directory,
-    update_export_directory,
+    updating_export_directory,
 )
 from advisor.actions.export.request import ExportRequest
 from advisor.cli.output import detect_screen, print_report
@@ -36,33 +36,47 @@ def write_folder(
     dry_run: bool,
 ) -> None:
     """Write all files to ``path``. With ``dry_run``, print their diff instead."""
-    screen, place = view.screen, DesignPlace(request.design_file, request.store)
-    run = preview_export_directory if dry_run else update_export_directory
-    update = run(result.export, path, request.catalog, overwrite=overwrite, place=place)
-    lead = build_folder_notice(update, request.evaluator)
-    notice = format_notice(lead, screen)
-    changes = list(format_changes(update, screen, lead.named_effects if lead else ()))
-    offer = _format_offer(cluster, update, place.is_in(path), screen)
+    catalog, place = request.catalog, DesignPlace(request.design_file, request.store)
+    export, screen = result.export, view.screen
     if dry_run:
-        print_report(join_blocks(notice, changes, offer), stderr=True)
+        update = preview_export_directory(export, path, catalog, overwrite=overwrite, place=place)
+        notice, *details = _format_update(cluster, request, update, place.is_in(path), screen)
+        print_report(join_blocks(notice, *details), stderr=True)
         for name, data in update.new_contents:
             print_diff(path / name, data.decode())
         count = format_count(len(update.new_contents), "file")
         verdict = f"Nothing was written. The export would change {count} in {format_path(path)}."
         print_report(verdict + "\n", stderr=True)
         return
-    summary = format_folder_export(update.export, path, update.written, screen)
-    if not update.new_contents:
-        summary[0] = screen.paint(f"{format_path(path)} is up to date.", Style.BOLD)
-    text = join_blocks(
-        notice,
-        summary,
-        changes,
-        offer,
-        format_placeholders(update.export, view),
-        list(format_apply_steps(update, screen, path)),
-    )
+    with updating_export_directory(
+        export, path, catalog, overwrite=overwrite, place=place
+    ) as update:
+        notice, *details = _format_update(cluster, request, update, place.is_in(path), screen)
+        summary = format_folder_export(update.export, path, update.written, screen)
+        if not update.new_contents:
+            summary[0] = screen.paint(f"{format_path(path)} is up to date.", Style.BOLD)
+        text = join_blocks(
+            notice,
+            summary,
+            *details,
+            format_placeholders(update.export, view),
+            list(format_apply_steps(update, screen, path)),
+        )
     print_report(text, stderr=True)
+
+
+def _format_update(
+    cluster: api.Cluster,
+    request: ExportRequest,
+    update: FolderUpdate,
+    is_own_design: bool,
+    screen: Screen,
+) -> tuple[list[str], list[str], list[str]]:
+    """Return the notice, the changed fields and the offer about the nodes."""
+    lead = build_folder_notice(update, request.evaluator)
+    changes = list(format_changes(update, screen, lead.named_effects if lead else ()))
+    offer = _format_offer(cluster, update, is_own_design, screen)
+    return format_notice(lead, screen), changes, offer
 
 
 def print_diff(path: Path, text: str) -> None:

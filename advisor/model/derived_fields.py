@@ -15,6 +15,7 @@ from typing import Any, Final
 from pydantic import BaseModel
 from pydantic_core import to_json
 
+from advisor.model import paths
 from advisor.model.company import COMPANY_FIELDS
 from advisor.model.design import Design, Origin
 from advisor.model.infrastructure import NodePool
@@ -62,10 +63,16 @@ def has_derived_architecture(design: Design) -> bool:
 
 
 def is_derived(design: Design, path: str) -> bool:
-    """Return whether the record shows that a field outside the node groups was derived."""
+    """Return whether the record shows that a field outside the node groups was derived.
+
+    A list item or a mapping key shares the entry of its field.
+    """
+    if path not in _list_defaults():
+        field = _find_enclosing_field(path)
+        return field is not None and is_derived(design, field)
     if path in design.origin.given:
         return False
-    value = _get_value(design, path)
+    value = paths.get(design, path)
     if path in design.origin.derived:
         return design.origin.derived[path] == digest_value(value)
     return has_derived_architecture(design) and bool(value == _list_defaults()[path])
@@ -124,7 +131,7 @@ def choose_matching_digests(design: Design, others: Mapping[str, Collection[str]
     """Return ``design`` with, of several digests for a field, the one that its value has."""
     derived, groups = dict(design.origin.derived), dict(_iter_group_values(design))
     for path, digests in others.items():
-        value = _get_value(design, path) if is_field(path) else groups.get(path)
+        value = paths.get(design, path) if is_field(path) else groups.get(path)
         if digest_value(value) in digests:
             derived[path] = digest_value(value)
     return update_origin(design, derived=derived)
@@ -137,7 +144,7 @@ def record_given_fields(design: Design, given: Collection[str]) -> Design:
     recorded = {p: value for p, value in _list_defaults().items() if p not in COMPANY_FIELDS}
     derived = {}
     for path, default in recorded.items():
-        value = _get_value(design, path)
+        value = paths.get(design, path)
         if path not in given and (path in stated or value != default):
             derived[path] = digest_value(value)
     groups = dict(_iter_group_values(design))
@@ -149,7 +156,7 @@ def record_given_fields(design: Design, given: Collection[str]) -> Design:
 def record_estimates(design: Design, estimates: Iterable[str]) -> Design:
     """Return ``design`` with a record in which only ``estimates`` are derived."""
     return _set_record(
-        design, {path: digest_value(_get_value(design, path)) for path in estimates}, ()
+        design, {path: digest_value(paths.get(design, path)) for path in estimates}, ()
     )
 
 
@@ -210,11 +217,9 @@ def _dump(section: BaseModel, exclude: set[str] | None = None) -> dict[str, Any]
     return section.model_dump(mode="json", exclude_defaults=True, exclude=exclude)
 
 
-def _get_value(design: Design, path: str) -> Any:
-    value: Any = design
-    for name in path.split("."):
-        value = getattr(value, name)
-    return value
+def _find_enclosing_field(path: str) -> str | None:
+    fields = (field for field in _list_defaults() if path.startswith((f"{field}.", f"{field}[")))
+    return next(fields, None)
 
 
 def _iter_group_values(design: Design) -> Iterator[tuple[str, Any]]:

@@ -13,6 +13,7 @@ NOT_DEPLOYED: Final = (
 )  # fmt: skip
 """The sections that configure nothing themselves, so that no deployable file can state them."""
 
+_APPLICATIONS: Final = "workload.applications"
 _SHAPES: Final = "workload.shapes"
 _LINKS_TO_IMPORTED_FILES: Final = ("file", "sha256", "location", "written")
 
@@ -30,13 +31,22 @@ def convert_to_folder_design(design: Design) -> Design:
 
 
 def list_different_fields(one: Design, other: Design) -> list[str]:
-    """Return the paths that differ, outside ``origin``. An added node group is one path."""
-    names = [{pool.name for pool in design.nodes.pools} for design in (one, other)]
-    whole = [f"{NODE_GROUPS}[{name}]" for name in sorted(names[0] ^ names[1])]
+    """Return the paths that differ, outside ``origin``.
+
+    An added or removed node group or application is one path.
+    """
+    whole: list[str] = []
+    emptied: list[str] = []
+    for field in (NODE_GROUPS, _APPLICATIONS):
+        old, new = ({each.name for each in paths.get(design, field)} for design in (one, other))
+        whole += (f"{field}[{name}]" for name in sorted(old ^ new))
+        if not (old and new):  # an empty list has a path of its own
+            emptied.append(field)
     if one.workload.shapes != other.workload.shapes:
         whole.append(_SHAPES)
     changes = paths.list_changed_fields(_remove_bulk(one), _remove_bulk(other))
-    return [*whole, *(path for path, _, _ in changes if not path.startswith(tuple(whole)))]
+    inner = (path for path, _, _ in changes if not path.startswith(tuple(whole)))
+    return [*whole, *(path for path in inner if path not in emptied)]
 
 
 def _remove_bulk(design: Design) -> Design:

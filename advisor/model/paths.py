@@ -21,6 +21,7 @@ from advisor.patterns import LazyPattern
 Step = str | int
 
 _STEP = LazyPattern(r"([A-Za-z_]\w*)|\[([^\]]+)\]|(\.)")
+_WITH_DOTTED_KEYS = ("assumptions.availability", "assumptions.cost", "notes")
 
 
 @lru_cache(maxsize=10_000)
@@ -44,7 +45,7 @@ def parse(path: str) -> tuple[Step, ...]:
     return tuple(steps)
 
 
-def get(design: Design, path: str) -> Any:
+def get(design: Design | Mapping[str, Any], path: str) -> Any:
     """Return the value at ``path``. Raises ``NotFoundError`` if the field does not exist."""
     value: Any = design
     for step in parse(path):
@@ -55,6 +56,14 @@ def get(design: Design, path: str) -> Any:
 def get_plain(design: Design, path: str) -> Any:
     """Return the value at ``path`` as plain JSON types. Raises the same errors as ``get``."""
     return to_jsonable_python(get(design, path))
+
+
+def find_plain(design: Design | Mapping[str, Any], path: str) -> Any:
+    """Like ``get_plain``, but None for a list item or a mapping key that does not exist."""
+    try:
+        return to_jsonable_python(get(design, path))
+    except NotFoundError:
+        return None
 
 
 def replace(design: Design, changes: Mapping[str, Any]) -> Design:
@@ -112,7 +121,7 @@ def _flatten_fields(value: Any, path: str = "") -> dict[str, Any]:
     if path == "account.tags":  # a tag key is not a valid step of a path
         return {path: value}
     if isinstance(value, Mapping) and value:
-        parts = [(f"{path}.{key}" if path else str(key), each) for key, each in value.items()]
+        parts = [(_join_key(path, str(key)), each) for key, each in value.items()]
     elif isinstance(value, list) and any(isinstance(e, Mapping) and "name" in e for e in value):
         parts = [(f"{path}[{each['name']}]", each) for each in value]
     else:
@@ -120,6 +129,12 @@ def _flatten_fields(value: Any, path: str = "") -> dict[str, Any]:
     return {
         name: each for part, inner in parts for name, each in _flatten_fields(inner, part).items()
     }
+
+
+def _join_key(path: str, key: str) -> str:
+    if path.startswith(_WITH_DOTTED_KEYS):
+        return f"{path}[{key}]"
+    return f"{path}.{key}" if path else key
 
 
 def _set_child(node: Any, step: Step, value: Any, path: str) -> None:

@@ -229,3 +229,40 @@ def test_private_api_is_connected_before_its_first_use(target, first_use):
     assert "network.peer_cidrs" in [placeholder.field for placeholder in export.placeholders]
     header = "\n".join(export.header)
     assert header.index("Connect your VPN") < header.index(first_use)
+
+
+def write_deployments(path, *names):
+    container = {"name": "app", "resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}
+    template = {"spec": {"containers": [container]}}
+    deployments = [
+        {
+            "apiVersion": "apps/v1",
+            "kind": "Deployment",
+            "metadata": {"name": name},
+            "spec": {"replicas": 3, "template": template},
+        }
+        for name in names
+    ]
+    path.write_text(yaml.safe_dump_all(deployments))
+
+
+@pytest.mark.slow
+def test_an_added_deployment_is_exported_and_named(run, tmp_path):
+    write_deployments(tmp_path / "one.yaml", "web")
+    write_deployments(tmp_path / "two.yaml", "web", "search")
+    run("propose", "--tool", "eksctl", "--load", "one.yaml", "--name", "shop")
+    assert run("export", "eksctl", "shop-recommended", "-o", "infra/").code == 0
+    run("ask", "shop-recommended", "--load", "two.yaml", "--no-input")
+    for options in (["--dry-run"], []):
+        done = run("export", "eksctl", "shop-recommended", "-o", "infra/", *options)
+        assert done.code == 0
+        assert "workload.applications[search]: not set -> present" in done.err
+
+
+def test_nothing_is_written_if_the_change_cannot_be_described(run, tmp_path, monkeypatch):
+    def fail(*_):
+        raise StorageError("The notice failed.")
+
+    monkeypatch.setattr("advisor.cli.export_folder.build_folder_notice", fail)
+    assert run("export", "kops", "dev", "-o", "infra/").code == 2
+    assert not (tmp_path / "infra").exists()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
 from typing import Final, NamedTuple
@@ -119,12 +120,32 @@ def update_export_directory(
         EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
         StorageError: A file or the directory cannot be written.
     """
+    with updating_export_directory(
+        export, path, catalog, overwrite=overwrite, place=place
+    ) as update:
+        return update
+
+
+@contextmanager
+def updating_export_directory(
+    export: Export,
+    path: Path,
+    catalog: Catalog,
+    *,
+    overwrite: bool = False,
+    place: DesignPlace = _NOWHERE,
+) -> Iterator[FolderUpdate]:
+    """Like ``update_export_directory``, but write only after the block has ended without an error.
+
+    A caller describes the update in the block. Otherwise a failure could hide a change that was
+    written, because the next export finds the folder up to date.
+    """
     with open_output_folder(path):
         update, write = _plan_update(export, path, catalog, place, overwrite)
+        yield update
         apply_folder_write(path, write)
     if update.design_data is not None:
         place.remember(path, update.design_data)
-    return update
 
 
 def preview_export_directory(

@@ -238,11 +238,9 @@ def read_difference(before: Design, after: Design, path: str) -> FieldChange:
     """Return both values of a result of ``list_different_fields``."""
     values = []
     for design in (before, after):
-        try:
-            value = paths.get_plain(design, path)
-        except NotFoundError:
-            value = None
-        values.append("present" if value and path.endswith("]") else value)
+        value = paths.find_plain(design, path)
+        is_list_item = isinstance(value, dict) and path.endswith("]")
+        values.append("present" if is_list_item else value)
     return FieldChange(path, *values)
 
 

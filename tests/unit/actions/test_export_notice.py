@@ -4,27 +4,33 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from pydantic import ValidationError
 
 from advisor import api, presets
 from advisor.actions.export.design_file import DesignPlace, FolderEditsError, plan_design_file
 from advisor.actions.export.file_effects import Count, FileEffects
 from advisor.actions.export.folder import FolderUpdate
 from advisor.actions.export.node_offers import offer_deriving_again, offer_keeping_nodes
-from advisor.actions.export_history.changes import ExportChanges, FieldChange
+from advisor.actions.export_history.changes import ExportChanges, FieldChange, read_difference
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.changes import Loss, LossKind
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.result import Command, Export
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
-from advisor.model.derived_fields import record_estimates, update_origin
+from advisor.model.derived_fields import record_estimates, record_given_fields, update_origin
 from advisor.model.document import read_design, write_design
-from advisor.model.folder_design import convert_to_folder_design, list_different_fields
+from advisor.model.folder_design import (
+    NOT_DEPLOYED,
+    convert_to_folder_design,
+    list_different_fields,
+)
 from advisor.recommend.answers import get_question
 from advisor.report.changes.export_changes import (
     describe_changed_files,
     describe_changes,
     list_apply_steps,
+    list_changed_needs,
 )
 from advisor.report.changes.node_offers import format_derivation
 from advisor.report.changes.notice import build_folder_notice
@@ -32,6 +38,7 @@ from advisor.report.layout.screen import Screen
 from advisor.session import Session
 from advisor.store.output_folder import OutputFile, Replace, WrittenFolder
 from advisor.update_behavior import FieldUpdate, UpdateBehavior
+from tests.support.field_edits import list_edits
 from tests.unit.recommend.sessions import get_context
 
 BASE = presets.load("eks-standard")
@@ -52,6 +59,51 @@ def build_update(after=BASE, before=BASE, **values):
 
 def notice(**values):
     return build_folder_notice(build_update(**values), get_context().evaluate)
+
+
+def list_edits_of_needs():
+    """Return an edit of each field that no file deploys, also inside lists and mappings."""
+    values = {
+        "workload.applications": [{"name": "search"}],
+        "workload.shapes": [SHAPE],
+        "waivers": [
+            {"rule": "NET-001", "reason": "Accepted.", "who": "platform", "until": "2030-01-01"}
+        ],
+        "notes": {"network.nat.mode": "Agreed.", "a b": "Text."},
+        "assumptions.cost": {"traffic.cross_zone_share": 0.5},
+        "assumptions.availability": {"zone.outages_per_year": 0.5},
+        "workload.protocols": ["grpc"],
+    }
+    with_item = paths.replace(BASE, values)
+    edits = [(BASE, path, value) for path, value in values.items()]
+    edits += [(with_item, path, type(value)()) for path, value in values.items()]
+    edits += [(with_item, "workload.applications[search].replicas", 7)]
+    edits += [(with_item, "workload.applications", [{"name": "search"}, {"name": "web"}])]
+    edits += [(BASE, *edit) for edit in list_edits(BASE) if edit[0].startswith(NOT_DEPLOYED)]
+    return edits
+
+
+def test_an_edit_of_any_need_is_described_with_both_values():
+    for before, path, value in list_edits_of_needs():
+        try:
+            after = record_given_fields(paths.replace(before, {path: value}), ())
+        except ValidationError:  # a neighboring number can be out of range
+            continue
+        differing = list_different_fields(before, after)
+        assert differing, path
+        for each in differing:
+            change = read_difference(before, after, each)
+            assert change.old != change.new, each
+        # Nothing is given, so the record covers every item and key of a field.
+        assert not list_changed_needs(build_update(after, before)), path
+
+
+def test_an_added_application_is_one_line():
+    before = paths.replace(BASE, {"workload.applications": [{"name": "web"}]})
+    after = paths.replace(BASE, {"workload.applications": [{"name": "web"}, {"name": "search"}]})
+    assert list(describe_changes(build_update(after, before)))[1:] == [
+        "workload.applications[search]: not set -> present"
+    ]
 
 
 def test_the_notice_counts_the_settings_that_are_listed_below_it():
