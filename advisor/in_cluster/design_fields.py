@@ -285,7 +285,7 @@ def _iter_targets(cluster: JoinedCluster) -> Iterator[FilledField]:
     if not balancers or not all(each.source.is_exact for each in balancers):
         return
     start = balancers[0].source.start
-    cross_zone = {read_cross_zone(cluster, each) for each in balancers}
+    cross_zone = {read_cross_zone(each) for each in balancers}
     if cross_zone in ({True}, {False}):
         yield FilledField("load_balancing.cross_zone", cross_zone.pop(), start)
     backends = [backend for each in balancers for backend in list_backends(cluster, each)]
@@ -304,7 +304,7 @@ def _iter_targets(cluster: JoinedCluster) -> Iterator[FilledField]:
 def _iter_protections(cluster: JoinedCluster) -> Iterator[FilledField]:
     balancers = list_load_balancers(cluster)
     if all(each.source.is_exact for each in balancers):
-        for path, value in read_protections(cluster, balancers):
+        for path, value in read_protections(balancers):
             yield FilledField(path, value, balancers[0].source.start)
 
 

@@ -2,12 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from advisor.formats.objects.fields import Object, as_text, has_unknown, is_unknown
+from advisor.formats.objects.fields import UNKNOWN, Object, as_text, has_unknown
 from advisor.formats.objects.inventory import KubernetesObject
+from advisor.formats.objects.load_balancer_scheme import (
+    INTERNAL,
+    INTERNET_FACING,
+    SchemeSource,
+    decide_scheme,
+    find_class_parameters,
+    find_ingress_class,
+    merge_gateway_configurations,
+)
 from advisor.formats.objects.load_balancing import (
     INGRESS_PREFIX,
     SERVICE_PREFIX,
@@ -39,6 +49,11 @@ CONTROLLERS: Final = {
     "eks.amazonaws.com/alb": Controller.AUTO_MODE,
     "eks.amazonaws.com/nlb": Controller.AUTO_MODE,
 }
+_DEFAULT_SCHEMES: Final = {
+    Controller.AUTO_MODE: INTERNAL,
+    Controller.LEGACY: INTERNET_FACING,
+    Controller.UNKNOWN: "",
+}
 
 
 class LoadBalancer(NamedTuple):
@@ -49,7 +64,11 @@ class LoadBalancer(NamedTuple):
     """alb, nlb or clb; empty if that depends on an unknown controller."""
     controller: Controller
     parameters: Object | None
-    """The spec of its IngressClassParams, which wins over annotations; None if it is unknown."""
+    """The spec of its IngressClassParams or LoadBalancerConfigurations, which wins over
+    annotations; None if it is unknown."""
+    scheme: str = ""
+    """internal or internet-facing; empty if it is unknown."""
+    scheme_source: SchemeSource = SchemeSource.DEFAULT
 
     def get_annotation(self, suffix: str) -> str:
         """Return an annotation of its controller as text, which may be unknown."""
@@ -68,18 +87,40 @@ class LoadBalancer(NamedTuple):
         is_read = self.source.kind == "Ingress" and self.controller is not Controller.AUTO_MODE
         return self.get_annotation("group.name") if is_read else ""
 
-    @property
-    def scheme(self) -> str:
-        """internal or internet-facing if the objects say so; otherwise empty."""
-        stated = as_text((self.parameters or {}).get("scheme")) or self.get_annotation("scheme")
-        if not stated and self.get_annotation("internal"):
-            return "internet-facing" if self.get_annotation("internal") == "false" else "internal"
-        return "" if is_unknown(stated) else stated
-
 
 def list_load_balancers(cluster: JoinedCluster) -> list[LoadBalancer]:
     """Return the Ingresses, Services and Gateways for which AWS creates a load balancer."""
-    return [*_iter_ingresses(cluster), *_iter_services(cluster), *_iter_gateways(cluster)]
+    balancers = [*_iter_ingresses(cluster), *_iter_services(cluster), *_iter_gateways(cluster)]
+    group_schemes: dict[str, set[str]] = defaultdict(set)
+    for member in balancers:
+        if member.group:
+            own = decide_scheme(member.source, member.parameters, default="")
+            if own.source is not SchemeSource.DEFAULT:
+                group_schemes[member.group].add(own.value or UNKNOWN)
+    return [_add_scheme(cluster, each, group_schemes[each.group]) for each in balancers]
+
+
+def _add_scheme(
+    cluster: JoinedCluster, balancer: LoadBalancer, group_schemes: Iterable[str]
+) -> LoadBalancer:
+    scheme = decide_scheme(
+        balancer.source,
+        balancer.parameters,
+        _get_default_scheme(cluster, balancer.controller),
+        group_schemes=group_schemes,
+        is_legacy=balancer.controller is Controller.LEGACY,
+    )
+    return balancer._replace(scheme=scheme.value, scheme_source=scheme.source)
+
+
+def _get_default_scheme(cluster: JoinedCluster, controller: Controller) -> str:
+    if controller is not Controller.AWS_LBC:
+        return _DEFAULT_SCHEMES[controller]
+    installation = cluster.installations.get(LOAD_BALANCER_CONTROLLER)
+    if installation is None:
+        return INTERNAL
+    stated = installation.get_setting("defaultLoadBalancerScheme", "--default-load-balancer-scheme")
+    return "" if stated is None else stated or INTERNAL
 
 
 def list_default_ingress_classes(cluster: JoinedCluster) -> list[KubernetesObject]:
@@ -88,28 +129,18 @@ def list_default_ingress_classes(cluster: JoinedCluster) -> list[KubernetesObjec
 
 
 def _iter_ingresses(cluster: JoinedCluster) -> Iterator[LoadBalancer]:
-    defaults = list_default_ingress_classes(cluster)
     for ingress in cluster.list_all("Ingress"):
-        name = get_ingress_class_name(ingress) or (defaults[0].name if defaults else "")
-        if (ingress_class := cluster.find("IngressClass", name)) is not None:
+        if (ingress_class := find_ingress_class(cluster, ingress)) is not None:
             if controller := CONTROLLERS.get(ingress_class.get_text("spec", "controller")):
-                parameters = _find_class_parameters(cluster, ingress_class)
+                parameters = find_class_parameters(cluster, ingress_class)
                 yield LoadBalancer(ingress, "alb", controller, parameters)
-        elif name == "alb":
+        elif get_ingress_class_name(ingress) == "alb":
             # Without its IngressClass, only an installed chart shows which controller is meant.
             is_chart = cluster.has_auto_mode() is False or cluster.has_software(
                 LOAD_BALANCER_CONTROLLER
             )
             controller = Controller.AWS_LBC if is_chart else Controller.UNKNOWN
             yield LoadBalancer(ingress, "alb", controller, _find_chart_parameters(cluster))
-
-
-def _find_class_parameters(
-    cluster: JoinedCluster, ingress_class: KubernetesObject
-) -> Object | None:
-    name = ingress_class.get_text("spec", "parameters", "name")
-    parameters = cluster.find("IngressClassParams", name)
-    return {} if not name else parameters.spec if parameters else None
 
 
 def _find_chart_parameters(cluster: JoinedCluster) -> Object | None:
@@ -166,7 +197,8 @@ def _iter_gateways(cluster: JoinedCluster) -> Iterator[LoadBalancer]:
         gateway_class = cluster.find("GatewayClass", gateway.get_text("spec", "gatewayClassName"))
         name = gateway_class.get_text("spec", "controllerName") if gateway_class else ""
         if name.startswith("gateway.k8s.aws/") and name in CONTROLLERS:
-            yield LoadBalancer(gateway, name.rpartition("/")[2], Controller.AWS_LBC, None)
+            parameters = merge_gateway_configurations(cluster, gateway)
+            yield LoadBalancer(gateway, name.rpartition("/")[2], Controller.AWS_LBC, parameters)
 
 
 def find_parent_gateway(
@@ -180,44 +212,3 @@ def find_parent_gateway(
         return cluster.find("Gateway", name, route)
     gateway = cluster.find("Gateway", name)
     return gateway if gateway and gateway.namespace == parent["namespace"] else None
-
-
-def get_default_target_type(cluster: JoinedCluster, balancer: LoadBalancer) -> str | None:
-    """Return the target type of an object that sets none, or None if it is unknown."""
-    if balancer.controller is Controller.LEGACY:
-        return "instance"
-    installation = cluster.installations.get(LOAD_BALANCER_CONTROLLER)
-    if balancer.controller is not Controller.AWS_LBC or installation is None:
-        return None
-    stated = installation.get_setting("defaultTargetType", "--default-target-type")
-    return None if stated is None else stated or "instance"
-
-
-class TargetType(NamedTuple):
-    """A target type, and whether the input proves it. Otherwise it is the controller's default."""
-
-    value: str
-    is_proven: bool
-
-
-def find_target_type(
-    cluster: JoinedCluster, balancer: LoadBalancer, backend: KubernetesObject | None = None
-) -> TargetType:
-    """Return how a load balancer reaches ``backend``. The value is empty if it is unknown."""
-    if balancer.parameters is None:
-        return TargetType("", is_proven=False)
-    if balancer.source.kind == "Ingress":
-        key = balancer.get_key("target-type")
-        layers = (backend.annotations if backend else {}, balancer.source.annotations)
-        stated = balancer.parameters.get("targetType") or layers[0].get(key) or layers[1].get(key)
-    else:
-        is_ip = balancer.get_annotation("type") == "nlb-ip"
-        stated = "ip" if is_ip else balancer.get_annotation("nlb-target-type")
-    if stated and balancer.controller is not Controller.LEGACY:
-        return TargetType("" if is_unknown(stated) else as_text(stated), is_proven=True)
-    if default := get_default_target_type(cluster, balancer):
-        return TargetType(default, is_proven=balancer.controller is Controller.AWS_LBC)
-    # The values of an installed chart that were not read often change the default.
-    is_unread = LOAD_BALANCER_CONTROLLER in cluster.installations
-    is_usual = balancer.controller is Controller.AWS_LBC and not is_unread
-    return TargetType("instance" if is_usual else "", is_proven=False)

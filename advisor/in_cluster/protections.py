@@ -9,7 +9,6 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor.formats.objects.fields import Object, as_text, get_mapping, get_mappings, has_unknown
-from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import LoadBalancer
 from advisor.model.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD, combine_protections
 from advisor.model.vocabulary import WafMode
@@ -20,16 +19,14 @@ _MODE_LABEL: Final = "k8s-advisor/waf"
 """An export records the mode here, because the ARN of a web ACL does not show it."""
 
 
-def read_protections(
-    cluster: JoinedCluster, balancers: Sequence[LoadBalancer]
-) -> Iterator[tuple[str, bool | str]]:
+def read_protections(balancers: Sequence[LoadBalancer]) -> Iterator[tuple[str, bool | str]]:
     """Yield the fields that the objects show. A web ACL of unknown mode is taken to count."""
     settings: dict[object, dict[str, bool]] = {}
     albs = set()
     for position, balancer in enumerate(balancers):
         # One Ingress of a group sets it for the load balancer that all of them share.
         name = balancer.group or position
-        settings[name] = settings.get(name, {}) | _read_settings(cluster, balancer)
+        settings[name] = settings.get(name, {}) | _read_settings(balancer)
         if balancer.kind == "alb":
             albs.add(name)
     for key, path in FIELDS_BY_ATTRIBUTE.items():
@@ -48,8 +45,8 @@ def find_waf_mode(balancers: Sequence[LoadBalancer]) -> str | None:
     return next((mode.value for mode in (WafMode.COUNT, WafMode.BLOCK) if mode in labels), None)
 
 
-def _read_settings(cluster: JoinedCluster, balancer: LoadBalancer) -> dict[str, bool]:
-    spec = _find_parameters(cluster, balancer)
+def _read_settings(balancer: LoadBalancer) -> dict[str, bool]:
+    spec = balancer.parameters
     if spec is None:
         return {}
     suffix = "load-balancer-attributes" if balancer.kind == "alb" else "attributes"
@@ -64,15 +61,6 @@ def _read_settings(cluster: JoinedCluster, balancer: LoadBalancer) -> dict[str, 
     if acl and (find_waf_mode([balancer]) or not has_unknown(acl)):
         settings[_WEB_ACL] = acl != "none"
     return settings
-
-
-def _find_parameters(cluster: JoinedCluster, balancer: LoadBalancer) -> Object | None:
-    """Return the spec that wins over the annotations, or None if it is unknown."""
-    if balancer.source.kind != "Gateway":
-        return balancer.parameters
-    name = balancer.source.get_text("spec", "infrastructure", "parametersRef", "name")
-    configuration = cluster.find("LoadBalancerConfiguration", name, balancer.source)
-    return configuration.spec if configuration else None
 
 
 def _find_web_acl(balancer: LoadBalancer, spec: Object) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.objects.fields import (
@@ -14,16 +15,12 @@ from advisor.formats.objects.fields import (
     has_unknown,
     is_unknown,
 )
-from advisor.formats.objects.inventory import KubernetesObject
+from advisor.formats.objects.inventory import FieldPath, KubernetesObject
 from advisor.formats.objects.kept_fields import ROUTE_KINDS
 from advisor.formats.objects.load_balancing import iter_backends
 from advisor.in_cluster.cluster import JoinedCluster
-from advisor.in_cluster.load_balancers import (
-    Controller,
-    LoadBalancer,
-    find_parent_gateway,
-    find_target_type,
-)
+from advisor.in_cluster.load_balancers import Controller, LoadBalancer, find_parent_gateway
+from advisor.in_cluster.target_types import find_target_type
 
 _CROSS_ZONE: Final = "load_balancing.cross_zone.enabled"
 _CROSS_ZONE_ATTRIBUTE: Final = re.compile(rf"{re.escape(_CROSS_ZONE)}\s*=\s*(true|false)")
@@ -59,44 +56,35 @@ def _iter_services(
         for route in cluster.list_all(*ROUTE_KINDS):
             parents = get_mappings(route.spec, "parentRefs")
             if any(find_parent_gateway(cluster, route, each) is source for each in parents):
-                yield from _iter_route_services(cluster, route)
+                yield from (service for _, service in iter_route_services(cluster, route))
 
 
-def _iter_route_services(
+def iter_route_services(
     cluster: JoinedCluster, route: KubernetesObject
-) -> Iterator[KubernetesObject | None]:
-    for rule in get_mappings(route.spec, "rules"):
-        for reference in get_mappings(rule, "backendRefs"):
-            is_local = reference.get("namespace", route.namespace) == route.namespace
-            name = as_text(reference.get("name"))
-            yield cluster.find("Service", name, route) if is_local else None
+) -> Iterator[tuple[FieldPath, KubernetesObject | None]]:
+    """Yield each backend reference of a route, with its Service if the input has it."""
+    for i, rule in enumerate(get_mappings(route.spec, "rules")):
+        for j, reference in enumerate(get_mappings(rule, "backendRefs")):
+            namespace = as_text(reference.get("namespace")) or route.namespace
+            beside = replace(route, namespace=namespace)
+            service = cluster.find("Service", as_text(reference.get("name")), beside)
+            is_service = reference.get("kind", "Service") == "Service"
+            yield ("spec", "rules", i, "backendRefs", j), service if is_service else None
 
 
 def _read_target_type(
     cluster: JoinedCluster, balancer: LoadBalancer, service: KubernetesObject | None
 ) -> str:
-    if balancer.source.kind == "Gateway":
-        stated = _read_target_group_type(cluster, service) if service else ""
-    else:
-        target = find_target_type(cluster, balancer, service)
-        stated = target.value if target.is_proven else ""
-    return stated if stated in ("ip", "instance") else ""
+    target = find_target_type(cluster, balancer, service)
+    return target.value if target.is_proven and target.value in ("ip", "instance") else ""
 
 
-def _read_target_group_type(cluster: JoinedCluster, service: KubernetesObject) -> str:
-    for one in cluster.list_exact("TargetGroupConfiguration"):
-        name = one.get_text("spec", "targetReference", "name")
-        if cluster.find("Service", name, one) is service and "routeConfigurations" not in one.spec:
-            return one.get_text("spec", "defaultConfiguration", "targetType")
-    return ""
-
-
-def read_cross_zone(cluster: JoinedCluster, balancer: LoadBalancer) -> bool | None:
+def read_cross_zone(balancer: LoadBalancer) -> bool | None:
     """Return whether an NLB sends traffic across AZs; None if unknown, and for other types."""
     if balancer.kind != "nlb":
         return None
     if balancer.source.kind == "Gateway":
-        return _read_gateway_cross_zone(cluster, balancer.source)
+        return _read_gateway_cross_zone(balancer)
     # The target group's attribute wins, and the last annotation is the deprecated one.
     suffixes = ("target-group-attributes", "attributes", "cross-zone-load-balancing-enabled")
     *attributes, deprecated = map(balancer.get_annotation, suffixes)
@@ -109,11 +97,8 @@ def read_cross_zone(cluster: JoinedCluster, balancer: LoadBalancer) -> bool | No
     return deprecated == "true"
 
 
-def _read_gateway_cross_zone(cluster: JoinedCluster, gateway: KubernetesObject) -> bool | None:
-    """The GatewayClass can set it too, so only a value that is set counts."""
-    name = gateway.get_text("spec", "infrastructure", "parametersRef", "name")
-    configuration = cluster.find("LoadBalancerConfiguration", name, gateway)
-    attributes = get_mappings(configuration.spec, "loadBalancerAttributes") if configuration else []
+def _read_gateway_cross_zone(gateway: LoadBalancer) -> bool | None:
+    attributes = get_mappings(gateway.parameters or {}, "loadBalancerAttributes")
     values = {as_text(each.get("key")): as_text(each.get("value")) for each in attributes}
     return {"true": True, "false": False}.get(values.get(_CROSS_ZONE, ""))
 

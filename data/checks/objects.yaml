@@ -189,6 +189,11 @@ checks:
     severity: advice
     why: Kubernetes stops a pod at once, but the load balancer needs time to deregister it. Requests in between fail, in every rollout and node drain.
     sources: [eks]
+  K8S-039:
+    title: Class makes a load balancer internet-facing that asks to be internal
+    severity: error
+    why: The scheme of an IngressClassParams overrides the annotation, and that of a GatewayClass overrides the Gateway's. The controller reports no conflict, and the application is reachable from the internet.
+    sources: [alb]
   K8S-040:
     title: API server rejects this NodePool or node class
     severity: error
@@ -345,3 +350,8 @@ checks:
     severity: error
     why: In `set`, a dot starts a nested map. The API server rejects an annotation whose value is a map.
     sources: [kubernetes]
+  K8S-089:
+    title: Load balancer is internet-facing although it sets no scheme
+    severity: warning
+    why: The controller's default scheme applies to every Service, Ingress and Gateway without one. Most charts and guides expect the upstream default, which is internal.
+    sources: [alb]

@@ -18,6 +18,7 @@ _PLACEHOLDER_LINE: Final = LazyPattern(r"(?m)^\s*(?:\$[{(]|%\{|\{\{)")
 _KEPT_KEY: Final = LazyPattern(
     r"(?:^|\.)(?:clusterName|reservedENIs|defaultTargetType|ingress\.(?:ingressC|c)lassName"
     r"|loadBalancerClass|service\.type|image\.tag|ipam\.mode|routingMode|chainingMode|cni\.type"
+    r"|defaultLoadBalancerScheme"
     r"|serviceAccount\.name|targetPorts\.https|resources\.requests\.(?:cpu|memory))$"
     r"|[aA]nnotations\.(?:eks\.amazonaws\.com|(?:service\.beta|alb\.ingress)\.kubernetes\.io)/"
     r"|[aA]nnotations\.kubernetes\.io/ingress\.class$"

@@ -38,8 +38,8 @@ _ANNOTATION: Final = LazyPattern(
 SECRET_ANNOTATION: Final = LazyPattern(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
 """A condition can hold the secret header of a CDN, and an identity provider its client secret."""
 _FLAG: Final = LazyPattern(
-    r"--(?:cluster-name|default-target-type|ingress-class|node-group-auto-discovery|nodes"
-    r"|cloud-provider|aws-vpc-id|aws-vpc-tags)(?:=|$)"
+    r"--(?:cluster-name|default-target-type|default-load-balancer-scheme|ingress-class"
+    r"|node-group-auto-discovery|nodes|cloud-provider|aws-vpc-id|aws-vpc-tags)(?:=|$)"
 )
 _POD_FIELDS: Final = ("serviceAccountName", "nodeSelector", "hostNetwork", "tolerations")
 _SECRET_PARAMETER: Final = LazyPattern(r"(?i)secret|password|token|userkey")

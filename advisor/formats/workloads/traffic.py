@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
-from advisor.formats.objects.fields import as_mapping, as_text, get_mappings
+from advisor.formats.objects.fields import Object, as_mapping, as_text, get_mappings
 from advisor.formats.objects.inventory import KubernetesObject
+from advisor.formats.objects.load_balancer_scheme import (
+    INTERNAL,
+    INTERNET_FACING,
+    decide_scheme,
+    find_class_parameters,
+    find_ingress_class,
+    merge_gateway_configurations,
+)
 from advisor.formats.objects.load_balancing import (
     INGRESS_PREFIX,
     SERVICE_PREFIX,
@@ -31,12 +40,32 @@ _PROTOCOLS_BY_KIND: Final = {
 _CLIENT_IP_ATTRIBUTE: Final = re.compile(r"(preserve_client_ip|proxy_protocol_v2)\.enabled=true")
 _MAX_CLASSES: Final = 20
 
-_Index = dict[tuple[str, str, str], KubernetesObject]
+
+class _Index:
+    """The loaded objects by kind and name."""
+
+    def __init__(self, objects: Sequence[KubernetesObject]) -> None:
+        self._by_kind: dict[str, list[KubernetesObject]] = defaultdict(list)
+        self._by_name: dict[tuple[str, str], list[KubernetesObject]] = defaultdict(list)
+        for each in objects:
+            self._by_kind[each.kind].append(each)
+            self._by_name[each.kind, each.name].append(each)
+
+    def list_all(self, *kinds: str) -> list[KubernetesObject]:
+        return [each for kind in kinds for each in self._by_kind[kind]]
+
+    def find(
+        self, kind: str, name: str, beside: KubernetesObject | None = None
+    ) -> KubernetesObject | None:
+        for each in self._by_name[kind, name]:
+            if beside is None or each.namespace == beside.namespace:
+                return each
+        return None
 
 
 def read_traffic(objects: Sequence[KubernetesObject]) -> dict[str, Any]:
     """Return the design fields that the objects state, by path."""
-    index = {(each.kind, each.namespace, each.name): each for each in objects}
+    index = _Index(objects)
     entries = list(filter(_is_entry_point, objects))
     protocols = {protocol for each in entries for protocol in _iter_protocols(each, index)}
     fields = {
@@ -69,7 +98,7 @@ def _iter_protocols(entry: KubernetesObject, index: _Index) -> Iterator[TrafficP
 
 def _has_grpc_backend(ingress: KubernetesObject, index: _Index) -> bool:
     for _, name, used in iter_backends(ingress):
-        service = index.get(("Service", ingress.namespace, name))
+        service = index.find("Service", name, ingress)
         for port in get_mappings(service.spec, "ports") if service else ():
             if used in (port.get("port"), port.get("name")) and is_grpc_port(port):
                 return True
@@ -81,29 +110,21 @@ def _read_clients(entries: Sequence[KubernetesObject], index: _Index) -> str | N
     has_gateway = any(each.kind == "Gateway" for each in entries)
     owners = (each for each in entries if not (has_gateway and each.kind.endswith("Route")))
     schemes = {_read_scheme(each, index) for each in owners}
-    if "internal" in schemes:
+    if INTERNAL in schemes:
         return (Clients.INTERNAL if len(schemes) == 1 else Clients.BOTH).value
-    return Clients.INTERNET.value if "internet-facing" in schemes else None
+    return Clients.INTERNET.value if INTERNET_FACING in schemes else None
 
 
 def _read_scheme(entry: KubernetesObject, index: _Index) -> str:
-    parameters = _find_parameters(entry, index)
-    if parameters and (scheme := parameters.get_text("spec", "scheme")):
-        return scheme
-    if entry.kind == "Ingress":
-        default = "internal" if get_ingress_class_name(entry) == "alb" else ""  # the controller's
-        return as_text(entry.annotations.get(f"{INGRESS_PREFIX}scheme")) or default
-    is_internal = _get_service_annotation(entry, "internal") in ("true", "0.0.0.0/0")
-    return _get_service_annotation(entry, "scheme") or ("internal" if is_internal else "")
-
-
-def _find_parameters(entry: KubernetesObject, index: _Index) -> KubernetesObject | None:
-    if entry.kind == "Ingress":
-        ingress_class = index.get(("IngressClass", "", get_ingress_class_name(entry)))
-        name = ingress_class.get_text("spec", "parameters", "name") if ingress_class else ""
-        return index.get(("IngressClassParams", "", name))
-    name = entry.get_text("spec", "infrastructure", "parametersRef", "name")
-    return index.get(("LoadBalancerConfiguration", entry.namespace, name))
+    """No design exists yet, so only the class "alb" shows which controller's default applies."""
+    parameters: Object | None = {}
+    if entry.kind == "Gateway":
+        parameters = merge_gateway_configurations(index, entry)
+    elif entry.kind == "Ingress" and (ingress_class := find_ingress_class(index, entry)):
+        parameters = find_class_parameters(index, ingress_class)
+    is_alb = entry.kind == "Ingress" and get_ingress_class_name(entry) == "alb"
+    # Parameters that were not loaded do not hide what the object itself asks for.
+    return decide_scheme(entry, parameters or {}, INTERNAL if is_alb else "").value
 
 
 def _get_service_annotation(entry: KubernetesObject, suffix: str) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
 from advisor.formats.objects.fields import (
     as_text,
@@ -11,7 +12,7 @@ from advisor.formats.objects.fields import (
     has_unknown,
     is_unknown,
 )
-from advisor.formats.objects.inventory import KubernetesObject
+from advisor.formats.objects.inventory import FieldPath, KubernetesObject
 from advisor.formats.objects.load_balancing import (
     CLASS_ANNOTATION,
     get_ingress_class_name,
@@ -19,12 +20,18 @@ from advisor.formats.objects.load_balancing import (
     iter_ingress_paths,
 )
 from advisor.in_cluster.cluster import JoinedCluster
-from advisor.in_cluster.load_balancers import LoadBalancer, find_target_type, list_load_balancers
+from advisor.in_cluster.load_balancers import LoadBalancer, list_load_balancers
 from advisor.in_cluster.problems import Problem, annotation_path, quote, report
 from advisor.in_cluster.software import list_containers
+from advisor.in_cluster.target_types import find_target_type
 from advisor.in_cluster.targets import list_backends
 from advisor.model.design import is_imported
 from advisor.model.ingress_traffic import serves_class
+
+NODE_PORT_REMEDY: Final = (
+    "Make the Service a NodePort. IP targets do not work, because the VPC has no route to the pods "
+    "of an overlay network."
+)
 
 
 def check_backends(cluster: JoinedCluster) -> Iterator[Problem]:
@@ -111,26 +118,32 @@ def check_alb_backends(cluster: JoinedCluster, balancer: LoadBalancer) -> Iterat
             remedy = "Put an Ingress next to the real Service, with the same `group.name`."
             yield report("K8S-026", ingress, field, fault, remedy, is_proven=False)
         elif service is not None and is_cluster_ip(service):
-            target = find_target_type(cluster, balancer, service)
-            if target.value == "instance":
-                key = balancer.get_key("target-type")
-                is_stated = key in ingress.annotations
-                yield report(
-                    "K8S-020",
-                    ingress,
-                    annotation_path(key) if is_stated else field,
-                    f"uses instance targets{'' if is_stated else ' by default'}, but "
-                    f"{service.label} "
-                    "is of type ClusterIP and has no node port.",
-                    f"Set `{key}: ip`, or make the Service a NodePort.",
-                    is_proven=target.is_proven,
-                )
+            yield from _check_node_port(cluster, balancer, field, service)
     for field, path in iter_ingress_paths(ingress):
         text, kind = as_text(path.get("path")), path.get("pathType")
         if kind in ("Prefix", "Exact") and ("*" in text or "?" in text) and not is_unknown(text):
             fault = f"has a wildcard in the {kind} path {quote(text)}."
             remedy = "Remove the wildcard, or set `pathType: ImplementationSpecific`."
             yield report("K8S-026", ingress, (*field, "path"), fault, remedy)
+
+
+def _check_node_port(
+    cluster: JoinedCluster, balancer: LoadBalancer, field: FieldPath, service: KubernetesObject
+) -> Iterator[Problem]:
+    target = find_target_type(cluster, balancer, service)
+    if target.value != "instance":
+        return
+    ingress, key = balancer.source, balancer.get_key("target-type")
+    targets = "instance targets by default"
+    if key in ingress.annotations:
+        field, targets = annotation_path(key), "instance targets"
+    fault = f"uses {targets}, but {service.label} is of type ClusterIP and has no node port."
+    remedy = f"Set `{key}: ip`, or make the Service a NodePort."
+    if cluster.has_overlay_network:
+        remedy = NODE_PORT_REMEDY
+    elif (balancer.parameters or {}).get("targetType"):
+        remedy = "Make the Service a NodePort, or set `targetType: ip` in the IngressClassParams."
+    yield report("K8S-020", ingress, field, fault, remedy, is_proven=target.is_proven)
 
 
 def _check_backend_ports(cluster: JoinedCluster, ingress: KubernetesObject) -> Iterator[Problem]:

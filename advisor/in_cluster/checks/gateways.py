@@ -15,22 +15,22 @@ from advisor.formats.objects.fields import (
 )
 from advisor.formats.objects.inventory import FieldPath, KubernetesObject
 from advisor.formats.objects.kept_fields import ROUTE_KINDS
-from advisor.in_cluster.checks.backends import is_cluster_ip
+from advisor.in_cluster.checks.backends import NODE_PORT_REMEDY, is_cluster_ip
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import (
     LoadBalancer,
     find_parent_gateway,
-    get_default_target_type,
-    is_controller_older,
     list_load_balancers,
 )
 from advisor.in_cluster.problems import Problem, quote, report
-from advisor.in_cluster.software import LOAD_BALANCER_CONTROLLER
+from advisor.in_cluster.target_types import find_target_type, ignores_default_configuration
+from advisor.in_cluster.targets import iter_route_services
 
 _PROTOCOLS: Final = {"alb": ("HTTP", "HTTPS"), "nlb": ("TCP", "UDP", "TLS", "TCP_UDP")}
 _ROUTES: Final = {"alb": ("HTTPRoute", "GRPCRoute"), "nlb": ("TCPRoute", "UDPRoute", "TLSRoute")}
-_DEFAULTS_FIELD: Final = "defaultTargetGroupConfiguration"
-_FIRST_VERSION_WITH_DEFAULTS: Final = (3, 2)
+_DEFAULTS_TOO_NEW: Final = (
+    " The controller reads defaultTargetGroupConfiguration only from version 3.2."
+)
 _USE_OTHER_CLASS: Final = (
     "Use `gateway.k8s.aws/alb` for HTTP and gRPC, and a second Gateway with "
     "`gateway.k8s.aws/nlb` for the rest."
@@ -104,43 +104,18 @@ def _check_aws_route(
         )
         yield report("K8S-035", route, field, fault, _USE_OTHER_CLASS)
         return
-    default = get_default_target_type(cluster, balancer)
-    is_unread = default is None and LOAD_BALANCER_CONTROLLER in cluster.installations
-    has_defaults = any(
-        not one.is_exact or _DEFAULTS_FIELD in one.spec
-        for one in cluster.list_all("LoadBalancerConfiguration")
-    )
-    is_old = is_controller_older(cluster, _FIRST_VERSION_WITH_DEFAULTS)
-    if default == "ip" or is_unread or (has_defaults and not is_old):
-        return
-    note = f" The controller reads {_DEFAULTS_FIELD} only from version 3.2." if has_defaults else ""
-    for i, rule in enumerate(get_mappings(route.spec, "rules")):
-        for j, backend in enumerate(get_mappings(rule, "backendRefs")):
-            service = cluster.find("Service", as_text(backend.get("name")), route)
-            if not service or not is_cluster_ip(service) or backend.get("namespace"):
-                continue
-            if not _may_have_target_type(cluster, service):
-                yield report(
-                    "K8S-020",
-                    route,
-                    ("spec", "rules", i, "backendRefs", j),
-                    f"uses instance targets by default, but {service.label} has no node port."
-                    f"{note}",
-                    "Add a TargetGroupConfiguration with `targetType: ip` for the Service.",
-                    is_proven=False,
-                )
-
-
-def _may_have_target_type(cluster: JoinedCluster, service: KubernetesObject) -> bool:
-    """Return whether a TargetGroupConfiguration can set the target type of a Service."""
-    for one in cluster.list_all("TargetGroupConfiguration"):
-        routes = get_mappings(one.spec, "routeConfigurations")
-        settings = [
-            get_mapping(one.spec, "defaultConfiguration"),
-            *(get_mapping(route, "targetGroupProps") for route in routes),
-        ]
-        is_target = one.get("spec", "targetReference", "name") == service.name
-        is_open = not one.is_exact or has_unknown(one.spec)
-        if is_open or (is_target and any("targetType" in setting for setting in settings)):
-            return True
-    return False
+    for backend_field, service in iter_route_services(cluster, route):
+        if service is None or not is_cluster_ip(service):
+            continue
+        target = find_target_type(cluster, balancer, service)
+        if target.value == "instance":
+            fault = (
+                f"reaches {service.label} through instance targets, but it has no node port. "
+                f"That stops every update of {balancer.source.label}."
+            )
+            if ignores_default_configuration(cluster, balancer):
+                fault += _DEFAULTS_TOO_NEW
+            remedy = "Add a TargetGroupConfiguration with `targetType: ip` for the Service."
+            if cluster.has_overlay_network:
+                remedy = NODE_PORT_REMEDY
+            yield report("K8S-020", route, backend_field, fault, remedy, is_proven=target.is_proven)

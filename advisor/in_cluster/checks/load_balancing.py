@@ -23,17 +23,18 @@ from advisor.formats.objects.load_balancing import (
 )
 from advisor.in_cluster.checks.annotations import check_annotations, read_listeners, split_list
 from advisor.in_cluster.checks.backends import check_alb_backends
+from advisor.in_cluster.checks.schemes import check_scheme
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import (
     Controller,
     LoadBalancer,
-    find_target_type,
     lacks_service_webhook,
     list_default_ingress_classes,
     list_load_balancers,
 )
 from advisor.in_cluster.problems import Problem, annotation_path, quote, report
 from advisor.in_cluster.software import INGRESS_NGINX, LOAD_BALANCER_CONTROLLER
+from advisor.in_cluster.target_types import find_target_type
 from advisor.model.design import is_imported
 
 _EXCLUSIVE_IN_GROUP: Final = (
@@ -52,6 +53,7 @@ def check_load_balancing(cluster: JoinedCluster) -> Iterator[Problem]:
     balancers = [each for each in list_load_balancers(cluster) if each.source.is_exact]
     for balancer in balancers:
         yield from _check_controller(cluster, balancer)
+        yield from check_scheme(cluster, balancer)
         if balancer.source.kind == "Gateway" or is_unknown(
             balancer.source.get("metadata", "annotations")
         ):
@@ -279,18 +281,6 @@ def _check_subnets(cluster: JoinedCluster, balancer: LoadBalancer) -> Iterator[P
             f"`{balancer.get_key('subnets')}`."
         )
         yield report("K8S-028", source, field, fault, remedy)
-    is_modern = balancer.controller in (Controller.AWS_LBC, Controller.AUTO_MODE)
-    if is_modern and not scheme and not balancer.group and not balancer.get_annotation("scheme"):
-        yield report(
-            "K8S-031",
-            source,
-            ("metadata", "annotations"),
-            "sets no scheme, so its load balancer is internal and not reachable from the internet.",
-            (
-                f"Set `{balancer.get_key('scheme')}` to `internet-facing`, or to `internal` "
-                "if that is intended."
-            ),
-        )
 
 
 def _check_security_groups(balancer: LoadBalancer) -> Iterator[Problem]:
@@ -373,7 +363,7 @@ def _check_service(cluster: JoinedCluster, balancer: LoadBalancer) -> Iterator[P
             f"`{SERVICE_PREFIX}nlb-target-type`. It gets a new load balancer."
         )
     ignored = [name for name in _ONLY_READ_BY_CONTROLLER if balancer.get_annotation(name)]
-    if balancer.scheme == "internet-facing" or balancer.get_annotation("internal"):
+    if balancer.get_annotation("scheme") == balancer.scheme or balancer.get_annotation("internal"):
         ignored = [name for name in ignored if name != "scheme"]
     if "UDP" in protocols and (balancer.kind == "clb" or "TCP" in protocols):
         fault = "has UDP ports that the legacy service controller cannot put on its load balancer."

@@ -137,6 +137,12 @@ objects:
     spec:
       gatewayClassName: alb
       listeners: [{name: http, protocol: HTTP, port: 80, allowedRoutes: {namespaces: {from: All}}}]
+      infrastructure: {parametersRef: {kind: LoadBalancerConfiguration, name: edge}}
+    ---
+    apiVersion: gateway.k8s.aws/v1beta1
+    kind: LoadBalancerConfiguration
+    metadata: {name: edge, namespace: edge}
+    spec: {scheme: internal}
     ---
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -254,12 +260,19 @@ objects:
     apiVersion: gateway.networking.k8s.io/v1
     kind: Gateway
     metadata: {name: edge}
-    spec: {gatewayClassName: alb}
+    spec:
+      gatewayClassName: alb
+      infrastructure: {parametersRef: {kind: LoadBalancerConfiguration, name: edge}}
     ---
     apiVersion: gateway.k8s.aws/v1beta1
     kind: LoadBalancerConfiguration
     metadata: {name: edge}
-    spec: {defaultTargetGroupConfiguration: {name: pods}}
+    spec: {scheme: internal, defaultTargetGroupConfiguration: {name: pods}}
+    ---
+    apiVersion: gateway.k8s.aws/v1beta1
+    kind: TargetGroupConfiguration
+    metadata: {name: pods}
+    spec: {defaultConfiguration: {targetType: ip}}
     ---
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
@@ -267,6 +280,47 @@ objects:
     spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web}]}]}
     ---
     {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 80}]}}
+  classes: |
+    apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata: {name: outside, annotations: {ingressclass.kubernetes.io/is-default-class: "true"}}
+    spec: {controller: ingress.k8s.aws/alb, parameters: {name: outside}}
+    ---
+    {apiVersion: elbv2.k8s.aws/v1beta1, kind: IngressClassParams, metadata: {name: outside}, spec: {scheme: internet-facing}}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata: {name: inside}
+    spec: {controller: ingress.k8s.aws/alb, parameters: {name: inside}}
+    ---
+    {apiVersion: elbv2.k8s.aws/v1beta1, kind: IngressClassParams, metadata: {name: inside}, spec: {scheme: internal}}
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata: {name: admin, annotations: {alb.ingress.kubernetes.io/scheme: internal}}
+    spec:
+      ingressClassName: inside
+    ---
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata: {name: web, annotations: {alb.ingress.kubernetes.io/scheme: internet-facing}}
+    spec:
+      ingressClassName: outside
+  public-default: |
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: aws-load-balancer-controller, namespace: kube-system}
+    spec:
+      chart: {spec: {chart: aws-load-balancer-controller}}
+      values: {defaultLoadBalancerScheme: internet-facing}
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: db
+      annotations:
+        service.beta.kubernetes.io/aws-load-balancer-scheme: internal
+    spec: {type: LoadBalancer}
   target-group: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: GatewayClass
@@ -276,7 +330,14 @@ objects:
     apiVersion: gateway.networking.k8s.io/v1
     kind: Gateway
     metadata: {name: edge}
-    spec: {gatewayClassName: alb}
+    spec:
+      gatewayClassName: alb
+      infrastructure: {parametersRef: {kind: LoadBalancerConfiguration, name: edge}}
+    ---
+    apiVersion: gateway.k8s.aws/v1beta1
+    kind: LoadBalancerConfiguration
+    metadata: {name: edge}
+    spec: {scheme: internal}
     ---
     apiVersion: gateway.k8s.aws/v1beta1
     kind: TargetGroupConfiguration
@@ -332,7 +393,8 @@ cases:
   - [K8S-012, warning, efs, "driver: efs", "driver: ebs", nodeAffinity]
   - [K8S-023, error, web, "#annotation", "alb.ingress.kubernetes.io/conditions.web: '[{'", invalid JSON]
   - [K8S-013, warning, storage, "spec: {accessModes", "spec: {selector: {}, accessModes", has a selector]
-  - [K8S-020, warning, controller, 3.2.0, 3.1.0, only from version 3.2]
+  - [K8S-020, error, controller, 3.2.0, 3.1.0, only from version 3.2]
+  - [K8S-020, error, controller, "{targetType: ip}", "{targetType: instance}", stops every update]
   - [K8S-020, warning, target-group, "Reference: {name: web}", "Reference: {name: api}", has no node port]
   - [K8S-022, warning, controller, 3.2.0, 1.4.8, without a target type]
   - [K8S-030, warning, controller, 3.2.0, 1.4.8, nlb-target-type]
@@ -376,6 +438,11 @@ cases:
   - [K8S-029, warning, nlb, "#annotation", 'service.beta.kubernetes.io/aws-load-balancer-internal: "true"', does not support, auto]
   - [K8S-030, warning, nlb, "", "", internet-facing, bare]
   - [K8S-031, advice, web, "alb.ingress.kubernetes.io/scheme: internet-facing", "", is internal]
+  - [K8S-031, advice, gateway, "{scheme: internal}", "{}", is internal]
+  - [K8S-039, error, classes, "ingressClassName: inside", "ingressClassName: outside", makes it internet-facing]
+  - [K8S-039, error, classes, "ingressClassName: inside", "", the default IngressClass]
+  - [K8S-024, warning, classes, "ingressClassName: outside", "ingressClassName: inside", makes it internal]
+  - [K8S-089, warning, public-default, "service.beta.kubernetes.io/aws-load-balancer-scheme: internal", "", default makes it internet-facing]
   - [K8S-032, warning, web, "#annotation", "alb.ingress.kubernetes.io/security-groups: sg-1", no longer lets]
   - [K8S-033, warning, nginx, '"true"', '"false"', does not expect]
   - [K8S-033, warning, nginx, "#annotation", "service.beta.kubernetes.io/aws-load-balancer-ssl-cert: arn:aws:acm:eu-west-1:1:certificate/a", HTTPS port]

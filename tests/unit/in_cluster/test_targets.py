@@ -86,7 +86,11 @@ FIELDS = {
         "a backend in its own namespace": (gateway(backend={"namespace": "shop"}), "ip"),
         "a backend in another namespace": (gateway(backend={"namespace": "other"}), None),
         "settings of another Service": (gateway(service="other"), None),
-        "settings by route": (gateway(routeConfigurations=[]), None),
+        "settings by route": (
+            gateway(routeConfigurations=[{"targetGroupProps": {"targetType": "instance"}}]),
+            None,
+        ),
+        "other settings by route": (gateway(routeConfigurations=[{}]), "ip"),
         "no load balancer": ([SERVICE], None),
         "a section that is unknown": ([nlb(), nlb(name="api", template=UNKNOWN)], None),
     },
