@@ -1,4 +1,4 @@
-"""Parse durations as Go does, which is how Kubernetes, kops and CEL write them."""
+"""Parse durations as Go does, which is how Kubernetes, kops and CEL write them, and format them."""
 
 from __future__ import annotations
 
@@ -26,3 +26,10 @@ def parse_duration_seconds(text: str) -> Decimal | None:
     terms = (Decimal(number) * _SECONDS[unit] for number, unit in re.findall(_TERM, text))
     seconds = sum(terms, Decimal(0))
     return -seconds if text.startswith("-") else seconds
+
+
+def format_duration(seconds: float) -> str:
+    """Format a rough duration: ``30 s``, ``6 min`` or ``2.3 h``."""
+    if seconds <= 90:
+        return f"{seconds:.0f} s"
+    return f"{seconds / 60:.0f} min" if seconds < 100 * 60 else f"{seconds / 3600:.1f} h"

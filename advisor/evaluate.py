@@ -29,7 +29,6 @@ from advisor.plan.zone_capacity import loses_autoscaler
 from advisor.rules import Facts, Findings, RuleBook
 from advisor.rules.architecture import ARCHITECTURE_RISKS
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResults, list_required_scenarios
-from advisor.scenarios.outcomes import choose_leading_impact
 
 if TYPE_CHECKING:
     from advisor.rules.control_status import ControlResult
@@ -205,8 +204,7 @@ def _scenario_facts(design: Design, plan: Plan, scenarios: ScenarioResults) -> d
     ):
         checked += (ScenarioId.ZONE,)
     for scenario in dict.fromkeys(checked):
-        result = scenarios[scenario]
-        impact = choose_leading_impact(result.protectable, result.api)
+        impact = scenarios[scenario].avoidable
         is_complete &= impact.outcome is not Outcome.UNKNOWN
         if impact.outcome in (Outcome.DEGRADED, Outcome.DOWN):
             missed.append({"id": scenario, "outcome": impact.outcome, "cause": impact.cause})

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from advisor.actions.kind_needs import iter_kind_needs
 from advisor.actions.loading.workload_gaps import list_workload_gaps
 from advisor.actions.regulated_needs import iter_regulated_needs
+from advisor.durations import format_duration
 from advisor.evaluate import Evaluation
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.open_needs import OpenNeed, OpenNeedKind
@@ -16,6 +17,7 @@ from advisor.model.shapes import HARDWARE_PODS, PodShape, find_disk_of_all_pods
 from advisor.plan.simulation import iter_unsimulated_needs
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.proposals import Proposals
+from advisor.scenarios.unprotected import UnprotectedWorkload
 
 
 class ProposedCluster(NamedTuple):
@@ -53,13 +55,16 @@ def _iter_unprotected_workloads(cluster: ProposedCluster) -> Iterator[OpenNeed]:
     """Yield the workloads that no choice of nodes protects, if an AZ outage must be survived."""
     if not cluster.evaluation.design.goals.survive_zone_loss:
         return
-    names_by_flaw: dict[tuple[str, str], list[str]] = {}
+    by_flaw: dict[tuple[str, str], list[UnprotectedWorkload]] = {}
     for workload in cluster.evaluation.scenarios.unprotected:
-        names_by_flaw.setdefault((workload.reason, workload.fix), []).append(workload.name)
-    for (reason, fix), names in names_by_flaw.items():
+        by_flaw.setdefault((workload.reason, workload.fix), []).append(workload)
+    for (reason, fix), workloads in by_flaw.items():
+        names = tuple(each.name for each in workloads)
         cause = f"{'each' if names[1:] else 'it'} {reason}"
+        if seconds := max(each.restart_seconds or 0 for each in workloads):
+            cause += f" and is down for about {format_duration(seconds)} while it restarts"
         remedy = f"{fix[:1].upper()}{fix[1:]}."
-        yield OpenNeed(OpenNeedKind.UNMET, "AZ failure tolerance", tuple(names), cause, remedy)
+        yield OpenNeed(OpenNeedKind.UNMET, "AZ failure tolerance", names, cause, remedy)
 
 
 def _iter_unread_parts(cluster: ProposedCluster) -> Iterator[OpenNeed]:

@@ -21,7 +21,7 @@ from advisor.scheduling import (
     count_pods_per_node,
     list_eligible_zones,
 )
-from advisor.scheduling.bounds import count_fitting, needs_own_node
+from advisor.scheduling.bounds import count_fitting, find_limit_per_node
 from advisor.scheduling.cluster import RESOURCE_NAMES
 from advisor.scheduling.eligibility import is_discouraged
 
@@ -138,7 +138,7 @@ class ShapeBounds:
                 template.free if index in usable else Resources()
                 for index, template in enumerate(self.templates)
             ]
-            demands = list(_iter_demands(confined, free))
+            demands = list(_iter_demands(confined, free, lose_a_zone=lose_a_zone))
             if lose_a_zone and not self.pods.has_shapes and not confined[0].is_divisible:
                 demands.append(_count_places_beside_addons(self.pods.now[-1], confined[1:], free))
             yield GroupDemands(
@@ -159,7 +159,9 @@ def _count_addons_as_load(rows: Sequence[_Row]) -> list[_Row]:
     return [*workload, *(row._replace(is_divisible=True) for row in addons)] if workload else []
 
 
-def _iter_demands(rows: Sequence[_Row], free: Sequence[Resources]) -> Iterator[Demand]:
+def _iter_demands(
+    rows: Sequence[_Row], free: Sequence[Resources], *, lose_a_zone: bool
+) -> Iterator[Demand]:
     whole: Counter[Resources] = Counter()
     by_requests: Counter[Resources] = Counter()
     largest: dict[tuple[int, ...], Demand] = {}
@@ -172,8 +174,9 @@ def _iter_demands(rows: Sequence[_Row], free: Sequence[Resources]) -> Iterator[D
         by_requests[pods.requests] += pods.replicas
         if not is_divisible:
             whole[pods.requests] += pods.replicas
-            if needs_own_node(pods):
-                keep(Demand("anti-affinity", pods.replicas, counts))
+            if limit := find_limit_per_node(pods, nodes_failed=lose_a_zone):
+                per_node = tuple(min(limit, count) for count in counts)
+                keep(Demand("anti-affinity", pods.replicas, per_node))
     for index, name in enumerate(RESOURCE_NAMES):
         if total := sum(requests[index] * count for requests, count in by_requests.items()):
             yield Demand(name, total, tuple(each[index] for each in free))

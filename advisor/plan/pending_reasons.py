@@ -33,7 +33,13 @@ def explain_pending(pods: PodSet, cause: PendingCause, templates: Sequence[NodeT
             if shape.zone_min_domains > 1:
                 setting += f", minDomains {shape.zone_min_domains}"
             return f"the topology spread constraint ({setting}) allows no more pods in any AZ"
-    return f"no node has space for a pod that requests {describe_requests(pods)}"
+    return _explain_lack_of_space(pods)
+
+
+def _explain_lack_of_space(pods: PodSet) -> str:
+    skew = pods.shape.node_max_skew
+    nodes = f"no node that the hostname spread (maxSkew {skew}) allows" if skew else "no node"
+    return f"{nodes} has space for a pod that requests {describe_requests(pods)}"
 
 
 def explain_unplaceable(pods: PodSet, templates: Sequence[NodeTemplate]) -> str:

@@ -52,6 +52,7 @@ from advisor.scheduling import (
     is_eligible,
     list_eligible_zones,
 )
+from advisor.scheduling.bounds import counts_failed_nodes
 from advisor.scheduling.eligibility import iter_label_requirements
 from advisor.scheduling.placement import MAX_BATCHES
 
@@ -146,13 +147,18 @@ class SchedulingModel(NamedTuple):
         orders = [ascending]
         if self.count_pods() <= _MAX_PODS_FOR_ALL_ORDERS:
             orders += [self.workloads, ascending[::-1]]
+            # One more full node can strand such pods, so the order of the scenarios counts too.
+            if any(map(counts_failed_nodes, self.workloads)):
+                orders.append(self._sort_largest_first())
         for order in dict.fromkeys(orders):
             yield Placement((*self.addons, *order), nodes, self.templates)
 
     def place(self, nodes: Sequence[Node]) -> Placement:
         """Place the largest workloads first, as in a running cluster that has settled."""
-        descending = sorted(self.workloads, key=_measure_pod, reverse=True)
-        return Placement((*self.addons, *descending), nodes, self.templates)
+        return Placement((*self.addons, *self._sort_largest_first()), nodes, self.templates)
+
+    def _sort_largest_first(self) -> tuple[PodSet, ...]:
+        return tuple(sorted(self.workloads, key=_measure_pod, reverse=True))
 
     def count_pods(self) -> int:
         """Return the number of pods, without those of DaemonSets."""
@@ -461,7 +467,7 @@ def _simulate_random_orders(
         verdict = passed._replace(pending=placement.pending)
         if lose_zone and zones and not verdict.pending:
             zone = zones[seed // 2 % len(zones)]
-            verdict = passed._replace(pending=placement.lose_zone(zone).pending, zone=zone)
+            verdict = _simulate_zone_loss(placement, zone)
         # More nodes cannot help pods that a spread constraint blocks in this order.
         if pending := tuple(each for each in verdict.failures if each.cause.needs_nodes):
             return verdict._replace(pending=pending)
@@ -495,12 +501,24 @@ def _simulate_fixed_orders(
         if pending := placement.pending:
             return worst._replace(pending=pending, zone="")
         for zone in zones:
-            after = worst._replace(pending=placement.lose_zone(zone).pending, zone=zone)
+            after = _simulate_zone_loss(placement, zone)
             if after.failures:
                 return after
             if len(after.pending) > len(worst.pending):
                 worst = after
     return worst
+
+
+def _simulate_zone_loss(placement: Placement, zone: str) -> Verdict:
+    """Return the outcome after the AZ's Node objects are deleted, unless it is worse before.
+
+    Until then, a spread across nodes needs more nodes, and one across AZs moves fewer pods.
+    """
+    deleted = Verdict(Method.SIMULATED, placement.lose_zone(zone).pending, zone)
+    if deleted.failures or not any(map(counts_failed_nodes, placement.pod_sets)):
+        return deleted
+    unreachable = deleted._replace(pending=placement.lose_zone(zone, keep_nodes=True).pending)
+    return unreachable if unreachable.failures else deleted
 
 
 def _get_sizes(design: Design, size: Size) -> dict[str, int]:

@@ -12,7 +12,7 @@ from advisor.plan.applications import derive_application_name
 from advisor.plan.pod_sets import count_peak_replicas
 from advisor.scenarios import ScenarioResults
 from advisor.scheduling import PodSet
-from advisor.scheduling.bounds import needs_own_node
+from advisor.scheduling.bounds import find_limit_per_node
 
 _MAX_SIMULATED_PODS: Final = 500
 """Beyond this, only the proposals that are shown are simulated, in ``confirm_scheduling``."""
@@ -46,7 +46,7 @@ def _merge_stateless_shapes(
     """
     by_key: dict[object, list[PodShape]] = {}
     for shape in shapes:
-        constrained = shape.volumes or shape.stateful or needs_own_node(PodSet.of(shape))
+        constrained = shape.stateful or find_limit_per_node(PodSet.of(shape), nodes_failed=True)
         mergeable = not constrained and shape.replicas >= _REDUNDANT_REPLICAS
         anonymous = {"name": "", "replicas": 0, "peak_replicas": None}
         key = shape.model_copy(update=anonymous) if mergeable else shape.name

@@ -68,7 +68,7 @@ def _iter_scenarios(evaluation: Evaluation) -> Iterator[Requirement]:
             result.scenario.id,
             result.scenario.short_title,
             None if result.is_undecided else result.met,
-            result.cause,
+            result.cause if result.met else result.avoidable.cause,
             result.unprotected if result.met else (),
         )
 

@@ -13,7 +13,7 @@ from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Candidate, Criterion, choose, find_best, find_runner_up
 from advisor.recommend.preferences import find_reason_to_choose
 from advisor.recommend.reasons import explain_choice
-from advisor.scenarios import Outcome, ScenarioResult
+from advisor.scenarios import ScenarioResult
 
 Rows = Mapping[Candidate, OptionRow]
 
@@ -118,7 +118,8 @@ def _describe_preference(suitable: int, total: int) -> str:
 def _is_affected(missed: ScenarioResult, rows: Iterable[OptionRow]) -> bool:
     """Return whether any option changes the outcome of a scenario, or its cause."""
     results = (row.evaluation.scenarios[missed.scenario.id] for row in rows if row.evaluation)
-    return any((each.outcome, each.cause) != (missed.outcome, missed.cause) for each in results)
+    own = missed.avoidable.outcome, missed.avoidable.cause
+    return any((each.avoidable.outcome, each.avoidable.cause) != own for each in results)
 
 
 def describe_remaining_problem(
@@ -126,9 +127,10 @@ def describe_remaining_problem(
 ) -> str:
     """Name a missed scenario or a problem that the recommended option leaves; empty if none."""
     missed = next(iter(winner.evaluation.scenarios.missed), None)
-    if missed is not None and missed.outcome is not Outcome.UNKNOWN and _is_affected(missed, rows):
+    if missed is not None and not missed.is_undecided and _is_affected(missed, rows):
         event = lower_first_word(missed.scenario.title)
-        return f"This answer alone does not keep the design working when {event}: {missed.cause}."
+        cause = missed.avoidable.cause
+        return f"This answer alone does not keep the design working when {event}: {cause}."
     section, _, field = decision.path.partition("[]")
     for finding in winner.problems.values():
         if finding.path.startswith(section) and field in finding.path:

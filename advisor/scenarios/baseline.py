@@ -54,7 +54,7 @@ def list_assumptions(
         return ()
     plugins = [plugin.assumption for plugin in cluster.workers.missing_plugins]
     is_short = capacity.impact.outcome is Outcome.DEGRADED
-    is_short |= bool(pods and pods.count_left_waiting())
+    is_short |= bool(pods and pods.list_left_waiting())
     scaling = _iter_scaling_assumptions(cluster, failure, losses, lacks_capacity=is_short)
     return (*plugins, *dict.fromkeys(scaling))
 

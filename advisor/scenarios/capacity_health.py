@@ -12,6 +12,8 @@ from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import LAUNCHES, REGION, SPOT, Failure, GroupLoss
 from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth, report_unknown
 from advisor.scenarios.rescheduling import Rescheduling
+from advisor.scheduling import PendingPods
+from advisor.scheduling.bounds import find_limit_per_node
 
 _LAUNCHES_IN_OTHER_ZONES: Final = "new nodes launch in the other AZs"
 
@@ -79,7 +81,7 @@ def _compare_with_normal_load(
     healthy, lost = _count_ec2_nodes(losses)
     counts = [loss.healthy for loss in losses]
     share = cluster.workers.compute_served_share(counts, zone_lost=True, peak=False)
-    waiting = pods.count_waiting_for_nodes() if pods and not pods.at_peak else 0
+    waiting = pods.list_waiting_for_nodes() if pods and not pods.at_peak else []
     if share < 1 or waiting:
         cause = _describe_shortfall(healthy, share, "normal load", waiting)
         served = cluster.workers.compute_served_share(counts, zone_lost=True)
@@ -92,9 +94,17 @@ def _compare_with_normal_load(
     return at_peak._replace(impact=Impact(Outcome.UNAFFECTED, cause, seconds))
 
 
-def _describe_shortfall(nodes: int, share: float, load: str, waiting: int) -> str:
-    if share >= 1:  # the totals fit, so only the simulation shows what is missing
-        return f"{waiting} pod{' finds' if waiting == 1 else 's find'} no node"
+def _describe_shortfall(nodes: int, share: float, load: str, waiting: Sequence[PendingPods]) -> str:
+    limited = [each for each in waiting if find_limit_per_node(each.pods, nodes_failed=True)]
+    # If the totals fit, or a rule keeps pods off free nodes, the share does not explain it.
+    if waiting and (share >= 1 or len(limited) == len(waiting)):
+        count, name = sum(each.pending for each in waiting), (limited or waiting)[0].name
+        owners = name if all(each.name == name for each in waiting) else f"{name} and others"
+        return (
+            f"1 pod of {name} finds no node"
+            if count == 1
+            else f"{count} pods of {owners} find no node"
+        )
     percent = min(99, round(share * 100))
     return f"{nodes} node{' holds' if nodes == 1 else 's hold'} {percent}% of the {load}"
 
@@ -116,9 +126,10 @@ def _compare_with_peak(
         for loss in losses
     ]
     eventually = workers.compute_served_share(counts, zone_lost=zone_lost)
-    fits_now, stuck = now >= 1, 0
+    fits_now = now >= 1
+    stuck: list[PendingPods] = []
     if pods is not None and pods.method == Method.SIMULATED:
-        waiting, stuck = pods.count_waiting_for_nodes(), pods.count_left_waiting()
+        waiting, stuck = pods.count_waiting_for_nodes(), pods.list_left_waiting()
         fits_now = fits_now and not waiting and pods.at_peak
         detail = f"{count}, with {_describe_simulated_space(waiting, fits_now)} (simulated)"
     else:

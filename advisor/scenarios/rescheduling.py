@@ -77,14 +77,18 @@ class Rescheduling(NamedTuple):
         """The node groups of the simulated cluster."""
         return self.cluster.model.templates if self.cluster else ()
 
-    def count_waiting_for_nodes(self) -> int:
-        """Return the number of Pending pods that more nodes would let run."""
-        return sum(each.pods.pending for each in self.stranded if each.pods.cause.needs_nodes)
+    def list_waiting_for_nodes(self) -> list[PendingPods]:
+        """Return the Pending pods that more nodes would let run."""
+        return [each.pods for each in self.stranded if each.pods.cause.needs_nodes]
 
-    def count_left_waiting(self) -> int:
-        """Return the number of those pods for which no new node can be counted on."""
+    def count_waiting_for_nodes(self) -> int:
+        """Return the number of those pods."""
+        return sum(each.pending for each in self.list_waiting_for_nodes())
+
+    def list_left_waiting(self) -> list[PendingPods]:
+        """Return those pods for which no new node can be counted on."""
         waiting = (each for each in self.stranded if each.pods.cause.needs_nodes)
-        return sum(each.pods.pending for each in waiting if not each.until_new_nodes)
+        return [each.pods for each in waiting if not each.until_new_nodes]
 
 
 def reschedule(

@@ -45,6 +45,11 @@ class ScenarioResult(NamedTuple):
         return choose_leading_impact(self.workloads, self.api)
 
     @property
+    def avoidable(self) -> Impact:
+        """Like ``impact``, but without the workloads in ``unprotected``. It decides ``met``."""
+        return choose_leading_impact(self.protectable, self.api)
+
+    @property
     def outcome(self) -> Outcome:
         """The worse of the two outcomes."""
         return self.impact.outcome
@@ -67,7 +72,7 @@ class ScenarioResult(NamedTuple):
     @property
     def is_undecided(self) -> bool:
         """Whether only a missing value keeps the scenario from being ``met``."""
-        return choose_leading_impact(self.protectable, self.api).outcome is Outcome.UNKNOWN
+        return self.avoidable.outcome is Outcome.UNKNOWN
 
 
 class ScenarioResults:
@@ -131,6 +136,10 @@ class ScenarioResults:
                 workload = explain_stranded(stranded.pods)
                 if workload and workload.name in names:
                     known.setdefault(workload.name, workload)
+            for state in assessment.states:  # a restart takes longer if it needs a new node
+                workload, seconds = known.get(state.name), state.impact.failover_seconds or 0
+                if workload and workload.restart_seconds and workload.restart_seconds < seconds:
+                    known[state.name] = workload._replace(restart_seconds=seconds)
         return tuple(known.values())
 
     def at_level(self, level: ZoneLossCapacity) -> ScenarioResults:

@@ -21,6 +21,8 @@ class UnprotectedWorkload(NamedTuple):
     reason: str
     """A clause that follows the name, such as "has one replica on an EBS volume"."""
     fix: str
+    restart_seconds: float | None = None
+    """How long it is down, if it restarts in another AZ."""
 
 
 def explain_unprotected(
@@ -35,7 +37,10 @@ def explain_unprotected(
     if not application.zonal_volume:
         if replicas > 1 or application.is_batch or name == CLUSTER_DNS:
             return None
-        return UnprotectedWorkload(application.label, "has one replica", "run a second replica")
+        # Some applications, such as a database or Dex, must not run twice.
+        fix = "add a replica only if the application supports it"
+        seconds = cluster.timings.reschedule_minutes * 60
+        return UnprotectedWorkload(application.label, "has one replica", fix, seconds)
     if application.may_have_standby:
         reason = "has two replicas, and may need both"
         return UnprotectedWorkload(name, reason, "confirm that one is a standby, or run three")

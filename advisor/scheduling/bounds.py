@@ -32,6 +32,22 @@ def needs_own_node(pods: PodSet) -> bool:
     return shape.one_per_node or shape.one_per_zone or bool(shape.host_ports)
 
 
+def counts_failed_nodes(pods: PodSet) -> bool:
+    """Return whether the pods' spread across nodes takes an unreachable node for an empty one."""
+    return bool(pods.shape.node_max_skew) and not pods.shape.spread_honors_taints
+
+
+def find_limit_per_node(pods: PodSet, *, nodes_failed: bool) -> int | None:
+    """Return the most of the pods that one node runs, whatever its size; None without a limit."""
+    if needs_own_node(pods):
+        return 1
+    # More nodes do not move a pod that its volume or a spread across AZs holds back.
+    can_move = not (pods.shape.volumes or pods.shape.zone_max_skew)
+    if nodes_failed and can_move and counts_failed_nodes(pods):
+        return pods.shape.node_max_skew
+    return None
+
+
 def count_nodes_at_least(pod_sets: Sequence[PodSet], template: NodeTemplate) -> int | None:
     """Return a node count below which the pods cannot fit, or None if a pod fits on no node."""
     nodes = 0

@@ -249,6 +249,9 @@ def grow_from_sizes(
     if grown and design.workload.shapes and effort > Effort.BOUNDS and not is_sampled(design):
         shuffles = orders if effort is Effort.RANDOM_ORDERS else 0
         grown = grow_until_scheduled(grown, catalog, orders=shuffles, with_margin=True)
+        if grown and any(shape.node_max_skew for shape in design.workload.shapes):
+            # Without the margin, other pods can fill a node that the spread needs.
+            grown = grow_until_scheduled(grown, catalog)
     elif grown and effort > Effort.BOUNDS and _keeps_spare_for_totals(design):
         grown = _make_room_for_addons(grown, catalog)
     if grown is None:

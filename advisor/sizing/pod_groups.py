@@ -20,6 +20,7 @@ from advisor.scheduling import PodSet, tolerates
 from advisor.scheduling.bounds import needs_own_node
 from advisor.scheduling.cluster import ZONE_LABELS
 from advisor.scheduling.eligibility import value_meets
+from advisor.scheduling.spread import has_spread_limits
 
 GENERAL_GROUP: Final = "workers"
 
@@ -201,7 +202,7 @@ def _merge_plain_pods(pod_sets: Iterable[PodSet]) -> tuple[PodSet, ...]:
     for index, pods in enumerate(pod_sets):
         shape = pods.shape
         selective = shape.node_selector or shape.node_affinity or shape.tolerations
-        plain = not (selective or needs_own_node(pods) or shape.volumes or shape.zone_max_skew)
+        plain = not (selective or needs_own_node(pods) or shape.volumes or has_spread_limits(shape))
         key = pods.requests if plain else index
         earlier = merged[key].replicas if key in merged else 0
         merged[key] = pods._replace(replicas=earlier + pods.replicas)

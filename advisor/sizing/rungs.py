@@ -17,7 +17,7 @@ from advisor.plan.required_sizes import (
     must_survive_zone_outage,
 )
 from advisor.scheduling import NodeTemplate, PodSet, Resources, count_pods_per_node
-from advisor.scheduling.bounds import count_fitting, needs_own_node
+from advisor.scheduling.bounds import count_fitting, find_limit_per_node
 from advisor.sizing.allowances import MEMORY_MARGIN, lacks_memory
 from advisor.sizing.counts import price_node
 from advisor.sizing.group_layout import GroupLayout
@@ -143,13 +143,18 @@ class RungBuilder:
         addons, free, nodes = self._surroundings
         remaining = _Surroundings(addons, free, nodes * (zones - 1) // zones)
         pod_sets = [pods for pods in map(leave_lost_zone, self._pod_sets) if pods.replicas]
-        yield from self._iter_demands(candidate, pod_sets, remaining)
+        yield from self._iter_demands(candidate, pod_sets, remaining, nodes_failed=True)
         if not self._design.workload.shapes and pod_sets:
             requests = self._add_memory_margin(pod_sets[0].requests, candidate)
             yield self._count_places(candidate.template.free, requests, remaining)
 
     def _iter_demands(
-        self, candidate: SizedGroup, pod_sets: Sequence[PodSet], around: _Surroundings
+        self,
+        candidate: SizedGroup,
+        pod_sets: Sequence[PodSet],
+        around: _Surroundings,
+        *,
+        nodes_failed: bool = False,
     ) -> Iterator[Demand]:
         """Yield the total of each resource, and the whole pods of each large size."""
         free, count = candidate.template.free, max(1, self.pods)
@@ -161,8 +166,9 @@ class RungBuilder:
         by_size: Counter[Resources] = Counter()
         for pods in pod_sets:
             by_size[pods.requests] += pods.replicas
-            if needs_own_node(pods):
-                yield Demand(pods.replicas / count, -self._count_on_system(pods, around), 1)
+            if limit := find_limit_per_node(pods, nodes_failed=nodes_failed):
+                fitting = min(limit, count_fitting(pods.requests, around.system_free))
+                yield Demand(pods.replicas / count, -around.system_nodes * fitting, limit)
         addons = sum_requests(around.addons)
         is_packed = follows_pods(candidate.pool, self._design)  # by Karpenter, largest pods first
         for index in (_CPU, _MEMORY, _PODS, _VOLUMES):
@@ -178,9 +184,6 @@ class RungBuilder:
             if per_node <= _SMALL_POD or len(by_size) == 1:
                 on_system = around.system_nodes * count_fitting(requests, around.system_free)
                 yield Demand(replicas / count, -on_system, per_node)
-
-    def _count_on_system(self, pods: PodSet, around: _Surroundings) -> int:
-        return around.system_nodes * min(1, count_fitting(pods.requests, around.system_free))
 
     def _count_places(self, free: Resources, requests: Resources, around: _Surroundings) -> Demand:
         """An add-on pod that does not fit in the unused space takes the place of whole pods."""

@@ -13,13 +13,15 @@ from advisor.model.node_platforms import uses_karpenter
 from advisor.model.text import printable
 from advisor.model.vocabulary import Architecture, Environment, InstanceStore, OperatingSystem
 from advisor.model.zone_goals import CAPACITY_FIELD
+from advisor.plan.required_sizes import must_keep_spare_nodes
 from advisor.plan.simulation import Method, list_size_checks
 from advisor.plan.type_labels import follows_from_type
 from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals
 from advisor.report.layout.text import format_count
-from advisor.scheduling import PendingCause
+from advisor.scheduling import PendingCause, PodSet
+from advisor.scheduling.bounds import find_limit_per_node, needs_own_node
 from advisor.scheduling.eligibility import iter_label_requirements
 
 BACKUP_OPTION: Final = "ask --answer backup-regions"
@@ -157,7 +159,26 @@ def list_manifest_changes(wishes: DesignRequirements, found: Proposals) -> list[
             f"No Spot nodes, because stateful pods could run on them: {_join_some(stateful)}. To "
             "allow Spot, give these the node selector eks.amazonaws.com/capacityType: ON_DEMAND."
         )
-    return [*notes, *_iter_node_group_notes(wishes, shown)]
+    return [*notes, *_iter_spread_notes(shown), *_iter_node_group_notes(wishes, shown)]
+
+
+def _iter_spread_notes(proposal: Proposal) -> Iterator[str]:
+    """Name the workloads whose spread needs more than one node in each AZ that remains."""
+    design = proposal.design
+    names = [
+        shape.name
+        for shape in design.workload.shapes
+        if shape.node_max_skew
+        and not needs_own_node(PodSet.of(shape))
+        and find_limit_per_node(PodSet.of(shape), nodes_failed=True)
+        and shape.replicas > shape.node_max_skew * (len(design.placement.zones) - 1)
+    ]
+    if names and must_keep_spare_nodes(design):
+        yield (
+            f"The spread of {_join_some(names)} across nodes counts failed nodes too, so each node "
+            "may hold only maxSkew of these pods after an AZ outage. The price includes those "
+            "nodes. To lift the limit, set nodeTaintsPolicy: Honor."
+        )
 
 
 def _has_own_nodes(wishes: DesignRequirements, proposal: Proposal) -> bool:

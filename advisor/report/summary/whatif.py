@@ -9,6 +9,7 @@ from typing import Final
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.whatif import FailureResult, ScenarioFix
 from advisor.changes import summarize_losses
+from advisor.durations import format_duration
 from advisor.inputs import STDIN
 from advisor.model.design import Design
 from advisor.model.dollars import format_dollar_change
@@ -39,7 +40,6 @@ from advisor.report.wording.scenarios import (
     describe_result,
     describe_shared_assumptions,
     describe_unprotected,
-    format_duration,
     name_failure,
 )
 from advisor.scenarios import Impact, Outcome, Scenario, ScenarioResult, ScenarioResults

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
+from advisor.durations import format_duration
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.plan.required_sizes import must_survive_zone_outage
@@ -29,13 +30,6 @@ OUTCOME_SYMBOLS: Final = {
 _MAX_NAMED: Final = 3
 _MAX_NAMED_SCENARIOS: Final = 3
 _MAX_CAUSE_LENGTH: Final = 200
-
-
-def format_duration(seconds: float) -> str:
-    """Format a rough duration: ``30 s``, ``6 min`` or ``2.3 h``."""
-    if seconds <= 90:
-        return f"{seconds:.0f} s"
-    return f"{seconds / 60:.0f} min" if seconds < 100 * 60 else f"{seconds / 3600:.1f} h"
 
 
 def name_failure(scenario: Scenario) -> str:

@@ -18,6 +18,7 @@ from tests.support.open_needs import build_deployment, write_unmodeled_workload
 from tests.unit.recommend.sessions import get_context
 
 UNMET, NOT_READ, NOT_MODELED = OpenNeedKind
+RESTART = "is down for about 6 min while it restarts"
 
 
 def test_needs_that_differ_only_in_their_workloads_are_one_and_unmet_ones_lead():
@@ -96,8 +97,8 @@ def test_totals_have_none(capsys):
 @pytest.mark.parametrize(
     ("names", "survive_zone", "causes"),
     [
-        ("a", True, {("ml/a",): "it has one replica"}),
-        ("ab", True, {("ml/a", "ml/b"): "each has one replica"}),
+        ("a", True, {("ml/a",): f"it has one replica and {RESTART}"}),
+        ("ab", True, {("ml/a", "ml/b"): f"each has one replica and {RESTART}"}),
         ("a", False, {}),
     ],
 )
@@ -110,7 +111,7 @@ def test_a_single_replica_misses_a_required_az_tolerance(tmp_path, names, surviv
     result = api.propose(get_context(), manifests=[file], survive_zone=survive_zone, tool="kops")
     unmet = [need for need in result.open_needs if need.need == "AZ failure tolerance"]
     assert {need.workloads: need.cause for need in unmet} == causes
-    assert {need.remedy for need in unmet} <= {"Run a second replica."}
+    assert {need.remedy for need in unmet} <= {"Add a replica only if the application supports it."}
 
 
 @pytest.mark.parametrize(

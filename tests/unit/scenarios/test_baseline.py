@@ -101,7 +101,7 @@ def test_assumption_about_the_autoscaler(build_cluster, file, pods, situation, e
     ]
     rescheduling = None
     if "waiting" in situation:
-        rescheduling = SimpleNamespace(count_left_waiting=lambda: situation["waiting"])
+        rescheduling = SimpleNamespace(list_left_waiting=lambda: situation["waiting"])
     capacity = situation.get("capacity", HEALTHY)
     found = list_assumptions(cluster, failure, losses, capacity, rescheduling)
     assert [each.partition(",")[0] for each in found] == ([expected] if expected else [])

@@ -167,6 +167,18 @@ def test_loaded_workloads_count():
     assert results[ScenarioId.STS].workloads.missing_field == "workload.applications[].uses_aws_api"
 
 
+@pytest.mark.parametrize(("millicores", "needs_new_node"), [(100, False), (2_500, True)])
+def test_a_single_replica_is_down_until_it_has_restarted(millicores, needs_new_node):
+    shapes = [{"name": f"shop/{name}", "cpu_millicores": millicores} for name in "abc"]
+    changes = {"workload.shapes": shapes, "workload.pods": 3, "workload.cpu_requests_vcpus": 0}
+    changes |= {"workload.memory_requests_gib": 0, "goals.capacity_after_zone_loss": "wait"}
+    changes |= {"nodes.pools[0].instance_types": ["m6i.xlarge"]}
+    results = evaluate("eks-standard", with_applications() | changes | sized(3, 9))
+    seconds = results.cluster.timings.reschedule_minutes * 60
+    seconds += results.cluster.launch_seconds if needs_new_node else 0
+    assert {each.restart_seconds for each in results.unprotected} == {seconds}
+
+
 def test_pods_that_are_pending_anyway_count_only_where_capacity_is_lost_or_blocked():
     shapes = [{"name": "shop/huge", "cpu_millicores": 64_000}]
     results = evaluate("eks-standard", with_applications() | {"workload.shapes": shapes})
