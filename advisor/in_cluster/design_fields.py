@@ -55,7 +55,7 @@ from advisor.model.unread_declarations import list_unread_declarations
 from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
 from advisor.model.vocabulary import ApiDns, Tool
 from advisor.plan.device_plugins import identify_plugins
-from advisor.plan.presence import SOFTWARE_FIELD
+from advisor.plan.presence import ENI_CONFIGS, SOFTWARE_FIELD
 
 _FIELDS_BY_SOFTWARE: Final[dict[str, dict[str, Any]]] = {
     # The first entry that sets a field wins. A retired ingress controller matters most.
@@ -177,13 +177,16 @@ def fill_design(cluster: JoinedCluster) -> FilledDesign:
 
 
 def _declare_software(design: Design, cluster: JoinedCluster) -> Design:
-    """Record the device plugins of the objects, and whether unread objects may install more."""
+    """Record device plugins and ENIConfigs, and whether unread objects may install more."""
     if not is_imported(design):
         return design
     declared, assumed = design.origin.declared, design.origin.assumed
-    plugins = {plugin.value for plugin in identify_plugins(cluster.installations)}
-    if plugins or cluster.list_all("NodePool"):
-        software = tuple(sorted(plugins.union(declared.software or ())))
+    found = {plugin.value for plugin in identify_plugins(cluster.installations)}
+    chart = cluster.inventory.find_release("aws-vpc-cni")
+    if cluster.list_all("ENIConfig") or (chart and chart.values.get("eniConfig.create")):
+        found.add(ENI_CONFIGS)
+    if found or cluster.list_all("NodePool"):
+        software = tuple(sorted(found.union(declared.software or ())))
         declared = declared.model_copy(update={"software": software})
     if not cluster.seems_complete:
         assumed = assumed | {SOFTWARE_FIELD: None}

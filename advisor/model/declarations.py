@@ -442,8 +442,8 @@ class Declarations(Section):
     addons: tuple[DeclaredAddon, ...] = ()
     """EKS add-ons and Helm releases."""
     software: tuple[str, ...] | None = None
-    """Device plugins that the provisioning tool or Kubernetes objects install. Not set if no node
-    has a device."""
+    """Device plugins that the provisioning tool or Kubernetes objects install, and eni-configs if
+    there are ENIConfigs. Not set if no node has a device and there are none."""
     tool_release_assumed: bool = False
     """Whether the files were checked against a default release of kops, which they do not name."""
     groups_without_autoscaling: tuple[str, ...] = ()

@@ -16,7 +16,7 @@ from advisor.plan.group_scaling import (
 )
 from advisor.plan.node_facts import list_unknown_pool_fields
 from advisor.plan.node_groups import follows_pods
-from advisor.plan.presence import Presence
+from advisor.plan.presence import Presence, lacks_eni_configs
 from advisor.plan.simulation import (
     SchedulingModel,
     Verdict,
@@ -40,7 +40,9 @@ def assess_scheduling(design: Design, catalog: Catalog) -> Verdict:
     now, peak = (build_scheduling_model(design, catalog, peak=each) for each in (False, True))
     if verdict.fits is None or isinstance(now, str):
         return verdict
-    conditions = Conditions(plugins=list_missing_plugins(now, design))
+    conditions = Conditions(
+        plugins=list_missing_plugins(now, design), lacks_eni_configs=lacks_eni_configs(design)
+    )
     if not verdict.pending:
         loads = [_Load(now, False)]
         if not isinstance(peak, str) and peak != now:

@@ -65,8 +65,12 @@ class Conditions(NamedTuple):
     """Whether an installed autoscaler must add nodes for the current replicas."""
     pending_at_peak: int = 0
     """The pods that find no node at peak load, even in the largest cluster."""
+    lacks_eni_configs: bool = False
 
     @property
     def assumptions(self) -> tuple[str, ...]:
         """The software that the verdict counts on without evidence, as clauses."""
-        return tuple(each.assumption for each in (self.nodes, *self.plugins) if each)
+        clauses = [each.assumption for each in (self.nodes, *self.plugins) if each]
+        if self.lacks_eni_configs:
+            clauses.append("each AZ has an ENIConfig, although the input shows none")
+        return tuple(clauses)

@@ -19,6 +19,7 @@ from advisor.in_cluster.software import (
     get_pod_spec,
     list_containers,
 )
+from advisor.plan.presence import lacks_eni_configs
 from advisor.versions import parse_major_minor
 
 _CLUSTER_NAME_SETTINGS: Final = {
@@ -84,6 +85,17 @@ def _check_cluster_names(cluster: JoinedCluster) -> Iterator[Problem]:
 def _check_eni_configs(cluster: JoinedCluster) -> Iterator[Problem]:
     configs, zones = cluster.list_all("ENIConfig"), cluster.get_known("placement.zones")
     names = [each.name for each in configs]
+    if lacks_eni_configs(cluster.design) and cluster.seems_complete:
+        yield Problem(
+            "K8S-082",
+            None,
+            "network.custom_networking",
+            "Custom networking is enabled, but the input has no ENIConfig. Without one, no pod "
+            "gets an IP address.",
+            "Create one ENIConfig for each AZ, for example with `eniConfig.create` and "
+            "`eniConfig.subnets` in the configuration of the vpc-cni add-on. If they are applied "
+            "elsewhere, add them with --load.",
+        )
     if not configs or has_unknown(names):
         return
     is_by_zone = all(re.fullmatch(r"[a-z]+(?:-[a-z]+)+-\d[a-z]", name) for name in names)

@@ -95,6 +95,8 @@ def _describe_conditions(conditions: Conditions, *, is_alone: bool) -> Iterator[
         yield f"{when}{nodes.amount} {verb} needed, and {nodes.obstacle}."
     for each in conditions.plugins:
         yield f"the {each.plugin.label} is needed for {each.users}, and {each.obstacle}."
+    if conditions.lacks_eni_configs:
+        yield "the pods need an ENIConfig for custom networking, and the input shows none."
     if conditions.pending_at_peak:
         pods = format_count(conditions.pending_at_peak, "pod")
         if conditions.assumptions or not is_alone:
