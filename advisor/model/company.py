@@ -26,6 +26,8 @@ POLICY_NAMES: Final = {
     Permissions.VIEW: "AmazonEKSViewPolicy",
 }
 """The EKS access policy for all permissions but those of a cluster admin."""
+GROUP_PREFIX: Final = "k8s-advisor:"
+"""Of the Kubernetes groups that an export binds."""
 OIDC_PREFIX: Final = "oidc:"
 """Without a prefix, a token could name a built-in user or group, such as system:masters."""
 COMPANY_FIELDS: Final = (
@@ -91,6 +93,16 @@ class RoleAccess(Section):
     def is_cluster_admin(self) -> bool:
         """Whether the role may do everything, including giving others access."""
         return self.permissions == Permissions.ADMIN and not self.namespaces
+
+    def list_groups(self, *, is_eks: bool) -> dict[str, str]:
+        """Return the namespace of each Kubernetes group of the role; "" for the cluster.
+
+        On EKS, a cluster admin has none, so that only its access policy makes it one.
+        """
+        if is_eks and self.is_cluster_admin:
+            return {}
+        group = f"{GROUP_PREFIX}{self.permissions}"
+        return {f"{group}:{namespace}": namespace for namespace in self.namespaces} or {group: ""}
 
     def describe_permissions(self) -> str:
         """Return a phrase such as "edit access to namespace billing"."""

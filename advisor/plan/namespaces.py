@@ -16,8 +16,8 @@ from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import PodSecurity
 
 ENFORCE_LABEL: Final = "pod-security.kubernetes.io/enforce"
+BUILT_IN_NAMESPACES: Final = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
 
-_BUILT_IN: Final = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
 _LABELS_DEFAULT: Final = "pod-security"
 """The add-on that labels the namespace default."""
 
@@ -29,7 +29,7 @@ def list_namespace_levels(design: Design, addons: Iterable[Addon] = ()) -> dict[
     their own namespaces, which get the level that their pods need, whoever else uses them.
     """
     level = get_enforced_level(design)
-    levels = dict.fromkeys(list_application_namespaces(design), level)
+    levels: dict[str, str | None] = dict.fromkeys(list_application_namespaces(design), level)
     if load_entries().is_selected(_LABELS_DEFAULT, build_variables(design, infer_target(design))):
         levels["default"] = level
     for addon in addons:
@@ -53,7 +53,7 @@ def list_application_namespaces(design: Design) -> list[str]:
         *design.workload.exposed_namespaces,
         *_list_pod_namespaces(design),
     }
-    return sorted(names - _BUILT_IN)
+    return sorted(names - BUILT_IN_NAMESPACES)
 
 
 def _list_pod_namespaces(design: Design) -> Iterator[str]:

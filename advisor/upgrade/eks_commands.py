@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.formats.aws.writing.eks_updates import KUBECTL
 from advisor.formats.aws.writing.resource_selection import NODE_JOIN_SECONDS
-from advisor.formats.eksctl.running_cluster import KUBECTL
 from advisor.formats.exporting.conditional_commands import run_if_missing
 from advisor.formats.exporting.node_capacity import (
     Successor,

@@ -8,12 +8,15 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from advisor.catalog import bundled
+from advisor.formats.bundle.addon_files import SMOKE_OBJECTS
 from advisor.formats.exporting.history import History
 from advisor.formats.kops.role_mappings import build_identity_mappings
-from advisor.formats.terraform.writing.access import plan_access_update
+from advisor.formats.terraform.writing.access import keep_other_groups, plan_access_update
 from advisor.formats.writing import export
+from advisor.model.design import Design
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.access_designs import (
@@ -27,6 +30,7 @@ from tests.support.access_designs import (
     grant,
 )
 from tests.support.control_plane import run_control_plane
+from tests.support.fake_tools.aws_cli import format_response, parse_command
 from tests.support.fake_tools.call import ToolError
 from tests.support.fake_tools.toolbox import Toolbox
 from tests.support.mock_aws import connect_to_mock
@@ -48,41 +52,130 @@ def test_the_tool_accepts_roles_and_oidc(target: str, tmp_path: Path) -> None:
     assert verdict.accepted, verdict
 
 
+def list_groups(target: str, design: Design) -> dict[str, list[str]]:
+    """Return the groups of each role, as the target's own file has them."""
+    if target == "kops":
+        mappings = build_identity_mappings(design)
+        return {each["username"].rpartition(":")[0]: each["groups"] for each in mappings}
+    config = yaml.safe_load(export(target, design, bundled()).text)
+    entries = config["accessConfig"]["accessEntries"]
+    return {each["principalARN"]: each.get("kubernetesGroups", []) for each in entries}
+
+
+class People:
+    """The listed roles in a cluster, each with its groups."""
+
+    def __init__(self, cluster: ScriptCluster, groups: dict[str, list[str]]) -> None:
+        self._cluster, self._groups = cluster, groups
+
+    def run(self, role: str, *arguments: str, piped: Any = None) -> str:
+        """Return what kubectl prints, or its error."""
+        user = [f"--as={role}", *(f"--as-group={group}" for group in self._groups[role])]
+        try:
+            return self._cluster.run_tool("kubectl", [*user, *arguments], json.dumps(piped))
+        except ToolError as error:
+            return str(error)
+
+    def apply(self, role: str, namespace: str, manifest: Any) -> str:
+        placed = manifest | {"metadata": {"name": "web", "namespace": namespace}}
+        return self.run(role, "apply", "-f", "-", piped=placed)
+
+    def may(self, role: str, verb: str, resource: str, namespace: str = "") -> bool:
+        name, _, group = resource.partition(".")
+        attributes = {"verb": verb, "group": group, "resource": name, "namespace": namespace}
+        spec = {"groups": self._groups[role], "resourceAttributes": attributes}
+        path = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
+        return self._cluster.api.request("POST", path, {"spec": spec})["status"]["allowed"]
+
+    def wait_until(self, expected: bool, *request: str) -> None:
+        """The aggregation of ClusterRoles takes several rounds."""
+        deadline = time.monotonic() + 60
+        while self.may(*request) != expected:
+            assert time.monotonic() < deadline, request
+            time.sleep(0.2)
+
+
+GATEWAY_API = "gateway.networking.k8s.io"
+ROUTE_PERMISSIONS = (
+    (DEVELOPERS, "create", "targetgroupconfigurations.gateway.k8s.aws", True),
+    (AUDITORS, "list", "targetgroupconfigurations.gateway.k8s.aws", True),
+    (AUDITORS, "patch", "targetgroupconfigurations.gateway.k8s.aws", False),
+    (DEVELOPERS, "create", "loadbalancerconfigurations.gateway.k8s.aws", False),
+    (DEVELOPERS, "create", f"gateways.{GATEWAY_API}", False),
+    (DEVELOPERS, "create", f"gatewayclasses.{GATEWAY_API}", False),
+)
+
+
+@pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
+@pytest.mark.parametrize("target", ["kops", "eksctl"])
+def test_the_listed_people_work_with_routes_under_pod_security(target: str, tmp_path: Path) -> None:
+    """No access policy applies here, so the groups of an entry do all the work."""
+    changes = {"load_balancing.kind": "alb", "load_balancing.ingress": "gateway-api-alb"}
+    design = build_design(target, changes=changes | {"security.pod_security": "restricted"})
+    with run_control_plane(
+        controllers=["clusterrole-aggregation", "serviceaccount"], rbac=True
+    ) as api:
+        cluster = ScriptCluster(tmp_path, target, design, api)
+
+        people = People(cluster, list_groups(target, design))
+        billing = {"metadata": {"name": "billing", "labels": {"team": "billing"}}}
+        existing = api.request("POST", "/api/v1/namespaces", billing)
+        run = cluster.run("addons/install.sh", "access", "namespaces", "gateway-api-crds")
+        assert run.code == 0, run.output
+        assert "Namespace billing keeps its Pod Security label (none)" in run.output
+        assert "Namespace shop" not in run.output
+        people.wait_until(True, DEVELOPERS, "get", f"httproutes.{GATEWAY_API}", "sandbox")
+        people.wait_until(True, DEVELOPERS, "create", f"httproutes.{GATEWAY_API}", "sandbox")
+
+        examples = yaml.safe_load_all((cluster.folder.path / SMOKE_OBJECTS).read_text())
+        (route,) = (each for each in examples if each["kind"] == "HTTPRoute")
+        route["spec"]["hostnames"] = ["web.example.com"]
+        assert people.apply(DEVELOPERS, "shop", route).endswith("/web created\n")
+        assert "forbidden" in people.apply(DEVELOPERS, "default", route)
+        assert people.run(AUDITORS, "get", "httproutes", "-A", "-o", "name").endswith("/web\n")
+        assert "forbidden" in people.apply(AUDITORS, "billing", route)
+        for role, verb, resource, is_allowed in ROUTE_PERMISSIONS:
+            assert people.may(role, verb, resource, "shop") == is_allowed, (role, verb, resource)
+
+        # An admin's own manifest of the namespace does not take the label away.
+        own = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+        cluster.run_tool("kubectl", ["apply", "-f", "-"], json.dumps(own))
+        container = {"name": "web", "image": "web", "securityContext": {"privileged": True}}
+        pod = {"apiVersion": "v1", "kind": "Pod", "spec": {"containers": [container]}}
+        assert 'violates PodSecurity "restricted' in people.apply(DEVELOPERS, "shop", pod)
+        assert people.apply(DEVELOPERS, "billing", pod) == "pod/web created\n"
+
+        cluster.run("addons/install.sh", "retired")
+        cluster.export(build_design(target, ROLES[:1], changes))
+        run = cluster.run("addons/install.sh", "retired")
+        assert run.code == 0, run.output
+        assert api.request("GET", "/api/v1/namespaces/billing") == existing
+        assert api.request("GET", "/api/v1/namespaces/shop")["status"]["phase"] == "Active"
+        assert "k8s-advisor" not in cluster.run_tool("kubectl", ["get", "rolebindings", "-A"])
+
+
 @pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
 def test_the_rbac_of_kops_grants_the_listed_permissions_and_no_more(tmp_path: Path) -> None:
     design = build_design("kops")
     with run_control_plane(controllers=["clusterrole-aggregation"], rbac=True) as api:
         cluster = ScriptCluster(tmp_path, "kops", design, api)
-        mappings = {m["username"].rpartition(":")[0]: m for m in build_identity_mappings(design)}
-
-        def is_allowed(role: str, verb: str, resource: str, namespace: str = "") -> bool:
-            attributes = {"verb": verb, "resource": resource, "namespace": namespace}
-            spec = {"groups": mappings[role]["groups"], "resourceAttributes": attributes}
-            path = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
-            return api.request("POST", path, {"spec": spec})["status"]["allowed"]
-
-        def wait_until(expected: bool, *request: str) -> None:
-            deadline = time.monotonic() + 60
-            while is_allowed(*request) != expected:
-                assert time.monotonic() < deadline, request
-                time.sleep(0.2)
-
+        people = People(cluster, list_groups("kops", design))
         run = cluster.run("addons/install.sh", "retired", "access")
         assert run.code == 0, run.output
-        wait_until(True, AUDITORS, "list", "pods", "shop")
-        wait_until(True, DEVELOPERS, "create", "pods", "shop")
-        assert is_allowed(ADMINS, "delete", "nodes")
-        assert not is_allowed(AUDITORS, "create", "pods", "shop")
-        assert not is_allowed(AUDITORS, "get", "secrets", "shop")
-        assert not is_allowed(DEVELOPERS, "list", "pods", "default")
-        assert not is_allowed(DEVELOPERS, "list", "pods")
+        people.wait_until(True, AUDITORS, "list", "pods", "shop")
+        people.wait_until(True, DEVELOPERS, "create", "pods", "shop")
+        assert people.may(ADMINS, "delete", "nodes")
+        assert not people.may(AUDITORS, "create", "pods", "shop")
+        assert not people.may(AUDITORS, "get", "secrets", "shop")
+        assert not people.may(DEVELOPERS, "list", "pods", "default")
+        assert not people.may(DEVELOPERS, "list", "pods")
 
         cluster.export(build_design("kops", [ROLES[0], grant(DEVELOPERS, "edit", "billing")]))
         run = cluster.run("addons/install.sh", "retired", "access")
         assert run.code == 0, run.output
-        wait_until(False, AUDITORS, "list", "pods", "shop")
-        wait_until(False, DEVELOPERS, "create", "pods", "shop")
-        assert is_allowed(DEVELOPERS, "create", "pods", "billing")
+        people.wait_until(False, AUDITORS, "list", "pods", "shop")
+        people.wait_until(False, DEVELOPERS, "create", "pods", "shop")
+        assert people.may(DEVELOPERS, "create", "pods", "billing")
         assert api.request("GET", "/api/v1/namespaces/shop")["status"]["phase"] == "Active"
 
 
@@ -112,7 +205,8 @@ class Root:
         update = plan_access_update(design, "plan", self._history)
         self._history = History(self._history.entries)
         plan = f"tofu plan -out=plan {' '.join(variables)}{update.plan_options}"
-        lines = ["tofu init", *update.before_plan, plan, *update.before_apply, "tofu apply plan"]
+        lines = ["tofu init", *keep_other_groups(design), *update.before_plan, plan]
+        lines += [*update.before_apply, "tofu apply plan"]
         script = "\n".join(f"{{ {line}; }} || exit 1" for line in lines)
         return self._toolbox.run(["bash", "-c", script], self._folder, {}, "")
 
@@ -153,9 +247,18 @@ class Root:
                 for arn in eks.list_access_entries(**cluster)["accessEntries"]
             }
 
+    def describe_entry(self, role: str) -> dict[str, Any]:
+        with connect_to_mock("eks", self.tofu.aws_url, REGION) as eks:
+            found = eks.describe_access_entry(clusterName="eks-standard", principalArn=role)
+        return {"kubernetesGroups": sorted(found["accessEntry"].get("kubernetesGroups", []))}
+
     def _run_aws(self, call: Any) -> str:
         if call.arguments[0] == "sts":
             return f"{self._caller}\n"
+        if call.arguments[1] == "describe-access-entry":
+            command = parse_command(call.arguments)
+            entry = self.describe_entry(command.get("principal-arn"))
+            return format_response(command, {"accessEntry": entry})
         assert call.arguments[1] == "list-access-entries"
         return "\t".join(self.list_entries()) + "\n"
 
@@ -181,9 +284,23 @@ def test_terraform_deploys_and_changes_with_a_listed_creator(tmp_path: Path) -> 
         root = Root(tofu, tmp_path)
         expect_success(root.apply(AUDITORS, ROLES))
         assert root.list_entries() == LISTED | {AUDITORS: {"ClusterAdmin", "View"}}
+        entry = root.describe_entry(DEVELOPERS)
+        assert (
+            sorted(entry["kubernetesGroups"])
+            == list_groups("kops", build_design("kops"))[DEVELOPERS]
+        )
         if not FULL:
             return
-        expect_success(root.apply(ADMINS, ROLES[:2]))
+        with connect_to_mock("eks", tofu.aws_url, REGION) as eks:
+            groups = ["on call", *entry["kubernetesGroups"]]
+            eks.update_access_entry(
+                clusterName="eks-standard", principalArn=DEVELOPERS, kubernetesGroups=groups
+            )
+        run = root.apply(ADMINS, ROLES[:2])
+        expect_success(run)
+        assert f'aws_eks_access_entry.admins["{DEVELOPERS}"] will be updated in-place' in run.output
+        updated = root.describe_entry(DEVELOPERS)
+        assert updated["kubernetesGroups"] == ["k8s-advisor:admin:sandbox", "on call"]
         expected = {ADMINS: {"ClusterAdmin"}, DEVELOPERS: {"Admin"}, AUDITORS: {"ClusterAdmin"}}
         assert root.list_entries() == expected
 

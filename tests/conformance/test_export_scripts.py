@@ -465,7 +465,7 @@ def test_install_enables_readiness_gates_in_the_namespaces_of_the_workload(tmp_p
     for creations in (1, 0):
         run = folder.run(INSTALL)
         assert run.code == 0, run.output
-        assert len(run.find("create namespace shop")) == creations
+        assert len(run.find("create -f -")) == creations
         assert len(run.find(f"label namespace shop {label}")) == 1
         assert len(run.find(f"label namespace default {label}")) == 1
     assert "preStop" in (folder.path / "README.md").read_text()

@@ -106,6 +106,9 @@ class MockEks:
                     "update-version": self._update_node_group_version,
                 }
                 return versioned.get(action, self._update)(path[:-1], body)
+            case "POST", (*_, "access-entries", _):
+                self._update(path, body)
+                return {"accessEntry": self._find(path)}
             case "POST", (*_, kind) if kind in _COLLECTIONS:
                 return {_COLLECTIONS[kind].item_key: self._create(path, body, _find_role(request))}
             case "GET", (*_, kind) if kind in _COLLECTIONS:

@@ -27,6 +27,12 @@ from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
 from advisor.model.company import list_role_namespaces
 from advisor.plan.layout import zones_in_use
+from advisor.plan.namespaces import (
+    BUILT_IN_NAMESPACES,
+    get_enforced_level,
+    list_application_namespaces,
+    list_namespace_levels,
+)
 
 _CONTROL_PLANE_LABEL: Final = "node-role.kubernetes.io/control-plane"
 _VALUES_PATHS: Final = {
@@ -92,8 +98,9 @@ def _list_steps(
         removal = list(_list_removal_commands(deployment, retired, dropped))
         title = "Add-ons that the design no longer has" if retired else "List of the add-ons"
         yield "retired", title, removal
+    yield "namespaces", "Namespaces of the applications", list(_list_namespace_commands(deployment))
     if deployment.access_objects:
-        yield ACCESS_STEP, "RBAC bindings of the IAM roles", list(_list_access_commands(deployment))
+        yield ACCESS_STEP, "RBAC permissions of the users", list(_list_access_commands(deployment))
     yield "aws", "IAM permissions and other AWS resources", list(_list_aws_commands(deployment))
     storage = deployment.draft.file("storage")
     commands = list(format_lookups(deployment, deployment.lookups.keys() & {NODE_CLASS_ROLE}))
@@ -108,9 +115,30 @@ def _list_steps(
     yield "attributes", "Load balancer attributes that the design no longer has", resets
 
 
+def _list_namespace_commands(deployment: Deployment) -> Iterator[str]:
+    names = list_application_namespaces(deployment.design)
+    yield from _create_missing_namespaces(deployment, names)
+    level = get_enforced_level(deployment.design)
+    levels = list_namespace_levels(deployment.design, deployment.addons)
+    if level and (checked := [name for name in names if levels[name] == level]):
+        yield format_command("check_namespace_levels", level, *checked)
+
+
+def _create_missing_namespaces(deployment: Deployment, names: Iterable[str]) -> Iterator[str]:
+    """Each step that needs a namespace creates it, because any step may run alone or first."""
+    levels = list_namespace_levels(deployment.design, deployment.addons)
+    by_level: dict[str, list[str]] = {}
+    for name in names:
+        if name not in BUILT_IN_NAMESPACES:
+            level = levels.get(name, get_enforced_level(deployment.design))
+            by_level.setdefault(level or "none", []).append(name)
+    for level, same in by_level.items():
+        yield format_command("create_missing_namespaces", level, *same)
+
+
 def _list_access_commands(deployment: Deployment) -> Iterator[str]:
-    if namespaces := list_role_namespaces(deployment.design.identity.roles):
-        yield format_command("create_missing_namespaces", *namespaces)
+    names = list_role_namespaces(deployment.design.identity.roles)
+    yield from _create_missing_namespaces(deployment, names)
     yield format_command("apply", MANIFESTS, ACCESS_STEP)
 
 
@@ -222,7 +250,7 @@ def _list_addon_commands(
             *(prefix, str(secret.random_bytes), suffix),
         )
     yield from (format_command("apply_url", url) for url in addon.urls)
-    yield from _run_kubectl(addon, addon.prepare)
+    yield from _run_kubectl(deployment, addon, addon.prepare)
     if addon.gitops:
         values_path = _VALUES_PATHS[addon.gitops[-1]["kind"]]
         yield format_command("apply_gitops", addon_files.get_gitops_file(addon), values_path)
@@ -234,7 +262,7 @@ def _list_addon_commands(
         )
     if addon.native and addon in addon_stack.list_ungranted_addons(deployment):
         yield from _provide_credentials(deployment, addon)
-    yield from _run_kubectl(addon, addon.ready)
+    yield from _run_kubectl(deployment, addon, addon.ready)
     # As late as possible: the new Gateway takes the name that the applications' routes refer to.
     if (
         addon.address
@@ -247,7 +275,7 @@ def _list_addon_commands(
     if file := deployment.manifests_after.get(addon.name):
         yield from format_lookups(deployment, deployment.ami_lookups)
         yield format_command("apply", file)
-    yield from _run_kubectl(addon, addon.finish)
+    yield from _run_kubectl(deployment, addon, addon.finish)
 
 
 def _provide_credentials(deployment: Deployment, addon: Addon) -> Iterator[str]:
@@ -259,13 +287,17 @@ def _provide_credentials(deployment: Deployment, addon: Addon) -> Iterator[str]:
         yield from format_lookups(deployment, [role])
         annotation = f"eks.amazonaws.com/role-arn=${{{role}}}"
         command = ("annotate", "--overwrite", f"serviceaccount/{addon.service_account}", annotation)
-        yield from _run_kubectl(addon, [command])
+        yield from _run_kubectl(deployment, addon, [command])
     workloads = [each[2] for each in addon.ready if each[:2] == ("rollout", "status")]
-    yield from _run_kubectl(addon, [("rollout", "restart", name) for name in workloads])
+    yield from _run_kubectl(deployment, addon, [("rollout", "restart", name) for name in workloads])
 
 
-def _run_kubectl(addon: Addon, commands: Iterable[Sequence[str]]) -> Iterator[str]:
+def _run_kubectl(
+    deployment: Deployment, addon: Addon, commands: Iterable[Sequence[str]]
+) -> Iterator[str]:
     for arguments in commands:
+        if arguments[0] == "label_namespace":
+            yield from _create_missing_namespaces(deployment, [arguments[1]])
         if arguments[0] in _SCRIPT_FUNCTIONS:
             yield format_command(*arguments)
             continue

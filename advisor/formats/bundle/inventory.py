@@ -38,9 +38,9 @@ def track_inventory(deployment: Deployment, history: History) -> frozenset[str]:
 
 
 def _list_lines(deployment: Deployment) -> list[str]:
-    bindings = deployment.access_objects
+    access = deployment.access_objects
     return [
-        *(" ".join((ACCESS_STEP, *_locate(binding, "default"))) for binding in bindings),
+        *(" ".join((ACCESS_STEP, *_locate(each, "default"))) for each in access),
         *(
             f"{addon.name} {namespace} {item}"
             for addon in deployment.addons

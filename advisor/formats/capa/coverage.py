@@ -53,6 +53,7 @@ from advisor.formats.exporting.common_coverage import (
     multi_region_coverage,
 )
 from advisor.formats.exporting.storage_class import storage_class_coverage
+from advisor.formats.exporting.user_access import build_manual_role_coverage
 from advisor.model.design import Design
 from advisor.model.vocabulary import (
     Authorization,
@@ -236,7 +237,11 @@ def _build_storage_coverage(draft: CapaDraft) -> CoverageTable:
 
 def _build_identity_coverage(draft: CapaDraft) -> CoverageTable:
     managed = is_eks(draft.design)
+    # CAPA fails on an entry that it did not create, and removes the groups that it does not list
+    # (pkg/cloud/services/eks/accessentry.go). So the entries stay with the user.
+    roles = build_manual_role_coverage("with an EKS access entry", has_bindings=True)
     return {
+        **(roles if managed else {}),
         "identity.authentication": lambda field: _assess_user_authentication(field, draft),
         "identity.authorization": only_when(
             lambda way: way != Authorization.RBAC,

@@ -7,11 +7,13 @@ from typing import Final
 
 from advisor.formats.aws.reading.context import ResourceImport
 from advisor.formats.aws.resource_types import ACCESS_ENTRY, IDENTITY_PROVIDER
+from advisor.formats.aws.writing.access_entries import align_groups, has_other_groups
 from advisor.formats.reader_context import get_nested, get_nested_list
 from advisor.formats.yaml.documents import Tree
 
+_GROUPS: Final = "KubernetesGroups"
 _PLAIN_ENTRY_KEYS: Final = frozenset(
-    {"ClusterName", "PrincipalArn", "AccessPolicies", "Type", "Tags"}
+    {"ClusterName", "PrincipalArn", "AccessPolicies", "Type", "Tags", _GROUPS}
 )
 
 
@@ -30,10 +32,16 @@ def align_entries(theirs: Tree, base: Tree, wanted: Tree, names: Mapping[str, st
         # The user's template has none of the parameters behind the condition.
         wanted[name] = {key: value for key, value in entry.items() if key != "Condition"}
         if name in names and name not in base:
-            base[name] = _clear_policies(entry)
+            base[name] = _clear_access(entry)
     for name, entry in _select_listed_roles(base).items():
         if name not in wanted and name in names and _has_other_access(theirs[names[name]], entry):
-            wanted[name] = _clear_policies(entry)
+            wanted[name] = _clear_access(entry)
+    for name in _select_listed_roles(wanted).keys() & names.keys():
+        entries = theirs[names[name]], base[name], wanted[name]
+        stated, old, new = (entry["Properties"] for entry in entries)
+        old, new = align_groups(stated, old, new, _GROUPS)
+        base[name] = base[name] | {"Properties": old}
+        wanted[name] = wanted[name] | {"Properties": new}
 
 
 def _select_listed_roles(resources: Tree) -> Tree:
@@ -45,10 +53,13 @@ def _select_listed_roles(resources: Tree) -> Tree:
     }
 
 
-def _clear_policies(entry: Tree) -> Tree:
-    return {"Type": ACCESS_ENTRY, "Properties": entry["Properties"] | {"AccessPolicies": []}}
+def _clear_access(entry: Tree) -> Tree:
+    kept = {key: value for key, value in entry["Properties"].items() if key != _GROUPS}
+    return {"Type": ACCESS_ENTRY, "Properties": kept | {"AccessPolicies": []}}
 
 
 def _has_other_access(stated: Tree, exported: Tree) -> bool:
     own, listed = (get_nested_list(e, "Properties", "AccessPolicies") for e in (stated, exported))
-    return len(own) > len(listed) or bool(stated["Properties"].keys() - _PLAIN_ENTRY_KEYS)
+    properties = stated["Properties"]
+    has_other_settings = bool(properties.keys() - _PLAIN_ENTRY_KEYS)
+    return len(own) > len(listed) or has_other_settings or has_other_groups(properties.get(_GROUPS))

@@ -30,7 +30,7 @@ from advisor.formats.aws.writing.stack_template import (
     to_stack_name,
 )
 from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, keep_logical_ids
-from advisor.formats.cloudformation.access_changes import plan_access_update
+from advisor.formats.cloudformation.access_changes import plan_access_edit, plan_access_update
 from advisor.formats.cloudformation.earlier_change_sets import (
     TEMPORARY_TEMPLATE,
     TWO_UPDATES,
@@ -206,6 +206,7 @@ def _apply_edit(edit: EditedFiles, before: Tree, after: Tree) -> Iterator[str]:
     # A manual step can be the new name that lets CloudFormation replace a node group.
     yield describe_review(after if transition.replaces_nodes or transition.unapplied else {})
     yield stack.execute()
+    yield from plan_access_edit(edit, after, stack)
     yield from closing.after
     old, new = ({**each, "Resources": evaluate_resources(each)} for each in (before, after))
     if _get_launch_settings(old) != _get_launch_settings(new):

@@ -64,7 +64,8 @@ def _build_entry(entry: AccessEntry) -> dict[str, Any]:
         }
         for policy in entry.policies
     ]
-    return {"principalARN": entry.arn, "accessPolicies": policies}
+    groups = {"kubernetesGroups": list(entry.groups)} if entry.groups else {}
+    return {"principalARN": entry.arn, **groups, "accessPolicies": policies}
 
 
 def build_identity_providers(draft: ExportDraft) -> Any:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from advisor.formats.aws.writing.access_entries import align_groups, has_other_groups
 from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import apply_edits, compute_three_way_edits, get_element_identity
 
-_PLAIN_ENTRY_KEYS: Final = frozenset({"principalARN", "accessPolicies", "type"})
+_GROUPS: Final = "kubernetesGroups"
+_PLAIN_ENTRY_KEYS: Final = frozenset({"principalARN", "accessPolicies", "type", _GROUPS})
 
 
 def identify_element(value: Any) -> str | None:
@@ -24,7 +26,7 @@ def align_access(theirs: Tree, base: Tree, ours: Tree) -> None:
 
 
 def _keep_other_access(theirs: Tree, base: Tree, ours: Tree) -> None:
-    """A role that is no longer listed keeps its entry, if that has groups or other policies."""
+    """A role that is no longer listed keeps its entry, if that has other groups or policies."""
     stated, before, after = (
         {
             str(entry.get("principalARN")): entry
@@ -36,10 +38,16 @@ def _keep_other_access(theirs: Tree, base: Tree, ours: Tree) -> None:
         has_other_policies = len(list_nested_mappings(stated[arn], "accessPolicies")) > len(
             before[arn]["accessPolicies"]
         )
-        if has_other_policies or stated[arn].keys() - _PLAIN_ENTRY_KEYS:
+        has_other_settings = stated[arn].keys() - _PLAIN_ENTRY_KEYS
+        if has_other_policies or has_other_settings or has_other_groups(stated[arn].get(_GROUPS)):
             after[arn] = {"principalARN": arn, "accessPolicies": []}
+    for arn in (arn for arn in after if arn in stated):
+        old = before.get(arn, {"principalARN": arn})
+        before[arn], after[arn] = align_groups(stated[arn], old, after[arn], _GROUPS)
     if before:  # without the key, the edit would remove the whole list
-        ours["accessConfig"] = ours["accessConfig"] | {"accessEntries": list(after.values())}
+        for config, entries in ((base, before), (ours, after)):
+            listed = {"accessEntries": list(entries.values())}
+            config["accessConfig"] = config["accessConfig"] | listed
 
 
 def _align_provider(theirs: Tree, base: Tree, ours: Tree) -> None:

@@ -20,7 +20,7 @@ from advisor.formats.aws.writing.access_entries import (
 )
 from advisor.formats.aws.writing.access_steps import (
     find_creator,
-    grant_creator_policies,
+    grant_creator_access,
     look_up_caller,
 )
 from advisor.formats.aws.writing.account import add_to_resources, list_stack_tag_options
@@ -323,7 +323,7 @@ def _list_creation_commands(draft: EksctlExportContext, options: str) -> Iterato
         yield f"config=$({_format_filtered_config(draft, filters)})"
         create = f"printf '%s\\n' \"$config\" | eksctl create cluster -f -{options}"
     yield undo_on_failure(create, format_endpoint_update(design)) if is_opened else create
-    yield from grant_creator_policies(design, entries)
+    yield from grant_creator_access(design, entries)
 
 
 def _format_filtered_config(draft: EksctlExportContext, filters: Sequence[str]) -> str:

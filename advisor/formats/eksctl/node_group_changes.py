@@ -7,13 +7,14 @@ from itertools import groupby
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.formats.aws.writing.eks_updates import KUBECTL
 from advisor.formats.eksctl.configured_groups import (
     ConfiguredGroup,
     get_family_name,
     strip_revision,
 )
 from advisor.formats.eksctl.node_group_updates import GroupUpdate, define_update_function
-from advisor.formats.eksctl.running_cluster import KUBECTL, RunningCluster
+from advisor.formats.eksctl.running_cluster import RunningCluster
 from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.local_volumes import (

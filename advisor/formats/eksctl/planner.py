@@ -14,6 +14,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.writing.api_access import describe_api_host, list_api_clients
 from advisor.formats.aws.writing.eks_updates import (
+    KUBECTL,
     format_cluster_lookup,
     list_cluster_settings,
     update_cluster_settings,
@@ -31,7 +32,7 @@ from advisor.formats.eksctl.configured_groups import (
 )
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
-from advisor.formats.eksctl.running_cluster import KUBECTL, ConfigFile, RunningCluster
+from advisor.formats.eksctl.running_cluster import ConfigFile, RunningCluster
 from advisor.formats.exporting.auto_mode_switch import WAIT_FOR_NODE_POOLS, track_auto_mode
 from advisor.formats.exporting.conditional_commands import (
     run_if_empty,

@@ -14,6 +14,7 @@ from advisor.formats.aws.writing.change_sets import (
     Stack,
     format_template_flags,
 )
+from advisor.formats.aws.writing.eks_updates import KUBECTL
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
 from advisor.formats.editing.node_group_replacement import (
     find_eksctl_replacements,
@@ -27,6 +28,7 @@ from advisor.formats.eksctl.network_stack import OUTPUT_PATTERN
 from advisor.formats.eksctl.network_stack_files import is_network_stack
 from advisor.formats.eksctl.planner import ClusterState, plan_steps
 from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.exporting.access_manifest import plan_manifest_edit
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
@@ -54,7 +56,10 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     kept = _find_groups_with_data(edit, before, after)
     plan_steps(before, history, {})
     plan = plan_steps(after, History(history.entries), renamed, kept)
-    steps = [*_deploy_network_stack(edit, new, after), *plan.access, *plan.updates, *plan.removals]
+    steps = [*_deploy_network_stack(edit, new, after), *plan.access, *plan.updates]
+    if rbac := list(plan_manifest_edit(transition.before, transition.after, KUBECTL, is_eks=True)):
+        steps += [after.cluster.write_kubeconfig(), *rbac]
+    steps += plan.removals
     while steps and not isinstance(steps[-1], Command):
         steps.pop()  # it introduces no command
     if steps and (obstacle := _find_obstacle(edit, after.files)):

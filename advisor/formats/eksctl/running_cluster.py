@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from posixpath import dirname
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from advisor.formats.aws.network_stack_names import RENDER_SCRIPT, VPC_CIDR_PLACEHOLDER
+from advisor.formats.aws.writing.eks_updates import write_own_kubeconfig
 from advisor.formats.exporting.conditional_commands import pipe_on_success
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
-from advisor.formats.exporting.steps import as_setup
 from advisor.formats.importing.placeholders import iter_scalars
 from advisor.formats.reader_context import get_nested
-
-KUBECTL: Final = 'kubectl --kubeconfig "${kubeconfig:?}"'
-"""Reaches the cluster after ``RunningCluster.write_kubeconfig``, whatever the current context."""
 
 
 class ConfigFile(NamedTuple):
@@ -70,5 +67,4 @@ class RunningCluster(NamedTuple):
 
     def write_kubeconfig(self) -> Command:
         """Return the command that ``KUBECTL`` needs. The user's kubeconfig stays as it is."""
-        update = self.format_aws("eks update-kubeconfig", "--name", self.name)
-        return as_setup(f'kubeconfig=$(mktemp) && {update} --kubeconfig "$kubeconfig"')
+        return write_own_kubeconfig(self.format_aws("eks update-kubeconfig", "--name", self.name))

@@ -91,13 +91,19 @@ def build_role_coverage(target: str) -> CoverageTable:
     }
 
 
-def build_manual_role_coverage(how: str) -> CoverageTable:
-    """Return one manual step for each role. ``how`` completes the sentence that names it."""
+def build_manual_role_coverage(how: str, *, has_bindings: bool = False) -> CoverageTable:
+    """Return one manual step for each role. ``how`` completes the sentence that names it.
+
+    ``has_bindings`` is for an EKS cluster, in which the install script applies the access manifest.
+    """
 
     def assess_role(field: Field) -> Verdict:
         role = field.owners[-1]
         assert isinstance(role, RoleAccess)
-        return not_expressible(f"give {role.arn} {role.describe_permissions()} {how}")
+        step = f"give {role.arn} {role.describe_permissions()} {how}"
+        if has_bindings and (groups := role.list_groups(is_eks=True)):
+            step += f". Put it into the Kubernetes groups of that access: {', '.join(groups)}"
+        return not_expressible(step)
 
     return {
         "identity.roles": INFORMS,

@@ -14,6 +14,7 @@ from advisor.formats.reader_context import DesignRecorder, get_nested_list
 from advisor.formats.yaml.documents import Tree
 from advisor.model.company import (
     CLUSTER_ADMIN_POLICY,
+    GROUP_PREFIX,
     MOST_ROLES,
     OIDC_PREFIX,
     POLICY_NAMES,
@@ -43,6 +44,7 @@ class AccessCollector:
     def __init__(self, record: DesignRecorder) -> None:
         self._record = record
         self._roles: list[RoleAccess] = []
+        self._exported_groups: list[tuple[str, str]] = []
         self._place: Place | None = None
         self._unknown_reason = ""
 
@@ -110,10 +112,25 @@ class AccessCollector:
     def add_groups(self, arn: str, groups: Iterable[str]) -> None:
         """Name Kubernetes groups, whose RBAC bindings are not in the files."""
         for group in groups:
-            self.add_other(f"the Kubernetes group {group} for {arn}")
+            if group.startswith(GROUP_PREFIX):  # the policy that it belongs to may follow
+                self._exported_groups.append((arn, group))
+            else:
+                self._add_group(arn, group)
+
+    def _add_group(self, arn: str, group: str) -> None:
+        self.add_other(f"the Kubernetes group {group} for {arn}")
+
+    def is_group_of_role(self, arn: str, group: str) -> bool:
+        """Return whether an EKS export gives a group to a role that was added."""
+        return any(
+            role.arn == arn and group in role.list_groups(is_eks=True) for role in self._roles
+        )
 
     def finish(self) -> None:
         """Record the roles. Without any they stay unknown: access can be given elsewhere."""
+        for arn, group in self._exported_groups:
+            if not self.is_group_of_role(arn, group):
+                self._add_group(arn, group)
         roles = [role.model_dump(mode="json") for role in sort_roles(self._roles)]
         if self._unknown_reason:
             self._record.assume(ROLES, roles, self._unknown_reason, self._place)

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from advisor.formats.kops.reading.user_access import GROUP_PREFIX, MASTERS
+from advisor.formats.kops.reading.user_access import MASTERS
 from advisor.formats.reader_context import get_nested, get_nested_list, list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import get_element_identity
+from advisor.model.company import GROUP_PREFIX
 from advisor.model.vocabulary import Permissions
 
 _ADMINS: Final = f"{GROUP_PREFIX}{Permissions.ADMIN}"

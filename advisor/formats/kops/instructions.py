@@ -27,7 +27,6 @@ from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name,
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.pod_network import needs_cilium_ipsec_secret
 from advisor.formats.kops.restore_script import RESTORE_NOTE
-from advisor.formats.kops.role_mappings import build_bindings
 from advisor.model.vocabulary import Tool, UserAuthentication
 
 _ENCRYPTION: Final = (
@@ -60,7 +59,6 @@ def describe_deployment(draft: KopsExportContext) -> Deployment:
         tags_existing_subnets=True,  # pkg/model/awsmodel/network.go
         guard=ContextGuard("name", '"$CLUSTER"', f"Run: {format_login_command(draft)}"),
         lookups={},
-        access_objects=tuple(build_bindings(design)),
         granted=list_granted_addons(draft),
         buckets=(state, *list_oidc_buckets(design), *isolation.list_asset_buckets(design)),
     )
@@ -123,13 +121,15 @@ def _list_operating_notes(draft: KopsExportContext) -> Iterator[str]:
 
 
 def _format_user_login(draft: KopsExportContext) -> str:
+    # The user holds the cluster's ID. kops gives the plain name to the admin's credentials.
+    user = f"{draft.cluster}-iam"
     credentials = format_command(
-        *("kubectl", "config", "set-credentials", "iam", "--exec-command", "aws-iam-authenticator"),
+        *("kubectl", "config", "set-credentials", user, "--exec-command", "aws-iam-authenticator"),
         *("--exec-api-version", "client.authentication.k8s.io/v1beta1"),
         f"--exec-arg=token,-i,{draft.cluster}",
     )
     kubeconfig = format_command(
-        *("kops", "export", "kubeconfig", "--user", "iam", "--name", draft.cluster),
+        *("kops", "export", "kubeconfig", "--user", user, "--name", draft.cluster),
         *("--state", get_state_store_url(draft.design)),
     )
     return f"{credentials} && {kubeconfig}"

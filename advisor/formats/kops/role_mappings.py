@@ -1,4 +1,4 @@
-"""Map the design's IAM roles to Kubernetes groups, and bind those to the built-in ClusterRoles.
+"""Map the design's IAM roles to the Kubernetes groups of the access manifest.
 
 aws-iam-authenticator compares a mapping's ARN with that of the session, which has no path (0.7:
 pkg/arn/arn.go, pkg/mapper/crd). So the mapping omits the path, and the username has the whole ARN.
@@ -6,38 +6,30 @@ pkg/arn/arn.go, pkg/mapper/crd). So the mapping omits the path, and the username
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from advisor.formats.exporting.conditional_commands import run_if_empty, run_if_present
+from advisor.formats.exporting.access_manifest import plan_manifest_edit
+from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_step, name_command
-from advisor.formats.kops.reading.user_access import GROUP_PREFIX, SESSION_SUFFIX
+from advisor.formats.exporting.steps import as_step
+from advisor.formats.kops.reading.user_access import SESSION_SUFFIX
 from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.model.arns import parse_iam_arn
-from advisor.model.company import RoleAccess, list_role_namespaces
 from advisor.model.design import Design
 
-_RBAC: Final = "rbac.authorization.k8s.io"
 _MAPPING: Final = "identity mapping"
 _DELETE_MAPPINGS: Final = Step("Delete the old identity mappings", "kubectl delete")
-
-
-def list_groups(role: RoleAccess) -> dict[str, str]:
-    """Return the namespace of each group that has the role's permissions; "" for the cluster."""
-    group = f"{GROUP_PREFIX}{role.permissions}"
-    return {f"{group}:{namespace}": namespace for namespace in role.namespaces} or {group: ""}
 
 
 def build_identity_mappings(design: Design) -> list[dict[str, Any]]:
     """Build one mapping for each role, because the authenticator uses only one."""
     groups: dict[str, list[str]] = {}
     for role in design.identity.roles:
-        groups.setdefault(role.arn, []).extend(list_groups(role))
+        groups.setdefault(role.arn, []).extend(role.list_groups(is_eks=False))
     return [
         {"arn": remove_path(arn), "username": f"{arn}{SESSION_SUFFIX}", "groups": names}
         for arn, names in groups.items()
@@ -49,28 +41,6 @@ def remove_path(role: str) -> str:
     arn = parse_iam_arn(role)
     assert arn is not None
     return arn.without_path
-
-
-def build_bindings(design: Design) -> list[dict[str, Any]]:
-    """Build the binding of each group."""
-    bindings = {
-        group: _build_binding(role, group, namespace)
-        for role in design.identity.roles
-        for group, namespace in list_groups(role).items()
-    }
-    return list(bindings.values())
-
-
-def _build_binding(role: RoleAccess, group: str, namespace: str) -> dict[str, Any]:
-    metadata = {"name": f"k8s-advisor-{role.permissions}"}
-    cluster_role = "cluster-admin" if role.is_cluster_admin else str(role.permissions)
-    return {
-        "apiVersion": f"{_RBAC}/v1",
-        "kind": "RoleBinding" if namespace else "ClusterRoleBinding",
-        "metadata": metadata | {"namespace": namespace} if namespace else metadata,
-        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": cluster_role},
-        "subjects": [{"apiGroup": _RBAC, "kind": "Group", "name": group}],
-    }
 
 
 def delete_retired_mappings(
@@ -101,21 +71,5 @@ def plan_mapping_edit(
     history = History()
     delete_retired_mappings(before, context, history)
     yield from delete_retired_mappings(after, context, History(history.entries))
-    if designs[0].identity.roles == designs[1].identity.roles:
-        return
-    kubectl = ("kubectl", "--context", context)
-    # Applying a namespace would remove the labels that it has.
-    for name in list_role_namespaces(designs[1].identity.roles):
-        lookup = format_command(*kubectl, "get", "namespace", name, "--ignore-not-found")
-        create = format_command(*kubectl, "create", "namespace", name, "--save-config")
-        yield name_command(
-            "Create the missing namespaces",
-            "kubectl create namespace",
-            run_if_empty(lookup, create),
-        )
-    for manifest in build_bindings(designs[1]):
-        apply = format_command(*kubectl, "apply", "--server-side", "-f", "-")
-        text = quote_shell_word(json.dumps(manifest))
-        yield name_command(
-            "Create the RBAC bindings", "kubectl apply", f"printf '%s\\n' {text} | {apply}"
-        )
+    kubectl = format_command("kubectl", "--context", context)
+    yield from plan_manifest_edit(*designs, kubectl, is_eks=False)

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import json
+from collections.abc import Sequence
 from typing import Any
 
 import yaml
@@ -19,6 +21,7 @@ CLUSTER_ADMIN = "AmazonEKSClusterAdminPolicy"
 
 _POLICY_PREFIX = "arn:aws:eks::aws:cluster-access-policy/"
 _IN_USE = "ResourceInUseException: The specified access entry resource is already in use"
+_DEFAULT_USERNAME = "{{SessionName}}"
 _CLUSTER = "--cluster= --region="
 _EKSCTL_FLAGS = {
     "create cluster": "-f,--config-file=",
@@ -30,6 +33,8 @@ _EKSCTL_FLAGS = {
 
 Policies = dict[str, list[str]]
 """The namespaces of each policy, by its name."""
+Entry = tuple[str, Policies, list[str], Any]
+"""The role, the policies, the groups and the tags of an entry in a stack."""
 
 
 class FakeAccessAccount(FakeAws):
@@ -39,11 +44,13 @@ class FakeAccessAccount(FakeAws):
         super().__init__()
         self.caller = caller
         self.entries: dict[str, Policies] = {}
+        self.groups: dict[str, list[str]] = {}
+        self.usernames: dict[str, str] = {}
         self.providers: list[str] = []
         self.parameters: dict[str, str] | None = None
         """Those of the cluster's stack, once it exists."""
         self.has_failed_change_set = False
-        self._owned: dict[str, tuple[str, Policies]] = {}
+        self._owned: dict[str, Entry] = {}
         self._provider = ""
         self._entry_stacks: dict[str, str] = {}
         self._change_set: tuple[Any, dict[str, str]] = ({}, {})
@@ -54,10 +61,15 @@ class FakeAccessAccount(FakeAws):
 
     # EKS
 
-    def create_entry(self, role: str, policies: Policies) -> None:
+    def create_entry(self, role: str, policies: Policies, groups: Sequence[str] = ()) -> None:
         if role in self.entries:
             raise ToolError(_IN_USE, 254)
-        self.entries[role] = dict(policies)
+        self.entries[role], self.groups[role] = dict(policies), list(groups)
+        self.usernames[role] = _DEFAULT_USERNAME
+
+    def list_groups(self) -> dict[str, list[str]]:
+        """Return the groups of each entry that has any."""
+        return {role: self.groups[role] for role in self.entries if self.groups[role]}
 
     def _add_provider(self, name: str) -> None:
         if self.providers:
@@ -71,7 +83,17 @@ class FakeAccessAccount(FakeAws):
 
     def eks_describe_access_entry(self, command: AwsCommand, call: Call) -> Response:
         self._get_entry(command)
-        return {"accessEntry": {}}
+        role = command.get("principal-arn")
+        entry = {"kubernetesGroups": self.groups[role], "username": self.usernames[role]}
+        return {"accessEntry": entry}
+
+    def eks_update_access_entry(self, command: AwsCommand, call: Call) -> None:
+        """Assume the worst: the update resets what it omits."""
+        self._get_entry(command)
+        role, update = command.get("principal-arn"), json.loads(command.get("cli-input-json"))
+        assert update.keys() <= command.operation.input_shape.members.keys()
+        self.groups[role] = update.get("kubernetesGroups", [])
+        self.usernames[role] = update.get("username", _DEFAULT_USERNAME)
 
     def eks_list_access_entries(self, command: AwsCommand, call: Call) -> Response:
         policy = command.get("associated-policy-arn").removeprefix(_POLICY_PREFIX)
@@ -116,7 +138,8 @@ class FakeAccessAccount(FakeAws):
 
     def cloudformation_deploy(self, command: AwsCommand, call: Call) -> str:
         template = yaml.load(call.read_file(command.get("template-file")), yaml.CSafeLoader)
-        overrides = dict(pair.split("=", 1) for pair in command.options["parameter-overrides"])
+        pairs = command.options.get("parameter-overrides", ())
+        overrides = dict(pair.split("=", 1) for pair in pairs)
         values = {
             name: overrides.get(name, (self.parameters or {}).get(name, parameter.get("Default")))
             for name, parameter in template["Parameters"].items()
@@ -141,11 +164,11 @@ class FakeAccessAccount(FakeAws):
         if self.parameters is None:
             self.create_entry(self.caller, {CLUSTER_ADMIN: []})
         wanted = select_entries(template, values)
-        for name, (role, policies) in wanted.items():
+        for name, (role, policies, groups, _) in wanted.items():
             if name not in self._owned:
-                self.create_entry(role, policies)
-            elif policies != self._owned[name][1]:
-                self.entries[role] = dict(policies)
+                self.create_entry(role, policies, groups)
+            elif wanted[name] != self._owned[name]:
+                self.entries[role], self.groups[role] = dict(policies), list(groups)
         for name in self._owned.keys() - wanted.keys():
             del self.entries[self._owned[name][0]]
         provider = template["Resources"].get("IdentityProvider", {}).get("Properties", {})
@@ -195,6 +218,7 @@ class FakeAccessAccount(FakeAws):
                 for each in entry.get("accessPolicies", ())
             }
             self._create_entry_stack(config["metadata"]["name"], entry["principalARN"], policies)
+            self.groups[entry["principalARN"]] = entry.get("kubernetesGroups", [])
 
     def _create_entry_stack(self, cluster: str, role: str, policies: Policies) -> None:
         self.create_entry(role, policies)
@@ -202,8 +226,8 @@ class FakeAccessAccount(FakeAws):
         self._entry_stacks[role] = f"eksctl-{cluster}-accessentry-{digest.decode()}"
 
 
-def select_entries(template: Any, values: dict[str, str]) -> dict[str, tuple[str, Policies]]:
-    """Return the role and the policies of each entry for people, by logical ID."""
+def select_entries(template: Any, values: dict[str, str]) -> dict[str, Entry]:
+    """Return each entry for people, by logical ID."""
     entries = {}
     for name, resource in template["Resources"].items():
         is_for_people = resource["Type"] == "AWS::EKS::AccessEntry" and "Condition" in resource
@@ -215,7 +239,8 @@ def select_entries(template: Any, values: dict[str, str]) -> dict[str, tuple[str
                 )
                 for each in properties["AccessPolicies"]
             }
-            entries[name] = _evaluate(properties["PrincipalArn"], values), policies
+            role, groups = properties["PrincipalArn"], properties.get("KubernetesGroups", [])
+            entries[name] = _evaluate(role, values), policies, groups, properties.get("Tags")
     return entries
 
 

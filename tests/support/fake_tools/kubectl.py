@@ -44,6 +44,7 @@ _REQUIRED_FLAGS = {
     "wait": "--for",
 }
 _WITHOUT_RESOURCE = ("apply", "config", "create", "version")
+_POD_SECURITY = "pod-security.kubernetes.io/enforce"
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
@@ -55,6 +56,8 @@ class FakeKubectl:
         self.updated_on_delete: set[str] = set()
         """The workloads, such as ``daemonset/a``, whose update strategy is OnDelete."""
         self.namespaces = {"default", "kube-system"}
+        self.pod_security: dict[str, str] = {}
+        """The level that each namespace was created with."""
         self._secrets: set[str] = set()
 
     def __call__(self, call: Call) -> str:
@@ -73,7 +76,7 @@ class FakeKubectl:
             return _run_offline(call)
         for file in flags.get("--filename", ()):
             if not file.startswith("https://"):
-                self.objects += _read_objects(file, call.read_file(file), flags)
+                self._keep(command, _read_objects(file, call.read_file(file), flags), call)
         if command == "create namespace" or names[:1] == ["namespace"]:
             return self._run_on_namespace(command, names[-1] if len(names) == 1 else names[1], call)
         if command == "create secret generic":
@@ -83,6 +86,15 @@ class FakeKubectl:
         if command == "get" and names[:1] == ["secret"]:
             return f"secret/{names[1]}\n" if names[1] in self._secrets else ""
         return _answer(" ".join(call.arguments), call)
+
+    def _keep(self, command: str, objects: list[dict[str, Any]], call: Call) -> None:
+        self.objects += objects
+        for each in objects:
+            if command == "create" and each["kind"] == "Namespace":
+                name, labels = each["metadata"]["name"], each["metadata"].get("labels", {})
+                self._run_on_namespace("create namespace", name, call)
+                if _POD_SECURITY in labels:
+                    self.pod_security[name] = labels[_POD_SECURITY]
 
     def _run_on_namespace(self, command: str, name: str, call: Call) -> str:
         exists = name in self.namespaces
@@ -94,6 +106,8 @@ class FakeKubectl:
             raise ToolError(f'Error from server (NotFound): namespaces "{name}" not found')
         if command == "get" and "--ignore-not-found" in call.arguments:
             return f"namespace/{name}\n" if exists else ""
+        if command == "get" and _POD_SECURITY.replace(".", r"\.") in call.arguments[-1]:
+            return self.pod_security.get(name, "")
         return _answer(" ".join(call.arguments), call)
 
 

@@ -7,8 +7,8 @@ cluster. So each target leaves out the entries that exist already, which it then
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
 
 from advisor.formats.aws.partitions import get_aws_partition
 from advisor.formats.aws.writing.resource_selection import uses_access_entries
@@ -18,8 +18,10 @@ from advisor.formats.exporting.user_access import (
     build_oidc_coverage,
     build_role_coverage,
 )
-from advisor.model.company import CLUSTER_ADMIN_POLICY, POLICY_NAMES, RoleAccess
-from advisor.model.design import Design
+from advisor.model.company import CLUSTER_ADMIN_POLICY, GROUP_PREFIX, POLICY_NAMES, RoleAccess
+from advisor.model.design import Design, is_imported
+
+_Entry = Mapping[str, Any]
 
 
 class AccessPolicy(NamedTuple):
@@ -49,6 +51,8 @@ class AccessEntry(NamedTuple):
 
     arn: str
     policies: tuple[AccessPolicy, ...]
+    groups: tuple[str, ...]
+    """The Kubernetes groups that the access manifest binds."""
 
     @property
     def is_cluster_admin(self) -> bool:
@@ -69,10 +73,33 @@ def get_policy_name(role: RoleAccess) -> str:
 def list_access_entries(design: Design) -> list[AccessEntry]:
     """Return one entry for each role, or none if the authentication mode has no entries."""
     policies: dict[str, list[AccessPolicy]] = {}
+    groups: dict[str, list[str]] = {}
     for role in design.identity.roles if uses_access_entries(design) else ():
         arn = format_policy_arn(design, get_policy_name(role))
         policies.setdefault(role.arn, []).append(AccessPolicy(arn, role.namespaces))
-    return [AccessEntry(arn, tuple(granted)) for arn, granted in policies.items()]
+        groups.setdefault(role.arn, []).extend(role.list_groups(is_eks=True))
+    return [AccessEntry(arn, tuple(policies[arn]), tuple(groups[arn])) for arn in policies]
+
+
+def align_groups(stated: _Entry, base: _Entry, wanted: _Entry, key: str) -> tuple[_Entry, _Entry]:
+    """Return two exports of an entry, whose difference keeps the other groups of ``stated``.
+
+    ``key`` names the groups in the format. An expression of the user's is left as it is.
+    """
+    if base.get(key, []) == wanted.get(key, []):
+        return base, wanted
+    own = stated.get(key) or []
+    if not isinstance(own, list):
+        return {**base, key: own}, {**wanted, key: own}
+    others = [group for group in own if not str(group).startswith(GROUP_PREFIX)]
+    return {**base, key: own}, {**wanted, key: [*others, *wanted.get(key, [])]}
+
+
+def has_other_groups(groups: object) -> bool:
+    """Return whether the groups of an entry in the user's file are more than an export's."""
+    if not isinstance(groups, list):
+        return bool(groups)
+    return not all(str(group).startswith(GROUP_PREFIX) for group in groups)
 
 
 def build_access_coverage(design: Design, entries: str, provider: str) -> CoverageTable:
@@ -82,7 +109,8 @@ def build_access_coverage(design: Design, entries: str, provider: str) -> Covera
     else:
         roles = build_manual_role_coverage(
             "in the aws-auth ConfigMap, or set identity.eks_auth_mode to API_AND_CONFIG_MAP to "
-            "export its access entry"
+            "export its access entry",
+            has_bindings=True,
         )
     return {**roles, **build_oidc_coverage(design, provider)}
 
@@ -106,9 +134,16 @@ def describe_creator_removal(entries: Iterable[AccessEntry]) -> str:
 
 def describe_listed_roles(design: Design) -> Iterator[str]:
     """Yield the operating note about the roles, if there are any."""
-    if list_access_entries(design):
+    entries = list_access_entries(design)
+    if entries:
         yield (
             "Each role in identity.roles has an access entry. If one of them creates the cluster, "
             "it keeps the entry and the admin access that EKS gives it. Change the roles with "
             "change.sh, which allows for entries that exist already."
+        )
+    groups = [f"{', '.join(entry.groups)} for {entry.arn}" for entry in entries if entry.groups]
+    if groups and is_imported(design):
+        yield (
+            "An access entry in your own files gains its Kubernetes groups only when you change "
+            f"its role. To use routes, the entries need these groups: {'; '.join(groups)}."
         )

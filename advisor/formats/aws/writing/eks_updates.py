@@ -21,8 +21,11 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_step, name_command
+from advisor.formats.exporting.steps import as_setup, as_step, name_command
 from advisor.model.design import Design
+
+KUBECTL: Final = 'kubectl --kubeconfig "${kubeconfig:?}"'
+"""Reaches the cluster after ``write_own_kubeconfig``, whatever the current context."""
 
 _SHORTER_RETENTION: Final = ("setting", "shorter log retention")
 _ADD_ENDPOINTS: Final = ("Create the new VPC endpoints", "aws ec2 create-vpc-endpoint")
@@ -43,6 +46,11 @@ def format_eks_command(design: Design, command: str, *options: str) -> str:
     """Return an ``aws eks`` command in the design's Region. ``command`` may have two words."""
     region = design.placement.region
     return format_command("aws", "eks", *command.split(), "--region", region, *options)
+
+
+def write_own_kubeconfig(update: str) -> Command:
+    """Return ``update``, a call of ``aws eks update-kubeconfig``, with the file of ``KUBECTL``."""
+    return as_setup(f'kubeconfig=$(mktemp) && {update} --kubeconfig "$kubeconfig"')
 
 
 def format_cluster_lookup(design: Design, query: str) -> str:

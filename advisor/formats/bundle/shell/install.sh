@@ -247,22 +247,33 @@ create_secret() {
     kube --namespace "$1" create secret generic "$2" --from-file="$3=/dev/stdin"
 }
 
-# label_namespace NAME LABEL: the namespace is not in the inventory, so no later run removes it.
-label_namespace() {
-  local found
-  found=$(kube get namespace "$1" --ignore-not-found -o name)
-  [ -n "$found" ] || kube create namespace "$1" --save-config
-  kube label namespace "$1" --overwrite "$2"
-}
-
-# create_missing_namespaces NAME...: applying a namespace would remove the labels that it has.
+# create_missing_namespaces LEVEL NAME...: a namespace that exists keeps its labels, and no run
+# deletes one. Without --save-config, applying your own Namespace keeps the Pod Security label too.
 create_missing_namespaces() {
-  local name found
-  for name in "$@"; do
+  local name found labels="pod-security.kubernetes.io/enforce: $1"
+  [ "$1" != none ] || labels=''
+  for name in "${@:2}"; do
     found=$(kube get namespace "$name" --ignore-not-found -o name)
-    [ -n "$found" ] || kube create namespace "$name" --save-config
+    [ -n "$found" ] || kube create -f - <<<"apiVersion: v1
+kind: Namespace
+metadata: {name: '$name', labels: {$labels}}"
   done
 }
+
+# check_namespace_levels LEVEL NAME...
+check_namespace_levels() {
+  local name found label=pod-security.kubernetes.io/enforce
+  for name in "${@:2}"; do
+    found=$(kube get namespace "$name" -o "jsonpath={.metadata.labels.${label//./\\.}}")
+    [ "$found" = "$1" ] || [ "$found" = restricted ] ||
+      warn "Namespace $name keeps its Pod Security label (${found:-none}), and the design has $1." \
+        "That level rejects new pods that violate it. This lists them, and sets the level" \
+        "once you remove --dry-run:" \
+        "kubectl label --dry-run=server --overwrite namespace $name $label=$1"
+  done
+}
+
+label_namespace() { kube label namespace "$1" --overwrite "$2"; }
 
 # Stops a DaemonSet of kube-system, if it exists. Its EKS add-on leaves the node selector alone.
 stop_daemonset() {

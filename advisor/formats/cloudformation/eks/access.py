@@ -123,6 +123,7 @@ def _build_entry(entry: AccessEntry) -> Value:
     properties = {
         "ClusterName": ref(CLUSTER),
         "PrincipalArn": entry.arn,
+        **({"KubernetesGroups": list(entry.groups)} if entry.groups else {}),
         "AccessPolicies": policies,
     }
     return build_cfn_resource(

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from advisor.formats.aws.writing.access_entries import describe_listed_roles, list_access_entries
-from advisor.formats.aws.writing.access_steps import grant_creator_policies
+from advisor.formats.aws.writing.access_steps import grant_creator_access
 from advisor.formats.aws.writing.account import format_stack_tags, is_imported_stack
 from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
@@ -82,7 +82,7 @@ def list_deploy_commands(
     )
     found = [
         *allow_for_creator(design, deploy),
-        *grant_creator_policies(design, list_access_entries(design)),
+        *grant_creator_access(design, list_access_entries(design)),
     ]
     if design.control_plane.deletion_protection:
         found.append(format_termination_protection(design, enable=True))

@@ -52,7 +52,10 @@ def _read_entry(entry: DocumentView, access: AccessCollector) -> None:
         namespaces = scope.get("namespaces").texts()
         if access.add_policy(arn, name, scope.get("type").word(), namespaces, entry.place):
             list(entry.get("accessPolicies").items())[position].mark_all_read()
-    access.add_groups(arn, _peek(entry, "kubernetesGroups").texts())
+    groups = _peek(entry, "kubernetesGroups").texts()
+    access.add_groups(arn, groups)
+    if groups and all(access.is_group_of_role(arn, group) for group in groups):
+        entry.get("kubernetesGroups").mark_all_read()
     if username := _peek(entry, "kubernetesUsername").word():
         access.add_other(f"the Kubernetes username {username} for {arn}")
 

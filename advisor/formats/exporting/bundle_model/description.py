@@ -10,6 +10,7 @@ from advisor.addons.addon import Addon, Installation, Manifest
 from advisor.addons.resolution import resolve
 from advisor.addons.target import Distribution, Target
 from advisor.catalog import Catalog
+from advisor.formats.exporting.access_manifest import build_access_objects
 from advisor.formats.exporting.bundle_model.buckets import Bucket
 from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.draft import ExportDraft
@@ -21,7 +22,7 @@ SMOKE_NAMESPACE: Final = "k8s-advisor-smoke"
 """The namespace in which the smoke test runs its pods."""
 
 ACCESS_STEP: Final = "access"
-"""The step of the install script, and the part of its manifests, with the RBAC bindings."""
+"""The step of the install script, and the part of its manifests, with the access manifest."""
 
 CONTROL_PLANE_ROLES: Final = "CONTROL_PLANE_ROLES"
 WORKER_ROLES: Final = "WORKER_ROLES"
@@ -93,8 +94,6 @@ class Deployment:
     """Companion files to apply before the add-ons."""
     manifests_after: Mapping[str, str] = field(default_factory=dict)
     """Companion files to apply after an add-on, by the add-on's name."""
-    access_objects: tuple[Manifest, ...] = ()
-    """The RBAC bindings of the design's roles."""
     ami_lookups: Mapping[str, str] = field(default_factory=dict)
     """The shell command that prints each AMI release in Karpenter's companion file."""
     installed_elsewhere: frozenset[str] = frozenset()
@@ -117,6 +116,13 @@ class Deployment:
     def design(self) -> Design:
         """The design that is exported."""
         return self.draft.design
+
+    @property
+    def access_objects(self) -> list[Manifest]:
+        """The access manifest. With kubeadm, no export lets the design's users log in."""
+        if self.distribution is Distribution.KUBEADM:
+            return []
+        return build_access_objects(self.design, is_eks=self.distribution is Distribution.EKS)
 
     @property
     def addons(self) -> tuple[Addon, ...]:

@@ -8,9 +8,9 @@ from advisor.formats.importing.user_access import AccessCollector
 from advisor.formats.kops.reader import KopsImportContext
 from advisor.formats.reader_context import DocumentView
 from advisor.model.arns import parse_iam_arn
+from advisor.model.company import GROUP_PREFIX
 from advisor.model.vocabulary import Permissions
 
-GROUP_PREFIX: Final = "k8s-advisor:"
 MASTERS: Final = "system:masters"
 SESSION_SUFFIX: Final = ":{{SessionName}}"
 

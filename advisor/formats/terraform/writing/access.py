@@ -10,7 +10,13 @@ from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
-from advisor.formats.aws.writing.access_steps import AccessChange, list_entries
+from advisor.formats.aws.writing.access_steps import (
+    OTHER_GROUPS,
+    AccessChange,
+    format_entry_lookup,
+    has_word,
+    list_entries,
+)
 from advisor.formats.exporting.conditional_commands import split_variable
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
@@ -34,6 +40,8 @@ PROVIDER: Final = "aws_eks_identity_provider_config.this"
 _ADMIN_POLICIES: Final = "aws_eks_access_policy_association.admins"
 _RECORD: Final = ".".join(EXISTING_ENTRIES)
 _VARIABLE: Final = EXISTING_ENTRIES[1]
+_OTHER_GROUPS: Final = "other_kubernetes_groups"
+_WHY_GROUPS: Final = "addons/install.sh binds these groups, because no access policy covers routes."
 _CLUSTER_NAME: Final = HclExpression("aws_eks_cluster.this.name")
 _FIND_DEPLOYER: Final = """[
     for arn in local.role_arns : arn if strcontains(
@@ -59,8 +67,20 @@ def select_admin_entries(design: Design) -> HclExpression:
     )
 
 
+def select_entry_groups(design: Design) -> HclExpression | None:
+    """Return the groups of a managed entry. With null, a cluster admin keeps its own."""
+    if not _list_groups(design):
+        return None
+    others = f"lookup(var.{_OTHER_GROUPS}, each.key, [])"
+    return HclExpression(f"try(concat(local.role_groups[each.key], {others}), null)")
+
+
+def _list_groups(design: Design) -> dict[str, list[str]]:
+    return {entry.arn: list(entry.groups) for entry in list_access_entries(design) if entry.groups}
+
+
 def build_access_variables(design: Design) -> Iterator[TopLevelBlock]:
-    """Yield the variable that the change script sets."""
+    """Yield the variables that the change script sets."""
     if list_access_entries(design):
         description = (
             "Principals whose access entries exist outside this state. change.sh sets this. By "
@@ -72,6 +92,17 @@ def build_access_variables(design: Design) -> Iterator[TopLevelBlock]:
             "default": HclExpression("null"),
         }
         yield TopLevelBlock("variable", (_VARIABLE,), body)
+    if _list_groups(design):
+        description = (
+            "Further Kubernetes groups of the listed roles, by ARN. Unless you set this, change.sh "
+            "looks them up, and any other apply removes them from the access entries"
+        )
+        body = {
+            "description": description,
+            "type": HclExpression("map(list(string))"),
+            "default": HclExpression("{}"),
+        }
+        yield TopLevelBlock("variable", (_OTHER_GROUPS,), body)
 
 
 def build_access_blocks(draft: ExportDraft) -> Iterator[TopLevelBlock]:
@@ -79,6 +110,8 @@ def build_access_blocks(draft: ExportDraft) -> Iterator[TopLevelBlock]:
     if entries := list_access_entries(draft.design):
         yield from _build_role_lists(entries)
         yield from _build_policy_associations(entries)
+    if groups := _list_groups(draft.design):
+        yield TopLevelBlock("locals", (), {"role_groups": groups}, _WHY_GROUPS)
     if login := get_oidc_login(draft.design):
         settings = NestedBlock(
             identity_provider_config_name=login.name,
@@ -177,6 +210,21 @@ def plan_access_update(design: Design, plan_file: str, history: History) -> Acce
     checks = change.check_lockout([f"planned=$(tofu show -no-color {plan_file})"], _is_destroyed)
     after = [*change.grant(), *change.revoke()]
     return AccessUpdate([as_setup(lookup) for lookup in lookups], options, checks, after)
+
+
+def keep_other_groups(design: Design) -> Iterator[str]:
+    """Yield the commands that give every later plan the groups which were added elsewhere."""
+    roles = _list_groups(design)
+    if not roles:
+        return
+    yield as_setup(f"others='' && entries=$({list_entries(design)})")
+    query = ("--query", f"accessEntry.{OTHER_GROUPS} || `[]`", "--output", "json")
+    for role in roles:
+        lookup = format_entry_lookup(design, role, *query)
+        key = quote_shell_word(f'"{role}"=')
+        collect = f'found=$({lookup}) && others="$others"{key}"$found,"'
+        yield as_setup(f"if {has_word('entries', role)}; then {collect}; fi")
+    yield as_setup(f'export TF_VAR_{_OTHER_GROUPS}="{{$others}}"')
 
 
 def _is_destroyed(role: str) -> str:

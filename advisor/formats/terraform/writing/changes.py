@@ -36,7 +36,7 @@ from advisor.formats.exporting.shell import format_command, format_option
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step, name_command
 from advisor.formats.terraform.root_commands import TerraformRoot
-from advisor.formats.terraform.writing.access import plan_access_update
+from advisor.formats.terraform.writing.access import keep_other_groups, plan_access_update
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.terraform.writing.log_key import keep_retired_log_key
 from advisor.formats.terraform.writing.node_counts import keep_live_counts
@@ -82,6 +82,7 @@ def plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History)
         *keep_retired_log_key(design, history),
         *as_step(_EXTEND_VPC, _associate_cidrs_first(design, history)),
         *scaling,
+        *keep_other_groups(design),
         *access.before_plan,
         plan,
         *access.before_apply,

@@ -39,7 +39,11 @@ from advisor.formats.terraform.hcl.writer import (
     interpolated_string,
     resource_block,
 )
-from advisor.formats.terraform.writing.access import select_admin_entries, select_entry_roles
+from advisor.formats.terraform.writing.access import (
+    select_admin_entries,
+    select_entry_groups,
+    select_entry_roles,
+)
 from advisor.formats.terraform.writing.iam import (
     build_inline_policy,
     build_policy_attachments,
@@ -368,6 +372,7 @@ def _build_admin_access_entries(draft: ExportDraft) -> Iterator[TopLevelBlock]:
             "for_each": select_entry_roles(draft.design),
             "cluster_name": name,
             "principal_arn": HclExpression("each.key"),
+            "kubernetes_groups": select_entry_groups(draft.design),
         },
     )
     yield resource_block(

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from advisor.formats.aws.writing.access_entries import describe_listed_roles
+from advisor.formats.aws.writing.access_entries import describe_listed_roles, list_access_entries
+from advisor.formats.aws.writing.access_steps import grant_creator_access, look_up_caller
 from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.in_cluster import (
@@ -24,6 +25,7 @@ from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
+from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode
 
 _VALIDATION_SCOPE: Final = (
@@ -60,6 +62,7 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
         Command("tofu show -json plan | k8s-advisor check -"),
         "If tofu plan succeeded, apply it:",
         Command("tofu apply plan"),
+        *_grant_creator_groups(design),
         *describe_private_endpoint(design),
         Command(format_kubeconfig_command(design)),
     ]
@@ -76,6 +79,13 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
         notes=[*_list_operating_notes(draft), *_VALIDATION_SCOPE],
     )
     return build_instructions(deployment, own)
+
+
+def _grant_creator_groups(design: Design) -> list[Command]:
+    """Terraform associates the creator's policies, but does not manage its entry."""
+    entries = [entry._replace(policies=()) for entry in list_access_entries(design) if entry.groups]
+    commands = list(grant_creator_access(design, entries))
+    return [look_up_caller(design), *commands] if commands else []
 
 
 def _format_output_lookup(name: str) -> str:

@@ -14,6 +14,7 @@ from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.user_access import get_oidc_login
 from advisor.formats.importer import import_file
 from advisor.formats.writing import export
+from advisor.model.company import RoleAccess
 from tests.support.access_designs import (
     ADMINS,
     AUDITORS,
@@ -32,6 +33,10 @@ PIPELINE = "arn:aws:iam::111122223333:role/pipeline"
 ADMIN, VIEW = {CLUSTER_ADMIN: []}, {"AmazonEKSViewPolicy": []}
 DEVELOP = {"AmazonEKSAdminPolicy": ["sandbox"], "AmazonEKSEditPolicy": ["billing", "shop"]}
 LISTED = {ADMINS: ADMIN, DEVELOPERS: DEVELOP, AUDITORS: VIEW}
+GROUPS = {
+    DEVELOPERS: ["k8s-advisor:admin:sandbox", "k8s-advisor:edit:billing", "k8s-advisor:edit:shop"],
+    AUDITORS: ["k8s-advisor:view"],
+}
 SIMPLE = {"security.secrets_encryption": False, "control_plane.deletion_protection": False}
 
 
@@ -88,12 +93,52 @@ def test_the_creator_may_be_any_role(cluster: Cluster, creator: str) -> None:
 def test_a_creator_that_will_be_no_admin_gets_its_listed_access(cluster: Cluster) -> None:
     cluster.create(DEVELOPERS, ROLES, {"identity.creator_admin": False})
     assert cluster.account.entries == LISTED | {DEVELOPERS: ADMIN | DEVELOP}
+    assert cluster.account.list_groups() == GROUPS
+
+
+@pytest.mark.parametrize("creator", [PIPELINE, DEVELOPERS])
+def test_an_entry_keeps_its_other_groups_and_its_username(cluster: Cluster, creator: str) -> None:
+    cluster.create(creator, ROLES)
+    cluster.account.groups[DEVELOPERS].insert(0, "on call")
+    cluster.account.usernames[DEVELOPERS] = "dev"
+    for role, groups in (
+        (grant(DEVELOPERS, "view", "shop"), ["on call", "k8s-advisor:view:shop"]),
+        (grant(DEVELOPERS, "admin"), ["on call"]),
+    ):
+        cluster.change(ADMINS, [ROLES[0], role])
+        assert cluster.account.list_groups() == {DEVELOPERS: groups}
+        assert cluster.account.usernames[DEVELOPERS] == "dev"
+
+
+def test_new_tags_keep_the_other_groups_of_an_entry_in_a_stack(tmp_path: Path) -> None:
+    cluster = Cluster(tmp_path, "cloudformation")
+    cluster.create(PIPELINE, ROLES)
+    cluster.account.groups[AUDITORS].insert(0, "ops")
+    cluster.change(ADMINS, ROLES, {"account.tags": {"team": "shop"}})
+    assert cluster.account.list_groups() == GROUPS | {AUDITORS: ["ops", "k8s-advisor:view"]}
+
+
+def test_the_entries_of_an_earlier_release_gain_their_groups(
+    cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as earlier:
+        earlier.setattr(RoleAccess, "list_groups", lambda *_, **__: {})
+        cluster.create(PIPELINE, ROLES)
+    assert cluster.account.list_groups() == {}
+    cluster.account.groups[AUDITORS] = ["ops"]
+    cluster.account.usernames[AUDITORS] = "lost with a new entry"
+    for _ in range(2):
+        cluster.change(ADMINS, ROLES)
+        assert cluster.account.list_groups() == GROUPS | {AUDITORS: ["ops", "k8s-advisor:view"]}
+    assert cluster.account.usernames[AUDITORS] == "lost with a new entry"
+    assert cluster.account.entries == LISTED | {PIPELINE: ADMIN}
 
 
 def test_another_role_adds_changes_and_removes_roles(cluster: Cluster) -> None:
     cluster.create(AUDITORS, [])
     cluster.change(PIPELINE, [*ROLES, grant(PIPELINE, "admin")])
     assert cluster.account.entries == LISTED | {AUDITORS: ADMIN | VIEW, PIPELINE: ADMIN}
+    assert cluster.account.list_groups() == GROUPS
 
     roles = [ROLES[0], grant(DEVELOPERS, "edit", "shop"), grant(PIPELINE, "view")]
     expected = {
@@ -108,6 +153,7 @@ def test_another_role_adds_changes_and_removes_roles(cluster: Cluster) -> None:
 
     cluster.change(ADMINS, ROLES[:1])
     assert cluster.account.entries == {ADMINS: ADMIN, AUDITORS: ADMIN}
+    assert cluster.account.list_groups() == {}
 
 
 def test_the_creator_keeps_its_entry_when_it_is_no_longer_listed(cluster: Cluster) -> None:

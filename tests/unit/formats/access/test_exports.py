@@ -18,7 +18,6 @@ from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.user_access import assess_oidc, get_oidc_login
 from advisor.formats.kops.role_mappings import (
-    build_bindings,
     build_identity_mappings,
     plan_mapping_edit,
 )
@@ -37,7 +36,6 @@ from tests.support.access_designs import (
     build_design,
     grant,
 )
-from tests.support.exported_folders import ExportedFolder
 from tests.support.step_scripts import find_misnamed_steps, shellcheck
 
 CONFIG_MAP = {"identity.eks_auth_mode": "CONFIG_MAP"}
@@ -141,18 +139,6 @@ def test_a_kops_mapping_has_no_path_and_all_groups_of_its_role() -> None:
     ]
 
 
-def test_kops_binds_each_group_once() -> None:
-    roles = [*ROLES[:2], grant(AUDITORS, "admin", "sandbox")]
-    found = [
-        (each["kind"], each["metadata"].get("namespace"), each.get("roleRef", {}).get("name"))
-        for each in build_bindings(build_design("kops", roles))
-    ]
-    assert found == [
-        ("RoleBinding", "sandbox", "admin"),
-        ("ClusterRoleBinding", None, "cluster-admin"),
-    ]
-
-
 def test_kops_keeps_its_audit_log_beside_oidc_and_roles() -> None:
     design = build_design("kops", changes=OIDC | {"security.audit_log": True})
     spec = next(yaml.load_all(export("kops", design, bundled()).text, yaml.CSafeLoader))["spec"]
@@ -189,20 +175,27 @@ def test_an_edit_of_kops_manifests_creates_bindings_and_deletes_mappings() -> No
     assert "iam-identity-mapping-1 iam-identity-mapping-2 --" in plan(ROLES, ROLES[:1])
     added = plan([], ROLES[3:])
     assert "k8s-advisor:view" in added
-    assert "delete" not in added
-    assert "create namespace" not in added
+    assert "kubectl --context it delete" not in added
+    assert '"Namespace"' not in added
     limited = plan([], ROLES[1:2])
-    assert limited.index("create namespace sandbox") < limited.index("RoleBinding")
-    assert '"Namespace"' not in limited
+    assert limited.index("get namespace sandbox") < limited.index("RoleBinding")
 
 
-def test_the_install_script_creates_only_the_namespaces_that_are_missing(tmp_path: Path) -> None:
-    folder = ExportedFolder(tmp_path, "kops", build_design("kops"))
-    folder.toolbox.kubectl.namespaces.add("billing")
-    run = folder.run("addons/install.sh", "access")
-    assert run.code == 0, run.output
-    assert folder.toolbox.kubectl.namespaces >= {"billing", "sandbox", "shop"}
-    assert "name: billing" not in (folder.path / "addons/manifests.yaml").read_text()
+def test_each_kops_cluster_has_its_own_kubeconfig_user() -> None:
+    exported = export("kops", build_design("kops"), bundled())
+    (note,) = (line for line in exported.header if "set-credentials" in line)
+    cluster = note.partition("token,-i,")[2].split()[0]
+    assert f"set-credentials {cluster}-iam " in note
+    assert f"--user {cluster}-iam " in note
+
+
+@pytest.mark.parametrize(("target", "changes"), [("capa", {}), ("eksctl", CONFIG_MAP)])
+def test_a_manual_step_on_eks_names_the_groups_of_its_role(target: str, changes: Any) -> None:
+    notes = list_manual_notes(target, build_design(target, ROLES[::2], changes))
+    assert "k8s-advisor" not in notes["identity.roles[0].arn"]
+    assert notes["identity.roles[1].arn"].endswith(
+        "k8s-advisor:edit:billing, k8s-advisor:edit:shop"
+    )
 
 
 def test_terraform_looks_for_existing_entries_only_after_a_role_was_added() -> None:

@@ -236,6 +236,57 @@ def test_an_edit_keeps_the_access_that_a_design_cannot_hold(target: str) -> None
         assert edited.count(f"{AUDITORS}2") == 1
 
 
+@pytest.mark.parametrize("source", SOURCES)
+def test_only_the_groups_that_belong_to_a_policy_are_part_of_the_role(source: str) -> None:
+    groups = ["k8s-advisor:edit:shop", "k8s-advisor:edit:billing"]
+    text = SOURCES[source](entry(DEVELOPERS, policy("Edit", "shop"), kubernetesGroups=groups))
+    design = read(text, "main.tf" if source == "module" else "cluster.yaml").design
+    assert list_roles(design) == [grant(DEVELOPERS, "edit", "shop")]
+    assert design.origin.other_access == (f"the Kubernetes group {groups[1]} for {DEVELOPERS}",)
+
+
+def list_groups(text: str) -> dict[str, Any]:
+    document = yaml.safe_load(text)
+    if "Resources" not in document:
+        entries = document["accessConfig"]["accessEntries"]
+        return {each["principalARN"]: each.get("kubernetesGroups") for each in entries}
+    entries = [each["Properties"] for each in document["Resources"].values()]
+    return {e["PrincipalArn"]: e.get("KubernetesGroups") for e in entries if "PrincipalArn" in e}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("target", ["eksctl", "cloudformation"])
+def test_an_edit_sets_the_groups_of_the_roles_that_it_changes(target: str) -> None:
+    text = SOURCES[target](
+        entry(ADMINS, policy("View"), kubernetesGroups=["k8s-advisor:view"]),
+        entry(DEVELOPERS, policy("Edit", "a"), kubernetesGroups=["k8s-advisor:edit:a", "dev"]),
+        entry(AUDITORS, policy("View")),
+        entry(f"{AUDITORS}2", kubernetesGroups=["ops"]),
+        entry(f"{AUDITORS}4", policy("View"), kubernetesGroups=["k8s-advisor:view", "ops"]),
+    )
+    roles = [
+        grant(ADMINS, "admin"),
+        grant(DEVELOPERS, "edit", "b"),
+        *(grant(f"{AUDITORS}{number}", "view") for number in ("", 2, 3)),
+    ]
+    assert list_groups(edit(text, target, {"identity.roles": roles})) == {
+        ADMINS: [],
+        DEVELOPERS: ["dev", "k8s-advisor:edit:b"],
+        AUDITORS: None,
+        f"{AUDITORS}2": ["ops", "k8s-advisor:view"],
+        f"{AUDITORS}3": ["k8s-advisor:view"],
+        f"{AUDITORS}4": ["ops"],
+    }
+
+
+@pytest.mark.slow
+def test_an_edit_keeps_the_groups_that_a_template_computes() -> None:
+    groups = {"Fn::Split": [",", "dev,ops"]}
+    text = write_cloudformation(entry(DEVELOPERS, policy("View"), kubernetesGroups=groups))
+    edited = edit(text, "cloudformation", {"identity.roles": [grant(DEVELOPERS, "edit")]})
+    assert list_groups(edited) == {DEVELOPERS: groups}
+
+
 def test_a_changed_eksctl_provider_keeps_its_other_settings_and_gets_a_new_name() -> None:
     own = {"type": "oidc", "issuerURL": ISSUER, "usernamePrefix": "-", "requiredClaims": {"a": "b"}}
     text = write_eksctl(identityProviders=[own | {"name": "okta", "clientID": "old"}])

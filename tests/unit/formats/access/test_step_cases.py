@@ -11,7 +11,7 @@ import yaml
 
 from advisor.catalog import bundled
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.access_steps import grant_creator_policies
+from advisor.formats.aws.writing.access_steps import grant_creator_access
 from advisor.formats.aws.writing.change_sets import Stack
 from advisor.formats.aws.writing.logical_ids import get_entry_logical_id, get_entry_parameter
 from advisor.formats.cloudformation import access_changes
@@ -45,6 +45,7 @@ from tests.unit.formats.access.test_reading_and_edits import (
 ADMIN, VIEW = [grant(AUDITORS, "admin")], [grant(AUDITORS, "view")]
 CHECK, CREATE = "Check that you and an admin keep access", "Create the new access entries"
 GRANT, REVOKE = "Grant the new access", "Remove the old access"
+SAVE, GROUPS = "Save the Kubernetes groups", "Set the Kubernetes groups"
 DEMOTE, DELETE = "Remove the old admin access", "Delete the old access entries"
 
 
@@ -85,17 +86,21 @@ def list_titles(lines: list[str]) -> list[str]:
     ("before", "after", "titles"),
     [
         pytest.param(VIEW, VIEW, [], id="unchanged"),
-        pytest.param([], VIEW, [CREATE, GRANT], id="added"),
-        pytest.param(VIEW, [grant(AUDITORS, "view", "shop")], [GRANT], id="other namespaces"),
-        pytest.param(VIEW, ADMIN, [GRANT, REVOKE], id="promoted"),
-        pytest.param(ADMIN, VIEW, [CHECK, GRANT, DEMOTE, REVOKE], id="demoted"),
+        pytest.param([], VIEW, [CREATE, SAVE, GROUPS, GRANT], id="added"),
+        pytest.param(
+            VIEW, [grant(AUDITORS, "view", "shop")], [SAVE, GROUPS, GRANT], id="other namespaces"
+        ),
+        pytest.param(VIEW, ADMIN, [SAVE, GROUPS, GRANT, REVOKE], id="promoted"),
+        pytest.param(ADMIN, VIEW, [CHECK, SAVE, GROUPS, GRANT, DEMOTE, REVOKE], id="demoted"),
         pytest.param(VIEW, [], [CHECK, DELETE, REVOKE], id="removed"),
     ],
 )
 def test_the_steps_of_a_change(plan: Any, before: Any, after: Any, titles: list[str]) -> None:
     lines = plan_twice(plan, build_design("eksctl", before), build_design("eksctl", after))
-    by_tool = () if plan is plan_eksctl else (CREATE, DEMOTE, DELETE)
-    assert list_titles(lines) == [title for title in titles if title not in by_tool]
+    omitted = [] if plan is plan_eksctl else [CREATE, DEMOTE, DELETE]
+    if plan is not plan_stack:
+        omitted.append(SAVE)
+    assert list_titles(lines) == [title for title in titles if title not in omitted]
     assert ("No cluster admin would remain" in str(lines)) == (before == ADMIN)
 
 
@@ -157,6 +162,7 @@ def test_a_stack_has_one_entry_for_each_principal(admin: str, exists: str, expec
         pytest.param({"KubernetesGroups": ["a"]}, True, False, (1, 0), id="has groups"),
         pytest.param({"AccessPolicies": [1, 2]}, True, False, (1, 0), id="has other policies"),
         pytest.param({"AccessPolicies": [1]}, True, False, (1, None), id="removed"),
+        pytest.param({"KubernetesGroups": ["k8s-advisor:view"]}, True, False, (1, None), id="ours"),
         pytest.param({}, False, True, (0, 1), id="added to the user's entry"),
         pytest.param(None, False, True, (None, 1), id="added"),
         pytest.param(None, True, False, (1, None), id="not in the template"),
@@ -180,6 +186,7 @@ def test_the_policies_of_a_template_edit(
     ("stated", "stays"),
     [
         (entry(AUDITORS, policy("View"), type="STANDARD"), False),
+        (entry(AUDITORS, policy("View"), kubernetesGroups=["k8s-advisor:view"]), False),
         (entry(AUDITORS, policy("View"), policy("AdminView")), True),
         (entry(AUDITORS, policy("View"), kubernetesGroups=["ops"]), True),
     ],
@@ -189,7 +196,8 @@ def test_an_eksctl_entry_with_other_access_stays(stated: Any, stays: bool) -> No
     base = {"accessConfig": {"accessEntries": build_access_entries(build_design("eksctl", VIEW))}}
     ours: Any = {"accessConfig": {}}
     align_access({"accessConfig": {"accessEntries": [own]}}, base, ours)
-    emptied = {"principalARN": AUDITORS, "accessPolicies": []}
+    groups = stated.get("kubernetesGroups", [])
+    emptied = {"principalARN": AUDITORS, "accessPolicies": [], "kubernetesGroups": groups}
     assert ours["accessConfig"]["accessEntries"] == [emptied] * stays
 
 
@@ -228,7 +236,7 @@ def test_only_a_creator_that_loses_admin_access_needs_its_policies(
     roles: Any, stays_admin: bool, count: int
 ) -> None:
     design = build_design("eksctl", roles, {"identity.creator_admin": stays_admin})
-    assert len(list(grant_creator_policies(design, list_access_entries(design)))) == count
+    assert len(list(grant_creator_access(design, list_access_entries(design)))) == count
 
 
 def test_an_entry_of_a_template_is_identified_by_its_principal() -> None:
