@@ -164,6 +164,16 @@ class IngressFacts:
         return ingress_traffic.has_both_schemes(self._design)
 
     @property
+    def has_default_alb_class(self) -> bool:
+        """Whether the shared ALB serves the Ingresses that name no class."""
+        return ingress_traffic.has_default_alb_class(self._design)
+
+    @property
+    def ingress_class(self) -> str:
+        """The IngressClass that the export installs; empty without one."""
+        return ingress_traffic.get_ingress_class(self._design)
+
+    @property
     def needs_layer_4_nlb(self) -> bool:
         """Whether the estimate includes a separate NLB for TCP or UDP."""
         return ingress_traffic.needs_layer_4_nlb(self._design)

@@ -46,6 +46,7 @@ _TITLES: Final = {
     "etcd.version": "Pinned etcd version",
     "identity.authorization": "API authorization mode",
     "load_balancing.gateways": "Gateways",
+    "load_balancing.public_by_default": "Internet-facing by default",
     "load_balancing.readiness_gates": "Pod readiness gates",
     "network.cilium_identity": "Cilium identity store",
     "network.dns.autoscale": "CoreDNS autoscaling",

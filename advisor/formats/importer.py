@@ -25,6 +25,7 @@ from advisor.formats.import_result import (
     ValueOrigin,
 )
 from advisor.formats.importing.assumptions import (
+    assume_ingress_defaults,
     assume_private_api_access,
     assume_workload_size,
     collect_assumed_fields,
@@ -275,6 +276,8 @@ def _build_valid_design(
     if "scheme" not in tree.get("load_balancing", {}):
         design, scheme = infer_load_balancer_scheme(design)
         readings += scheme
+    design, ingress = assume_ingress_defaults(design)
+    readings += ingress
     if "private_path" not in tree.get("control_plane", {}):
         design, way_in = assume_private_api_access(design)
         readings += way_in

@@ -12,6 +12,8 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+
 if TYPE_CHECKING:
     from advisor.model.design import Design, Origin
 
@@ -51,6 +53,8 @@ def add_fields_missing_from_old_imports(
         missing += _FIELDS_MISSING_FROM_OLD_IMPORTS
     if assumed and is_unrecorded(_PROTECTION_MARKER_FIELD):
         missing += filter(is_unrecorded, (*_PROTECTION_FIELDS, _PROTECTION_MARKER_FIELD))
+    if assumed and not is_assumed(assumed, "load_balancing"):
+        missing += filter(is_unrecorded, NEW_INGRESS_DEFAULTS)
     return {**assumed, **dict.fromkeys(missing)} if missing else assumed
 
 

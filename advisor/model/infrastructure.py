@@ -702,6 +702,9 @@ class LoadBalancing(Section):
     can add others."""
     scheme: Scheme = Scheme.PUBLIC
     """Whether the load balancers are internet-facing (public) or internal."""
+    public_by_default: bool = True
+    """Whether a Service or Ingress that names no scheme or class gets an internet-facing load
+    balancer, if scheme is public. New designs turn this off."""
     controller: LoadBalancerController = LoadBalancerController.AWS_LBC
     """Controller that provisions the load balancers."""
     ingress: IngressController = IngressController.GATEWAY_API_ENVOY

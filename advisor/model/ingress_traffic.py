@@ -8,12 +8,14 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import (
     Clients,
     IngressController,
     LoadBalancerController,
     LoadBalancerKind,
     Scheme,
+    Tool,
     TrafficProtocol,
 )
 
@@ -27,6 +29,11 @@ CONTROLLERS_BY_CLASS: Final = {
     "shared-alb": IngressController.ALB,
     "internal-alb": IngressController.ALB,
     "nginx": IngressController.INGRESS_NGINX,
+}
+_CLASSES_BY_CONTROLLER: Final = {
+    IngressController.ALB: "shared-alb",
+    IngressController.SKIPPER: "skipper",
+    IngressController.TRAEFIK: "traefik",
 }
 _LAYER_4: Final = frozenset({TrafficProtocol.TCP, TrafficProtocol.UDP})
 
@@ -67,6 +74,37 @@ def has_both_schemes(design: Design) -> bool:
     return design.workload.clients == Clients.BOTH and design.load_balancing.scheme == Scheme.PUBLIC
 
 
+def has_default_alb_class(design: Design) -> bool:
+    """Return whether the class of the shared ALB serves the Ingresses that name no class.
+
+    The scheme of a class overrides an annotation, so a public one could expose an internal Ingress.
+    """
+    balancing = design.load_balancing
+    if balancing.ingress != IngressController.ALB or has_both_schemes(design):
+        return False
+    return balancing.scheme == Scheme.INTERNAL or balancing.public_by_default
+
+
+def list_public_defaults(design: Design) -> list[str]:
+    """Return which defaults of the export face the internet: "scheme", "class" or both."""
+    balancing = design.load_balancing
+    if balancing.scheme != Scheme.PUBLIC or not balancing.public_by_default:
+        return []
+    defaults = []
+    # kops installs the controller itself, without the values of our chart.
+    has_chart = design.provisioner.tool != Tool.KOPS and not uses_auto_mode(design)
+    if has_chart and balancing.controller == LoadBalancerController.AWS_LBC:
+        defaults.append("scheme")
+    if has_default_alb_class(design):
+        defaults.append("class")
+    return defaults
+
+
+def get_ingress_class(design: Design) -> str:
+    """Return the class of the design's ingress controller; empty if it takes no Ingresses."""
+    return _CLASSES_BY_CONTROLLER.get(design.load_balancing.ingress, "")
+
+
 def has_only_layer_4_traffic(design: Design) -> bool:
     """Return whether there are no HTTP requests to route."""
     workload = design.workload
@@ -100,7 +138,7 @@ def serves_class(design: Design, name: str) -> bool:
     balancing = design.load_balancing
     if name == DEFAULT_CLASS:
         if balancing.ingress == IngressController.ALB:
-            return not has_both_schemes(design)
+            return has_default_alb_class(design)
         return balancing.ingress in CONTROLLERS_BY_CLASS.values()
     if name == "alb":  # the controller brings this class, and Auto Mode does not
         return balancing.controller == LoadBalancerController.AWS_LBC

@@ -9,7 +9,9 @@ from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import (
     LoadBalancerGroup,
+    get_ingress_class,
     list_load_balancer_groups,
+    list_public_defaults,
     list_unserved_classes,
 )
 from advisor.model.unseen_resources import is_load_balancer_unseen
@@ -105,6 +107,10 @@ def estimate_load_balancer_usage(
     return (Usage(Meter.LCU_HOURS, units * hours, how),)
 
 
-def build_ingress_facts(design: Design, _: Catalog) -> dict[str, list[str]]:
+def build_ingress_facts(design: Design, _: Catalog) -> dict[str, list[str] | str]:
     """Return the facts about ingress that rules read."""
-    return {"unserved_ingress_classes": list_unserved_classes(design)}
+    return {
+        "unserved_ingress_classes": list_unserved_classes(design),
+        "ingress_class": get_ingress_class(design),
+        "public_by_default": list_public_defaults(design),
+    }

@@ -62,6 +62,7 @@ network:
     replicas: 1
     autoscale: false
 load_balancing:
+  public_by_default: false
   kind: clb
   count: 3
   controller: in-tree

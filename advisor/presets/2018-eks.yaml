@@ -46,6 +46,7 @@ network:
   cni: amazonvpc
   kube_proxy: iptables
 load_balancing:
+  public_by_default: false
   kind: clb
   count: 3
   controller: in-tree

@@ -56,6 +56,7 @@ network:
   cni: weave
   kube_proxy: iptables
 load_balancing:
+  public_by_default: false
   kind: clb
   count: 3
   controller: in-tree

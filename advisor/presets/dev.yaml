@@ -55,6 +55,7 @@ network:
   cni: cilium
   endpoints: []
 load_balancing:
+  public_by_default: false
   gateways:
     - name: public
   backend_replicas: 2

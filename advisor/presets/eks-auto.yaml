@@ -56,6 +56,7 @@ network:
   service_cidr: 172.20.0.0/16
   kube_proxy: iptables
 load_balancing:
+  public_by_default: false
   kind: alb
   controller: auto-mode
   ingress: alb

@@ -72,6 +72,7 @@ network:
   service_cidr: 172.20.0.0/16
   kube_proxy: iptables
 load_balancing:
+  public_by_default: false
   kind: alb
   # ExternalDNS would need a Route 53 VPC endpoint, which none of the tools create.
   dns: manual

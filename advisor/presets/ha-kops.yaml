@@ -63,6 +63,7 @@ network:
   # kops creates no VPC endpoints. Pulling 100 GB of images through NAT costs about $5/month.
   endpoints: []
 load_balancing:
+  public_by_default: false
   backend_replicas: 6
   gateways:
     - name: public

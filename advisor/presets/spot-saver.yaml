@@ -59,6 +59,7 @@ network:
   service_cidr: 172.20.0.0/16
   kube_proxy: iptables
 load_balancing:
+  public_by_default: false
   kind: alb
   ingress: gateway-api-alb
   gateways:

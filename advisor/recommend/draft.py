@@ -21,6 +21,7 @@ from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import record_given_fields, record_held_fields, update_origin
 from advisor.model.design import Design, cluster_exists
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import ServiceDns
 from advisor.plan.kubernetes_version import apply_newest_version
 from advisor.plan.node_pools import apply_launched_counts
@@ -67,6 +68,7 @@ _DECIDED_BY_STAGES: Final = (
     "control_plane.count", "etcd.members", "network.nat", "network.node_subnets", "network.cni",
     "regions.dns_routing",
     "network.ip_family", "load_balancing.kind", "load_balancing.ingress", *CIDR_FIELDS,
+    *NEW_INGRESS_DEFAULTS,
 )  # fmt: skip
 _DECIDING_THE_PRESET: Final = ("control-plane", "etcd-topology")
 

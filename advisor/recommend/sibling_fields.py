@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import Final
 
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+
 PLATFORM_AND_INGRESS: Final = (
     "placement.region", "provisioner.tool", "kubernetes.version", "control_plane.managed",
     "autoscaling.engine", "network.cni", "network.ip_family", "load_balancing.kind",
@@ -23,7 +25,7 @@ OF_ONE_CLUSTER: Final = (
     "network.pod_vpc_cidr", "network.pod_subnets", "network.pod_cidr", "network.service_cidr",
     "network.non_masquerade_cidr", "network.nat.gateway_id", "network.nat.imported_gateways",
     "network.endpoints_exist", "network.remote_networks",
-    "quotas", "waivers", "assumptions.measured_period",
+    "quotas", "waivers", "assumptions.measured_period", *NEW_INGRESS_DEFAULTS,
 )  # fmt: skip
 """They name or describe the resources and the account of the original, so they are never copied."""
 

@@ -17,8 +17,9 @@ from advisor.decisions.offers import Provisioner
 from advisor.decisions.placeholders import EXAMPLE_DISCOVERY_STORE, is_example_bucket
 from advisor.model import paths
 from advisor.model.changes import apply_changes
-from advisor.model.derived_fields import DESCRIPTIVE_FIELDS
+from advisor.model.derived_fields import DESCRIPTIVE_FIELDS, has_derived_architecture
 from advisor.model.design import Design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
 from advisor.model.vocabulary import Environment, Tool
@@ -84,6 +85,7 @@ def build_starting_design(given: Given, catalog: Catalog, first: str | None = No
     environment = Environment(values.get("goals.environment", Environment.PRODUCTION))
     region = values.get(_REGION, given.design.placement.region)
     design = _keep_example_bucket(_adapt_preset(provisioner, environment, region), given.design)
+    design = _keep_ingress_defaults(design, given.design)
     needs = {path: value for path, value in values.items() if _is_plain_need(path)}
     commitments = _list_commitments(given, managed=provisioner.managed)
     design = apply_changes(design, commitments | list_default_goals(values) | needs)
@@ -105,6 +107,14 @@ def _keep_example_bucket(design: Design, stored: Design) -> Design:
     if design.identity.discovery_store is None or not is_example_bucket(bucket):
         return design
     return paths.replace(design, {"identity.discovery_store": bucket})
+
+
+def _keep_ingress_defaults(design: Design, stored: Design) -> Design:
+    """A design that is derived again keeps the defaults that it was created with."""
+    if not has_derived_architecture(stored):
+        return design
+    own = {path: paths.get(stored, path) for path in NEW_INGRESS_DEFAULTS}
+    return design if own == NEW_INGRESS_DEFAULTS else paths.replace(design, own)
 
 
 def _asks_for_one_zone(given: Given) -> bool:

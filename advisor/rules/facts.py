@@ -176,6 +176,8 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "observability.logging",
     "plan.unserved_ingress_classes": "workload.ingress_classes load_balancing.ingress "
     "load_balancing.controller",
+    "plan.ingress_class": "load_balancing.ingress",
+    "plan.public_by_default": "load_balancing.public_by_default",
     "plan.failover_switch": _FAILOVER,
     "plan.failover_obstacle": _FAILOVER,
     "plan.failover_data": "regions.mode",

@@ -16,7 +16,8 @@ values:
   region: "{{ design.placement.region }}"
   vpcId: '{{ design.network.vpc_id == null ? "${VPC_ID}" : design.network.vpc_id }}'
   defaultTargetType: "{{ design.load_balancing.target_type }}"
-  defaultLoadBalancerScheme: "{{ cluster.scheme }}"
+  $if design.load_balancing.public_by_default:
+    defaultLoadBalancerScheme: "{{ cluster.scheme }}"
   defaultTags: "{{ cluster.load_balancer_tags }}"
   # A rerun must not replace the webhook's certificate under the running pods.
   keepTLSSecret: true
@@ -49,7 +50,7 @@ $if design.load_balancing.kind != "none" && design.load_balancing.count > 0:
   endpoints: {elasticloadbalancing: load_balancing.kind}
 $if design.load_balancing.waf != "none" && cluster.protections.web_acl:
   endpoints: {wafv2: load_balancing.waf}
-delivers: [load_balancing.controller]
+delivers: [load_balancing.controller, load_balancing.public_by_default]
 # The release's docs/install/iam_policy.json, without secretsmanager:CreateSecret, which only the
 # encryption of QUIC connection IDs needs.
 iam:

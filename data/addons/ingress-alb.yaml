@@ -12,6 +12,7 @@ $for alb in [{"class":"shared-alb","group":"shared","ingress":"default","scheme"
 $if cluster.has_both_schemes:
   $for alb in [{"class":"internal-alb","group":"internal","ingress":"internal","scheme":"internal"}]:
     $include alb-ingress-class:
+delivers: [load_balancing.public_by_default]
 address: [get, ingress/default, "--output=jsonpath={.status.loadBalancer.ingress[0].hostname}"]
 $for ingress_class in ["shared-alb"]:
   $include example-ingress:

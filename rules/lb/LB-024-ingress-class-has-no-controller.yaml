@@ -7,7 +7,8 @@ since: 0.1.0
 when: size(plan.unserved_ingress_classes) > 0
 message: >-
   Your Ingresses use {named("IngressClass", plan.unserved_ingress_classes.map(c, c == "" ?
-  "(default)" : c))}, which nothing in the design serves.
+  "(default)" : c))}, which nothing in the design serves.{plan.ingress_class == "" ? "" : " They need
+  `ingressClassName: " + plan.ingress_class + "`."}
 why: >-
   Kubernetes accepts an Ingress of any class. Without a controller for that class, the Ingress gets
   no address and no traffic. A Gateway does not serve Ingresses.
@@ -26,7 +27,9 @@ examples:
     - {preset: eks-standard, set: {workload.ingress_classes: [traefik]}}
     - {preset: eks-standard, set: {workload.ingress_classes: [""]}}
     - {preset: eks-auto, set: {workload.ingress_classes: [alb]}}
+    - {preset: eks-auto, set: {workload.ingress_classes: [""]}}
   quiet:
     - {preset: eks-standard, set: {workload.ingress_classes: [alb]}}
-    - {preset: eks-auto, set: {workload.ingress_classes: ["", shared-alb]}}
+    - {preset: eks-auto, set: {workload.ingress_classes: [shared-alb]}}
+    - {preset: eks-auto, set: {workload.ingress_classes: [""], load_balancing.scheme: internal}}
     - {preset: ha-kops, set: {workload.ingress_classes: [traefik], load_balancing.ingress: traefik}}

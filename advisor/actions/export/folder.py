@@ -32,6 +32,7 @@ from advisor.actions.export_history.earlier_export import (
     EarlierExport,
     read_earlier_state,
 )
+from advisor.actions.export_history.kept_ingress import keep_ingress_settings
 from advisor.actions.export_history.placeholders import was_never_created
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
@@ -89,6 +90,8 @@ class FolderUpdate(NamedTuple):
     """The content of the design file, if the folder has one."""
     regenerated: tuple[str, ...]
     """The files that the last export generated otherwise, or not at all."""
+    kept_fields: tuple[str, ...] = ()
+    """The ingress settings that stay as the folder has them, instead of today's defaults."""
 
     @property
     def changes_cluster(self) -> bool:
@@ -176,6 +179,8 @@ def _plan_update(
 ) -> tuple[FolderUpdate, FolderWrite]:
     earlier = read_earlier_state(path, export.design, catalog, overwrite=overwrite)
     is_first = earlier.record is None and not is_earlier_output(path, EXPORT)
+    is_saved = place.file is not None
+    export, kept = keep_ingress_settings(export, earlier.record, catalog, is_saved=is_saved)
     earlier_reasons = _read_new_cluster_reasons(path)
     adapted, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
     if was_never_created(earlier, adapted.changes, catalog):
@@ -220,6 +225,7 @@ def _plan_update(
         tuple((each.name, each.data) for each in write.replacements if each.name in files),
         files[DESIGN_FILE].data if DESIGN_FILE in files else None,
         list_regenerated_files(files.values(), earlier),
+        kept,
     )
     return update, write
 

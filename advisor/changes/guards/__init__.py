@@ -46,6 +46,7 @@ _GUARDS_OF_ALL_DESIGNS: Final[tuple[Guard, ...]] = (
     capacity.find_slower_volumes,
     capacity.find_smaller_groups,
     capacity.find_smaller_control_plane,
+    network.find_interrupted_clients,
     network.find_rerouted_traffic,
     data.find_disabled_logs,
     billing.find_new_commitments,

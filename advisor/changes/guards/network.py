@@ -10,6 +10,7 @@ from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
 from advisor.model.design import Design
 from advisor.model.gaps import GapKind
+from advisor.model.ingress_traffic import list_public_defaults
 from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode
 from advisor.plan.provisioning import nat_zones, vpc_exists
 
@@ -43,6 +44,24 @@ def find_lost_addresses(transition: Transition) -> Iterator[Loss]:
             "new DNS name",
             "the new load balancer has another DNS name",
             "No client or DNS record depends on the old name.",
+        )
+
+
+def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
+    """No file shows all objects that rely on a default of the ingress, nor all of its clients.
+
+    Only an earlier release created these values, so the design may well have been deployed.
+    """
+    before, after = transition.before, transition.after
+    if transition.irreversible_fields:
+        return
+    was_public = "scheme" in list_public_defaults(before)
+    if was_public and not after.load_balancing.public_by_default:
+        yield Loss(
+            LossKind.ACCESS,
+            "replaces public ALBs",
+            "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
+            "Each object that must stay public sets its scheme.",
         )
 
 

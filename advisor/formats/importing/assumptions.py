@@ -14,6 +14,7 @@ from pydantic import ValidationError
 
 from advisor.formats.import_result import DECLARED, ImportedField, ValueOrigin
 from advisor.model.assumed_fields import remove_answered_fields
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.unread_declarations import list_unread_declarations
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
@@ -192,6 +193,18 @@ def infer_load_balancer_scheme(design: Design) -> tuple[Design, list[ImportedFie
     reason = "all subnets are private, and internet-facing load balancers need public subnets"
     reading = ImportedField("load_balancing.scheme", ValueOrigin.INFERRED, word.value, None, reason)
     return design.model_copy(update={"load_balancing": inside}), [reading]
+
+
+def assume_ingress_defaults(design: Design) -> tuple[Design, list[ImportedField]]:
+    """Return ``design`` with the ingress settings that an export gives a new cluster."""
+    reason = "the input does not show it, so the value of a new design is assumed"
+    readings = [
+        ImportedField(path, ValueOrigin.ASSUMED, value, None, reason)
+        for path, value in NEW_INGRESS_DEFAULTS.items()
+    ]
+    values = {path.rpartition(".")[2]: value for path, value in NEW_INGRESS_DEFAULTS.items()}
+    balancing = design.load_balancing.model_copy(update=values)
+    return design.model_copy(update={"load_balancing": balancing}), readings
 
 
 def assume_private_api_access(design: Design) -> tuple[Design, list[ImportedField]]:

@@ -47,6 +47,12 @@ def describe_changes(
     """
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
+    if update.kept_fields:
+        kept = join_names(list(map(name_field, update.kept_fields)), _MAX_FIELDS)
+        yield (
+            f"The folder keeps its values of {kept}, because today's defaults would interrupt "
+            "traffic. Run k8s-advisor check on the folder for the risks and their fixes."
+        )
     changes = update.changes
     if changes is None or update.is_first:
         if not update.is_first:

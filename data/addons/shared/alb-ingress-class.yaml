@@ -20,8 +20,7 @@ after:
     kind: IngressClass
     metadata:
       name: "{{ alb.class }}"
-      # The scheme of a class overrides an annotation, so a default could expose an internal Ingress.
-      $if !cluster.has_both_schemes:
+      $if cluster.has_default_alb_class:
         annotations: {ingressclass.kubernetes.io/is-default-class: "true"}
     spec:
       controller: '{{ cluster.auto_mode ? "eks.amazonaws.com/alb" : "ingress.k8s.aws/alb" }}'

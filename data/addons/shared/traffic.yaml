@@ -70,8 +70,9 @@ manual_steps:
   - $for name in cluster.unserved_ingress_classes:
       - field: workload.ingress_classes
         text: >-
-          Move the Ingresses {{ name == "" ? "without a class" : "of the class " + name }} to the
-          exported ingress controller, as in the example route. Nothing serves them. Keep internal
+          Nothing serves the Ingresses {{ name == "" ? "without a class" : "of the class " + name }}.
+          {{ cluster.ingress_class == "" ? "Convert them to routes, as in the example" :
+          "Set ingressClassName: " + cluster.ingress_class + " on them" }}. Keep internal
           applications off an internet-facing load balancer.
   - $if "alb" in design.workload.ingress_classes && !("alb" in cluster.unserved_ingress_classes):
       - field: workload.ingress_classes

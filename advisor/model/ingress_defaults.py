@@ -1,0 +1,14 @@
+"""The ingress settings in which a new design differs from one that does not state them."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+NEW_INGRESS_DEFAULTS: Final[dict[str, Any]] = {
+    "load_balancing.public_by_default": False,
+}
+"""Presets, derived designs and imports start with these.
+
+A stored design that omits one keeps the earlier value, also through edits, because a change
+interrupts the traffic of a running cluster. A rule reports that value.
+"""

@@ -1,0 +1,115 @@
+"""New designs expose nothing by default, and stored ones keep what carries their traffic."""
+
+import json
+import re
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from advisor import presets
+from advisor.actions.export.folder import update_export_directory
+from advisor.catalog import bundled
+from advisor.changes.guards import list_losses
+from advisor.formats import writing
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.model.document import read_design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from tests.support.exported_folders import answer_preset, list_text, read_values
+
+CONTROLLER, SCHEME = "aws-load-balancer-controller", "defaultLoadBalancerScheme"
+PUBLIC_BY_DEFAULT = "load_balancing.public_by_default"
+EARLIER = {path: paths.get_plain(Design(name="stored"), path) for path in NEW_INGRESS_DEFAULTS}
+ALB = {"load_balancing.ingress": "alb"}
+
+
+def export(target, preset, changes=None):
+    return writing.export(target, answer_preset(preset, changes), bundled())
+
+
+def read_defaults(file):
+    design = read_design(file.read_text(), "design")
+    return {path: paths.get_plain(design, path) for path in NEW_INGRESS_DEFAULTS}
+
+
+def remove_new_defaults(file):
+    """Leave the file as a release without these fields wrote it."""
+    names = "|".join(path.rpartition(".")[2] for path in NEW_INGRESS_DEFAULTS)
+    file.write_text(re.sub(rf"(?m)^ +(load_balancing\.)?({names}): .*\n", "", file.read_text()))
+
+
+@pytest.mark.parametrize("name", presets.names())
+def test_presets_have_the_new_defaults(name):
+    design = presets.load(name)
+    assert {path: paths.get(design, path) for path in EARLIER} == NEW_INGRESS_DEFAULTS
+
+
+def test_only_a_stored_design_changes_the_controllers_default_scheme():
+    assert SCHEME not in read_values(export("eksctl", "eks-standard"), CONTROLLER)
+    stored = export("eksctl", "eks-standard", EARLIER)
+    assert read_values(stored, CONTROLLER)[SCHEME] == "internet-facing"
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_default"),
+    [({}, False), (EARLIER, True), ({"load_balancing.scheme": "internal"}, True)],
+)
+def test_no_new_public_class_is_the_default(changes, is_default):
+    files = list_text(export("eksctl", "eks-standard", ALB | changes))
+    assert (
+        any("ingressclass.kubernetes.io/is-default" in text for text in files.values())
+        is is_default
+    )
+
+
+def test_a_preset_keeps_the_defaults_of_its_earlier_folder(tmp_path):
+    def export_to_folder(changes):
+        exported = export("eksctl", "eks-standard", changes)
+        return update_export_directory(replace(exported, holds_design=True), tmp_path, bundled())
+
+    export_to_folder(EARLIER)
+    update = export_to_folder({})
+    assert update.kept_fields == tuple(EARLIER)
+    assert not update.changes_cluster
+    assert read_defaults(tmp_path / "cluster.design.yaml") == EARLIER
+
+
+def test_ending_the_public_default_needs_consent():
+    before = answer_preset("eks-standard", EARLIER)
+    after = paths.replace(before, {PUBLIC_BY_DEFAULT: False})
+    (loss,) = list_losses(before, after, bundled())
+    assert loss.needs_consent
+    assert "replaced with internal ones" in loss.message
+    assert not list_losses(after, before, bundled())
+
+
+@pytest.mark.slow
+def test_a_stored_design_keeps_its_defaults_until_they_are_fixed(run, home, tmp_path):
+    run("propose", "--tool", "eksctl", "--compliance", "pci", "--name", "a")
+    file, folder_file = home / "designs/a-recommended.yaml", tmp_path / "a/cluster.design.yaml"
+    assert read_defaults(file) == NEW_INGRESS_DEFAULTS
+    remove_new_defaults(file)
+    run("export", "eksctl", "a-recommended", "-o", "a/")
+    for options in (("--answer", "pods=150"), ("--recommended",)):
+        assert run("ask", "a-recommended", "--no-input", *options).code == 0
+        assert read_defaults(file) == EARLIER
+
+    result = json.loads(run("check", "a-recommended", "--format", "json").out)
+    assert "LB-025" in {finding["rule"] for finding in result["findings"]}
+    assert {each["id"]: each["status"] for each in result["controls"]}["waf"] == "missed"
+
+    run("fix", "a-recommended")
+    assert read_defaults(file) == EARLIER
+
+    for saved in file.parent.glob("a-*.yaml"):
+        saved.unlink()
+    run("propose", "--tool", "eksctl", "--compliance", "pci", "--name", "a")
+    assert "The folder keeps" in run("export", "eksctl", "a-recommended", "-o", "a/").err
+    assert read_defaults(folder_file) == EARLIER
+
+    fixed = run("fix", str(folder_file), "--rule", "LB-025")
+    assert "replaced with internal ones" in " ".join((fixed.out + fixed.err).split())
+    assert run("export", "eksctl", "a", "-o", "a/").code == 0
+    values = yaml.safe_load((tmp_path / f"a/addons/values/{CONTROLLER}.yaml").read_text())
+    assert SCHEME not in values
