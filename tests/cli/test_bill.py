@@ -98,6 +98,13 @@ def test_every_item_is_matched_or_listed_and_the_sums_equal_the_bill(compare):
     assert data["sums"]["adjustments"] == "75.00"
 
 
+def test_waf_requests_are_matched_in_every_tier_of_capacity(compare):
+    tiers = [f"EUC1-RequestV2-{tier}" for tier in ("Tier0", "Tier1", "Tier2-2000WCU")]
+    items = [("AWS WAF", name, "100", 10**8) for name in (*tiers, "Global-RequestV2-Tier1")]
+    result = compare(write_response(items), "--format", "json")
+    assert sorted(list_charges(result)["waf-requests", None]["usage_types"]) == tiers
+
+
 def test_text_leads_with_the_largest_difference(compare):
     text = " ".join(compare(write_response()).out.split())
     assert "Largest difference: m6i.2xlarge instances, $342 more (higher rate)." in text
