@@ -37,9 +37,17 @@ def describe_protections(deployment: Deployment) -> Iterator[str]:
     design, applied = deployment.design, deployment.installation.protections
     if applied.web_acl and design.load_balancing.waf == WafMode.COUNT:
         yield (
-            "The web ACL only counts the requests that its rules match. Review its sampled "
+            "The web ACL only counts the requests that it would block. Review its sampled "
             "requests in the AWS WAF console under real traffic. Then set load_balancing.waf to "
             f"block, export again and run ./{INSTALL}."
+        )
+        # WAFv2 API Reference, OverrideAction and GetSampledRequests. RuleActionOverrides would
+        # count each rule, but needs their names, and WAF ignores a name that AWS has changed.
+        yield (
+            "That trial has two limits. Each rule group stops at the first rule that would block, "
+            "so another rule may still block a request once you exempt the first. And the samples "
+            "cover only the last three hours, because the web ACL has no log. To review a longer "
+            "time, enable its logging in the console."
         )
     if applied.web_acl:
         yield (

@@ -599,3 +599,11 @@ def test_the_eks_module_passes_on_its_key_for_logs(arn, expected):
     source = 'source = "terraform-aws-modules/eks/aws"\nversion = "20.37.1"'
     text = f'module "eks" {{\n{source}\ncluster_name = "shop"\n{key}\n}}\n'
     assert read_field(text, "main.tf", "observability.log_encryption") is expected
+
+
+@pytest.mark.parametrize("mode", ["count", "block"])
+def test_the_readme_names_the_limits_of_a_waf_trial(mode):
+    design = build_design(EKSCTL | GATEWAY | {"load_balancing.waf": mode})
+    notes = " ".join(export("eksctl", design, bundled()).header)
+    for limit in ("stops at the first rule that would block", "only the last three hours"):
+        assert (limit in notes) == (mode == "count")
