@@ -79,6 +79,7 @@ def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
     yield from list_capacity_checks(deployment)
     for field, name in dict.fromkeys(_list_bucket_names(deployment)):
         yield format_command("check_bucket", field, name)
+    yield from _check_public_buckets(deployment)
     plane = design.control_plane
     if not plane.managed and has_dns_zone(design) and plane.dns_zone:
         zone = plane.dns_zone.rstrip(".")
@@ -96,6 +97,14 @@ def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
         )
     yield "stop_on_problems"
     yield "report_readiness"
+
+
+def _check_public_buckets(deployment: Deployment) -> list[str]:
+    return [
+        format_command("check_public_bucket", bucket.name)
+        for bucket in deployment.buckets
+        if bucket.is_public
+    ]
 
 
 def _list_regions_with_copies(deployment: Deployment) -> list[str]:
@@ -185,6 +194,8 @@ def _list_bucket_commands(deployment: Deployment) -> Iterator[str]:
 
 
 def _list_prepare_commands(deployment: Deployment) -> Iterator[str]:
+    if checks := _check_public_buckets(deployment):
+        yield from (*checks, "stop_on_problems")
     yield from _list_bucket_commands(deployment)
     yield from _list_backup_commands(deployment)
     if deployment.secrets_key_alias:

@@ -187,6 +187,12 @@ def _describe_preparation(deployment: Deployment) -> Iterator[str]:
         "if it succeeded."
     )
     yield f"{account_scripts.PREFLIGHT} changes nothing.{creates}"
+    for bucket in (each for each in deployment.buckets if each.is_public):
+        files = "the cluster's OIDC keys" if bucket.holds_oidc_keys else "the checksums of files"
+        yield (
+            f"The bucket {bucket.name} publishes {files}. Both scripts stop if the account's S3 "
+            "Block Public Access forbids public bucket policies."
+        )
     if "CERTIFICATE_ARN" in deployment.installation.placeholders:
         yield (
             "The certificate is validated through DNS. If the account has no public hosted zone "

@@ -204,7 +204,7 @@ def _list_file_steps(draft: KopsExportContext, deployment: Deployment) -> Iterat
         yield "This file cannot be deployed alone: its nodes need VPC endpoints and mirrored files."
         return
     buckets = ", ".join(
-        each.name + " (must allow public objects)" * each.holds_oidc_keys
+        f"{each.name} (must allow public objects)" if each.is_public else each.name
         for each in deployment.buckets
     )
     yield f"Create these S3 buckets first: {buckets}."

@@ -58,6 +58,8 @@ class FakeAws:
         self.zone_numbers = {"a": 1, "b": 2, "c": 4}
         self.enabled_regions: set[str] = set()
         """The opt-in Regions that the account has enabled."""
+        self.public_access_block: dict[str, bool] = {}
+        """The account's settings of S3 Block Public Access."""
         self._certificate: Response = {}
         self._created: dict[str, list[Response]] = {"providers": [], "vaults": [], "workspaces": []}
 
@@ -147,6 +149,11 @@ class FakeAws:
         key = call.settings.get("FAKE_OBJECT")
         return {"Contents": [{"Key": key}]} if key else {"KeyCount": 0}
 
+    def s3control_get_public_access_block(self, command: AwsCommand, call: Call) -> Response:
+        if not self.public_access_block:
+            fail(command, "NoSuchPublicAccessBlockConfiguration", "It was not found")
+        return {"PublicAccessBlockConfiguration": self.public_access_block}
+
     def _access_bucket_setting(self, command: AwsCommand) -> None:
         verb, _, setting = command.name.removeprefix("s3api ").partition("-bucket-")
         settings = self.buckets.get(command.get("bucket"))
@@ -155,6 +162,9 @@ class FakeAws:
         if verb == "put":
             if setting == "replication" and "versioning" not in settings:
                 fail(command, "InvalidRequest", "Versioning must be 'Enabled' on the bucket")
+            is_public = '"Principal":"*"' in command.get("policy")
+            if is_public and self.public_access_block.get("BlockPublicPolicy"):
+                fail(command, "AccessDenied", "Public policies are blocked")
             settings.add(setting)
         elif setting not in settings and setting in _MISSING_BUCKET_SETTINGS:
             fail(command, _MISSING_BUCKET_SETTINGS[setting], "The setting does not exist")

@@ -158,6 +158,29 @@ get_bucket_state() {
   fi
 }
 
+# check_public_bucket NAME: the account's S3 Block Public Access overrules that of a bucket.
+# BlockPublicPolicy rejects only a new policy. RestrictPublicBuckets also disables an existing one.
+check_public_bucket() {
+  local answer blocks restricts
+  if ! answer=$(aws s3control get-public-access-block --account-id "$ACCOUNT_ID" --output text \
+    --query 'PublicAccessBlockConfiguration.[BlockPublicPolicy,RestrictPublicBuckets]' 2>&1); then
+    [[ $answer == *NoSuchPublicAccessBlockConfiguration* ]] ||
+      warn "Not checked: whether the account lets bucket $1 be public." \
+        "This needs s3:GetAccountPublicAccessBlock."
+    return 0
+  fi
+  read -r blocks restricts <<<"${answer##*$'\n'}"
+  if aws s3api get-bucket-policy --bucket "$1" --expected-bucket-owner "$ACCOUNT_ID" \
+    >/dev/null 2>&1; then
+    [ "$restricts" != True ] ||
+      warn "Bucket $1 must be public, but account $ACCOUNT_ID has RestrictPublicBuckets set."
+  elif [ "$blocks" = True ] || [ "$restricts" = True ]; then
+    problem "Bucket $1 must be public, which S3 Block Public Access forbids in account" \
+      "$ACCOUNT_ID. Turn off BlockPublicPolicy and RestrictPublicBuckets for the account, once" \
+      "each other bucket has its own block. Or use EKS, which needs no public bucket."
+  fi
+}
+
 get_account_id() { aws sts get-caller-identity --query Account --output text; }
 
 # require_account ID: stops unless the AWS CLI uses the account of the design.

@@ -29,6 +29,11 @@ class Bucket:
     holds_kops_assets: bool = False
     """Whether it has the files that kops and its nodes download without credentials."""
 
+    @property
+    def is_public(self) -> bool:
+        """Whether it gets a public bucket policy, which an account can forbid."""
+        return self.holds_oidc_keys or self.holds_kops_assets
+
 
 def get_bucket_name(location: str) -> str:
     """Return the bucket of an S3 location such as ``s3://bucket/prefix``."""
