@@ -40,6 +40,7 @@ from tests.support.script_cluster.cluster import ScriptCluster
 pytestmark = pytest.mark.conformance
 
 REGION = "eu-central-1"
+OTHERS = "other_kubernetes_groups"
 PIPELINE = f"arn:aws:iam::{ACCOUNT}:role/pipeline"
 
 
@@ -205,6 +206,8 @@ class Root:
         update = plan_access_update(design, "plan", self._history)
         self._history = History(self._history.entries)
         plan = f"tofu plan -out=plan {' '.join(variables)}{update.plan_options}"
+        # The toolbox passes no environment on.
+        plan += f' ${{TF_VAR_{OTHERS}:+"-var={OTHERS}=$TF_VAR_{OTHERS}"}}'
         lines = ["tofu init", *keep_other_groups(design), *update.before_plan, plan]
         lines += [*update.before_apply, "tofu apply plan"]
         script = "\n".join(f"{{ {line}; }} || exit 1" for line in lines)

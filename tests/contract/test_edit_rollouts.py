@@ -12,8 +12,10 @@ from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.result import Command
 from advisor.report.upgrade.steps import describe_step_prerequisites
+from tests.support.access_designs import DEVELOPERS
 from tests.support.exported_folders import answer_preset
 from tests.support.tool_models.bash import run_in_shell
+from tests.unit.formats.access.test_reading_and_edits import SOURCES, entry, policy
 
 TEMPLATE = """\
 Parameters:
@@ -97,6 +99,21 @@ def test_edit_is_applied_in_separate_blocks(target, old, new, first, then):
     blocks, _ = list_blocks("my file.yaml", text, old, new)
     (before,), (after,) = ([i for i, b in enumerate(blocks) if part in b] for part in (first, then))
     assert before < after
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("target", "update"), [("eksctl", "update-access-entry"), ("cloudformation", "execute-change")]
+)
+def test_a_changed_role_gets_its_namespace_and_binding_in_the_edited_cluster(target, update):
+    text = SOURCES[target](entry(DEVELOPERS, policy("Edit", "shop")))
+    _, commands = list_blocks("cluster.yaml", text, "- shop", "- billing")
+    parts = (update, "update-kubeconfig", "get namespace billing", '"k8s-advisor:edit:billing"}]')
+    positions = [next(n for n, c in enumerate(commands) if part in c) for part in parts]
+    assert positions == sorted(positions)
+    assert all("kubectl --kubeconfig" in each for each in commands if "kubectl" in each)
+    # The file does not say which level the cluster enforces.
+    assert "pod-security" not in "".join(commands)
 
 
 def test_terraform_plans_in_the_root_module():

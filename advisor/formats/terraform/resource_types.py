@@ -111,6 +111,8 @@ RESOURCE_TYPES: Final[Mapping[str, ResourceTypeMapping]] = {
 
 EXISTING_ENTRIES: Final = ("terraform_data", "existing_access_entries")
 """The resource in which an export remembers the roles that have an access entry already."""
+OTHER_GROUPS_VARIABLE: Final = "other_kubernetes_groups"
+"""The variable in which an export's change script passes on the groups that an entry has in AWS."""
 
 
 def to_terraform_argument(name: str) -> str:

@@ -16,6 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.deployments import Deployment, SearchScope
 from advisor.formats.importing.terraform_detection import SUFFIXES
 from advisor.formats.input_files import Role
+from advisor.formats.terraform.resource_types import OTHER_GROUPS_VARIABLE
 from advisor.model.gaps import Gap, GapKind
 from advisor.patterns import LazyPattern
 
@@ -45,6 +46,7 @@ class ScriptVariables:
         from advisor.formats.terraform.reading.static_plan import build_static_plan
 
         remaining = set(build_static_plan(files)[0]["used_defaults"])
+        remaining.discard(OTHER_GROUPS_VARIABLE)  # with it, a plan changes nothing in the cluster
         for script, assigned in self._names_by_script.items():
             if (names := remaining & assigned) and self._may_run(script, deployment.folder):
                 remaining -= names

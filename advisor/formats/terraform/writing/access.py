@@ -29,7 +29,7 @@ from advisor.formats.terraform.hcl.writer import (
     TopLevelBlock,
     resource_block,
 )
-from advisor.formats.terraform.resource_types import EXISTING_ENTRIES
+from advisor.formats.terraform.resource_types import EXISTING_ENTRIES, OTHER_GROUPS_VARIABLE
 from advisor.formats.terraform.writing.naming import NAME_VARIABLE
 from advisor.model.company import OIDC_PREFIX
 from advisor.model.design import Design
@@ -40,7 +40,6 @@ PROVIDER: Final = "aws_eks_identity_provider_config.this"
 _ADMIN_POLICIES: Final = "aws_eks_access_policy_association.admins"
 _RECORD: Final = ".".join(EXISTING_ENTRIES)
 _VARIABLE: Final = EXISTING_ENTRIES[1]
-_OTHER_GROUPS: Final = "other_kubernetes_groups"
 _WHY_GROUPS: Final = "addons/install.sh binds these groups, because no access policy covers routes."
 _CLUSTER_NAME: Final = HclExpression("aws_eks_cluster.this.name")
 _FIND_DEPLOYER: Final = """[
@@ -71,7 +70,7 @@ def select_entry_groups(design: Design) -> HclExpression | None:
     """Return the groups of a managed entry. With null, a cluster admin keeps its own."""
     if not _list_groups(design):
         return None
-    others = f"lookup(var.{_OTHER_GROUPS}, each.key, [])"
+    others = f"lookup(var.{OTHER_GROUPS_VARIABLE}, each.key, [])"
     return HclExpression(f"try(concat(local.role_groups[each.key], {others}), null)")
 
 
@@ -102,7 +101,7 @@ def build_access_variables(design: Design) -> Iterator[TopLevelBlock]:
             "type": HclExpression("map(list(string))"),
             "default": HclExpression("{}"),
         }
-        yield TopLevelBlock("variable", (_OTHER_GROUPS,), body)
+        yield TopLevelBlock("variable", (OTHER_GROUPS_VARIABLE,), body)
 
 
 def build_access_blocks(draft: ExportDraft) -> Iterator[TopLevelBlock]:
@@ -224,7 +223,7 @@ def keep_other_groups(design: Design) -> Iterator[str]:
         key = quote_shell_word(f'"{role}"=')
         collect = f'found=$({lookup}) && others="$others"{key}"$found,"'
         yield as_setup(f"if {has_word('entries', role)}; then {collect}; fi")
-    yield as_setup(f'export TF_VAR_{_OTHER_GROUPS}="{{$others}}"')
+    yield as_setup(f'export TF_VAR_{OTHER_GROUPS_VARIABLE}="{{$others}}"')
 
 
 def _is_destroyed(role: str) -> str:

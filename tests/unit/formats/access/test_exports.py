@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from advisor import presets
+from advisor import api, presets
 from advisor.actions.export.folder import update_export_directory, write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.aws.writing.access_entries import describe_creator_removal, list_access_entries
@@ -196,6 +196,22 @@ def test_a_manual_step_on_eks_names_the_groups_of_its_role(target: str, changes:
     assert notes["identity.roles[1].arn"].endswith(
         "k8s-advisor:edit:billing, k8s-advisor:edit:shop"
     )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("stays_admin", [True, False])
+def test_terraform_gives_a_listed_creator_its_groups(stays_admin: bool) -> None:
+    design = build_design("terraform", changes={"identity.creator_admin": stays_admin})
+    header = export("terraform", design, bundled()).header
+    assert sum("update-access-entry" in line for line in header) == (0 if stays_admin else 2)
+
+
+@pytest.mark.slow
+def test_the_change_script_of_terraform_is_no_gap_in_its_folder(tmp_path: Path) -> None:
+    write_export_directory(export("terraform", build_design("terraform"), bundled()), tmp_path)
+    assert "TF_VAR_other_kubernetes_groups=" in (tmp_path / "change.sh").read_text()
+    gaps = api.load(str(tmp_path)).design.origin.gaps
+    assert "other_kubernetes_groups" not in str(gaps)
 
 
 def test_terraform_looks_for_existing_entries_only_after_a_role_was_added() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -33,7 +34,8 @@ from advisor.formats.kops.access_edits import align_mappings
 from advisor.formats.terraform.writing import access as terraform
 from advisor.model.design import Design
 from tests.support.access_designs import ADMINS, AUDITORS, OIDC, build_design, grant
-from tests.support.fake_tools.access_account import select_entries
+from tests.support.fake_tools.access_account import FakeAccessAccount, select_entries
+from tests.support.fake_tools.toolbox import Toolbox
 from tests.unit.formats.access.test_reading_and_edits import (
     entry,
     policy,
@@ -237,6 +239,19 @@ def test_only_a_creator_that_loses_admin_access_needs_its_policies(
 ) -> None:
     design = build_design("eksctl", roles, {"identity.creator_admin": stays_admin})
     assert len(list(grant_creator_access(design, list_access_entries(design)))) == count
+
+
+def test_terraform_is_told_the_other_groups_of_the_entries_that_exist(tmp_path: Path) -> None:
+    account = FakeAccessAccount(ADMINS)
+    account.create_entry(AUDITORS, {}, ["k8s-advisor:edit", "on call"])
+    account.create_entry(ADMINS, {}, ["unmanaged"])
+    toolbox = Toolbox(tmp_path / "bin")
+    toolbox.tools["aws"] = account
+    lines = [*terraform.keep_other_groups(build_design("terraform"))]
+    script = " && ".join([*lines, "printenv TF_VAR_other_kubernetes_groups"])
+    run = toolbox.run(["bash", "-c", script], tmp_path, {}, "")
+    assert " ".join(run.output.split()) == f'{{"{AUDITORS}"=[ "on call" ],}}'
+    assert list(terraform.keep_other_groups(build_design("terraform", ADMIN))) == []
 
 
 def test_an_entry_of_a_template_is_identified_by_its_principal() -> None:
