@@ -102,6 +102,9 @@ class FakeKubectl:
             if exists:
                 raise ToolError(f'Error from server: namespaces "{name}" already exists')
             self.namespaces.add(name)
+        if command == "delete":
+            self.namespaces.discard(name)
+            self.pod_security.pop(name, None)
         if command == "label" and not exists:
             raise ToolError(f'Error from server (NotFound): namespaces "{name}" not found')
         if command == "get" and "--ignore-not-found" in call.arguments:
