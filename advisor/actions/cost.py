@@ -128,6 +128,7 @@ def cost(
         design = apply_workload_profile(design, workload, context.catalog)
     evaluation = context.evaluate(design)
     if fit:
+        cluster.require_known_pods()
         evaluation = context.resize_for_workload(evaluation) or evaluation
     if assumptions:
         changes = convert_assumptions(evaluation.design, assumptions)

@@ -88,6 +88,7 @@ def recommend(
         answers: Answers to set first and hold fixed, by question ID or ``ID:GROUP``, with values as
             in the design file. The error for an unknown ID lists the valid ones.
     """
+    cluster.require_known_pods()
     session = start_session(cluster, cluster.design)
     pairs = ((key, _format_value(value)) for key, value in (answers or {}).items())
     fix_answers(session, pairs, cluster.context.catalog)

@@ -7,7 +7,6 @@ from dataclasses import fields, replace
 from typing import Any, BinaryIO, Final
 
 from advisor.actions.loading.workload import workload_from_totals, workload_requirements
-from advisor.actions.loading.workload_files import read_workload
 from advisor.catalog import Catalog
 from advisor.decisions.need import Need
 from advisor.decisions.needs import NEEDS
@@ -43,6 +42,8 @@ def load_workload(
             f"Cannot combine manifests with {' or '.join(need.name for need in stated)}. Describe "
             "the workload either with manifests or with figures."
         )
+    from advisor.actions.loading.workload_files import read_workload  # slow to import
+
     return read_workload(manifests, stdin)
 
 

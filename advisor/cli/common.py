@@ -159,7 +159,7 @@ class CommonOptions(InputValues):
         if "-" in references and "-" in self.manifests:
             raise api.AdvisorError("Cannot read both DESIGN and --load from standard input.")
         found = read_manifests(self.manifests, sys.stdin.buffer, needs_objects=needs_objects)
-        if found.workload.workloads:
+        if found.workload.workloads and not (for_sizing and found.workload.doubts):
             print_status(describe_loaded_workload(found.workload, for_sizing=for_sizing))
         return found
 

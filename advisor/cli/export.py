@@ -84,6 +84,7 @@ def export(
     if dry_run and output in (None, "-"):
         raise click.UsageError("--dry-run needs -o, the file or folder to compare with.")
     cluster = common.load(design, prefers_design=True, export_to=output)
+    cluster.require_known_pods()
     report_gaps(cluster, in_full=False)
     flags = {"force": force, "overwrite": overwrite, "verbose": verbose, "dry_run": dry_run}
     return print_export(cluster, target, output, tool_version, **flags)

@@ -183,7 +183,6 @@ def _apply_workload(
 ) -> Design:
     from advisor.actions.designs import size_for_workload
     from advisor.actions.loading.workload import list_manifest_answers, workload_changes
-    from advisor.actions.loading.workload_files import read_workload
     from advisor.plan.workloads import apply_workload_profile
     from advisor.recommend.patches import apply_patch, build_patch
     from advisor.report.cost.outlook import describe_ip_shortage
@@ -196,6 +195,8 @@ def _apply_workload(
     if profile is not None:
         design = apply_workload_profile(design, profile, catalog)
     else:
+        from advisor.actions.loading.workload_files import read_workload  # slow to import
+
         workload = read_workload(manifests, sys.stdin.buffer)
         design = apply_changes(design, workload_changes(design, workload, catalog))
         for path, value in list_manifest_answers(design, workload).items():

@@ -211,6 +211,7 @@ def _save_replacement(
     from advisor.store.designs import DesignStore
 
     validate_new_name(name)
+    cluster.require_known_pods()
     plan = result.plan
     version = plan.steps[-1].version if plan.steps else plan.design.kubernetes.version
     replacement = build_replacement_design(cluster.design, name, version, cluster.context)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -12,7 +12,6 @@ from advisor.errors import AdvisorError
 from advisor.formats.deployments import FolderTree, describe_unreadable
 from advisor.inputs.access import DiskAccess
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.text import printable
 from advisor.store.files import get_data_folder
 from advisor.store.origins import is_stored_copy
 
@@ -80,17 +79,3 @@ def walk_folder(
 
 def _is_same(folder: Path, other: Path) -> bool:
     return os.path.realpath(folder) == os.path.realpath(other)
-
-
-def list_named_folder(
-    folder: Path, suffixes: Sequence[str], root: Path | None = None
-) -> tuple[list[Path], list[AdvisorError]]:
-    """Return the files below a folder that an option names, and why any part was not searched."""
-    tree = walk_folder(folder, DiskAccess(root), is_exhaustive=True)
-    problems = [
-        AdvisorError(
-            printable(f"Cannot search {gap.subject}: {gap.reason}.", 1_000), hint=gap.remedy
-        )
-        for gap in tree.gaps
-    ]
-    return sorted(tree.list_files(*suffixes)), problems

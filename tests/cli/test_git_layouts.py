@@ -231,6 +231,12 @@ def test_each_version_has_its_own_workload(run: Run, name: str) -> None:
     assert "WL-016" in [finding["rule"] for finding in result["new_findings"]]
 
 
+def test_a_syntax_error_at_the_base_stops_no_comparison(run: Run) -> None:
+    commit({"web.yaml": PODS + "---\n\ta: b\n"})
+    write({"web.yaml": PODS})
+    assert run("compare", "--base", "HEAD", "shop.yaml", "--load", "web.yaml").code == 0
+
+
 @pytest.mark.parametrize(
     ("old", "new", "status"), [("1Gi", "400Gi", "incomplete"), ("web:1", "web:2", "unchanged")]
 )

@@ -107,8 +107,8 @@ def test_unreadable_file_among_others_makes_the_result_partial(run: Run, tmp_pat
     assert result["loaded_workload"]["partial"]
     assert result["input_warnings"] == [
         (
-            "Not read: a part of the manifests, because it is invalid (k8s/template.yaml, line 1: "
-            "invalid YAML or JSON)."
+            "Not read: k8s/template.yaml:1, because templates are not rendered. Render them, for "
+            "example with helm template, and load the output too."
         )
     ]
 

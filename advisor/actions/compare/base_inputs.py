@@ -9,12 +9,12 @@ from typing import NamedTuple
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.loading.manifests import Manifests, read_manifests
 from advisor.formats.input_files import InputFile, Role
-from advisor.formats.objects.documents import MANIFEST_SUFFIXES
 from advisor.inputs import STDIN, InputOptions
 from advisor.inputs.access import DiskAccess
 from advisor.inputs.git.path_states import PathStates
 from advisor.inputs.git.revision import make_absolute
 from advisor.inputs.git.revision_folder import RevisionFolder
+from advisor.inputs.manifest_files import list_manifest_paths
 from advisor.inputs.walk import walk_folder
 
 
@@ -85,7 +85,8 @@ def read_base_manifests(current: Manifests | None, folder: RevisionFolder) -> Ba
         return BaseManifests(current, shared=shared)
     copies = [_extract_manifests(path, folder) for path in filter(folder.contains, tracked)]
     names = (*copies, *shared)
-    manifests = read_manifests(names, needs_objects=False) if names else None
+    # The change may be the one that corrects a syntax error.
+    manifests = read_manifests(names, needs_objects=False, is_strict=False) if names else None
     return BaseManifests(manifests, tuple(tracked), shared)
 
 
@@ -94,7 +95,7 @@ def _extract_manifests(path: Path, folder: RevisionFolder) -> str:
     folder.extract(mirrored)
     if mirrored.is_dir():
         tree = walk_folder(mirrored, DiskAccess(folder.root, folder.extract), is_exhaustive=True)
-        for file in tree.list_files(*MANIFEST_SUFFIXES):
+        for file in list_manifest_paths(tree):
             folder.extract(file)
     return str(mirrored)
 

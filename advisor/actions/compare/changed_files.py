@@ -13,7 +13,7 @@ from typing import Final
 from advisor.actions.loading.cluster import Cluster, UnreadableCluster
 from advisor.errors import AdvisorError
 from advisor.formats.importing.terraform_detection import SUFFIXES, VARIABLE_FILE_SUFFIXES
-from advisor.formats.objects.documents import MANIFEST_SUFFIXES
+from advisor.formats.objects.file_names import is_manifest_name
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.totals import compute_totals
 from advisor.inputs import ResolvedInput
@@ -126,7 +126,7 @@ def classify_changes(
         path
         for path in states.touched
         if path in manifests
-        or (path.suffix in MANIFEST_SUFFIXES and any(map(path.is_relative_to, manifests)))
+        or (is_manifest_name(path.name) and any(map(path.is_relative_to, manifests)))
     }
     read = _locate_files(clusters, folder) | loaded
     read |= {folder.locate(file.name) for part in unselected for file in part.files}
@@ -187,7 +187,7 @@ def _holds_settings(path: Path) -> bool:
 
 def _has_changed_pods(path: Path, folder: RevisionFolder) -> bool:
     """Whether the versions of a manifest differ in what scheduling depends on."""
-    if path.suffix not in MANIFEST_SUFFIXES:
+    if not is_manifest_name(path.name):
         return False
     shapes = []
     for data in _read_versions(path, folder):

@@ -120,6 +120,7 @@ def export(cluster: Cluster, target: str, *, tool_version: str | None = None) ->
     Raises:
         AdvisorError: The target or its version is unknown, or it cannot create such a cluster.
     """
+    cluster.require_known_pods()
     cluster = switch_to_folder_design(cluster)
     try:
         result = _export_cluster(cluster, target, tool_version)

@@ -28,6 +28,7 @@ class MigrationResult:
 
 def plan_migration(cluster: Cluster, tool: str | None = None) -> MigrationResult:
     """Plan the migration to ``tool``, by default to both kops and EKS."""
+    cluster.require_known_pods()
     _, imported = read_original(cluster)
     tools = (Tool(tool),) if tool else MIGRATION_PATHS
     successors = {

@@ -113,6 +113,11 @@ class Cluster:
 
         return read_folder_design(self.input.exported)
 
+    def require_known_pods(self) -> None:
+        """Raise ``DocumentError`` if the loaded workload must not be sized or stored."""
+        if self.manifests is not None:
+            self.manifests.workload.require_known_pods()
+
     def omit_pending_export(self, output: StrPath) -> Cluster:
         """Return the cluster without the warnings that an export to ``output`` resolves."""
         exported = self.input.exported

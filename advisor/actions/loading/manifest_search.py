@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from io import BytesIO
 from pathlib import Path
-from typing import Final
 
+from advisor.actions.loading.workload_files import add_folder_files
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
-from advisor.formats.objects.documents import MANIFEST_SUFFIXES
 from advisor.formats.objects.fields import MAX_REPLICAS
+from advisor.formats.objects.repository_files import CHART_REASON
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.totals import compute_totals
 from advisor.inputs import STDIN
-from advisor.inputs.walk import list_named_folder
+from advisor.inputs.manifest_files import read_named_folders
 from advisor.model.text import MAX_FOREIGN_BYTES, printable
 from advisor.scheduling import PodSet
 from advisor.scheduling.drain import EvictionCause, count_allowed_disruptions, find_permanent_block
@@ -29,8 +29,6 @@ from advisor.upgrade.manifests import (
     list_manifest_objects,
     select_removed_apis,
 )
-
-_MAX_MANIFESTS: Final = 20_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,29 +59,24 @@ def search_manifests(
     """Search the manifests in files and folders for an upgrade to Kubernetes ``end``.
 
     If ``root`` is given, relative paths start there and nothing outside it is read.
-
-    Raises:
-        AdvisorError: the folder has too many manifests.
     """
+    collector, unreadable = ObjectCollector(), list[str]()
+    files, unapplied = _read_places(places, root, collector, unreadable)
     objects: list[ManifestObject] = []
-    listings = [_list_manifests(place, root) for place in places]
-    paths = dict.fromkeys(path for listed, _ in listings for path in listed)
-    unreadable = [problem for _, problems in listings for problem in problems]
-    collector, searched = ObjectCollector(), 0
-    for path in paths:
+    searched = 0
+    for path, data in files.items():
         try:
-            data = read_inside(path, root, MAX_FOREIGN_BYTES)
             objects += list_manifest_objects(data.decode("utf-8-sig"), str(path))
-            collector.read(BytesIO(data), str(path))
             searched += 1
         except UnreadableManifest as problem:
-            unreadable.append(f"{format_path(path)}: {problem}")
+            if path not in unapplied:  # one line names the whole chart
+                unreadable.append(f"{format_path(path)}: {problem}")
         except UnicodeDecodeError:
             unreadable.append(f"{format_path(path)}: not valid UTF-8")
-        except AdvisorError as problem:
-            unreadable.append(problem.message.rstrip("."))
-    if collector.budgets:  # an unreadable workload matters only as the target of a PDB
-        unreadable += (each.message.rstrip(".") for each in collector.problems)
+    for gap in (*collector.doubts, *collector.gaps):
+        # An unknown workload matters only as the target of a PDB.
+        if collector.budgets or gap.reason == CHART_REASON:
+            unreadable.append(f"{gap.subject}: {gap.reason}")
     return ManifestSearch(
         old_apis=tuple(select_removed_apis(objects, catalog.upgrades.removed_apis, end)),
         unreadable=tuple(unreadable),
@@ -152,19 +145,27 @@ def _explain_blocks(collector: ObjectCollector) -> Iterator[tuple[str, str, str]
             yield namespace, limits.name, reason
 
 
-def _list_manifests(where: Path, root: Path | None) -> tuple[list[Path], list[str]]:
-    """Return the manifests, and a message for each folder that was not searched."""
-    if str(where) == STDIN:
-        return [], ["standard input: it can be read only once, so save it to a file"]
-    where = where if root is None else root / where
-    require_inside(where, root)
-    if not where.is_dir():
-        return [where], []
-    paths, problems = list_named_folder(where, MANIFEST_SUFFIXES, root)
-    if len(paths) > _MAX_MANIFESTS:
-        raise AdvisorError(
-            f"Cannot search {format_path(where)}: it has {len(paths):,} manifests, but the limit "
-            f"is {_MAX_MANIFESTS:,}.",
-            hint="Pass a subfolder to --load.",
-        )
-    return paths, [problem.message.rstrip(".") for problem in problems]
+def _read_places(
+    places: Sequence[Path], root: Path | None, collector: ObjectCollector, unreadable: list[str]
+) -> tuple[dict[Path, bytes], set[Path]]:
+    """Return the content of the files, and those among them that are patches or in a chart."""
+    start = root or Path()
+    paths = [start / place for place in places if str(place) != STDIN]
+    if len(paths) < len(places):
+        unreadable.append("standard input: it can be read only once, so save it to a file")
+    for path in paths:
+        require_inside(path, root)
+    folders = [path for path in paths if path.is_dir()]
+    found = read_named_folders(folders, root)
+    applied = add_folder_files(collector, found.files)
+    files = {start / name: data for name, data in found.files.items()}
+    unreadable += (printable(f"{gap.subject}: {gap.reason}", 1_000) for gap in found.gaps)
+    for path in (*paths, *(start / name for name in found.skipped)):
+        if path in folders or path in files:
+            continue
+        try:
+            files[path] = read_inside(path, root, MAX_FOREIGN_BYTES)
+            collector.read(BytesIO(files[path]), str(path))
+        except AdvisorError as problem:
+            unreadable.append(problem.message.rstrip("."))
+    return files, {start / name for name in found.files if name not in applied}

@@ -15,7 +15,12 @@ from advisor.actions.loading.script_releases import build_script_source
 from advisor.actions.loading.volume_hosts import mark_volume_hosts
 from advisor.actions.loading.workload import apply_workload
 from advisor.actions.loading.workload_files import collect_objects
-from advisor.actions.loading.workload_gaps import join_names, list_workload_gaps
+from advisor.actions.loading.workload_gaps import (
+    LOAD_RENDERED,
+    describe_patched,
+    join_names,
+    list_workload_gaps,
+)
 from advisor.formats.input_files import Role
 from advisor.formats.objects.inventory import Inventory, KubernetesObject, merge_inventories
 from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
@@ -51,7 +56,6 @@ _WORKLOAD_PARTS: Final = (
 )
 _MAX_SOURCES_LENGTH: Final = 240
 """Two lines of a terminal, because the line precedes the result."""
-_LOAD_RENDERED: Final = "Add the rendered objects with --load."
 
 
 @dataclass(frozen=True)
@@ -69,9 +73,10 @@ def read_manifests(
     root: Path | None = None,
     *,
     needs_objects: bool = True,
+    is_strict: bool = True,
 ) -> Manifests:
     """Read the files of ``--load``. With ``needs_objects``, one must have a checked object."""
-    collector = collect_objects(names, stdin, root)
+    collector = collect_objects(names, stdin, root, is_strict=is_strict)
     inventory = collector.inventory.build()
     others = [each for each in inventory.objects if each.kind not in _WORKLOAD_PARTS]
     allow_empty = bool(others or inventory.releases) or not needs_objects
@@ -153,6 +158,8 @@ def attach_objects(
 
     Only ``manifests`` replace the workload, because nothing shows that other sources have all pods.
     """
+    if manifests and for_sizing:
+        manifests.workload.require_known_pods()
     sources, unattached = _collect_sources(cluster, manifests)
     inventory = merge_inventories(source.inventory for source in sources)
     folder = cluster.input.manifests
@@ -165,7 +172,7 @@ def attach_objects(
     if workload.workloads:
         design = apply_workload(design, workload, catalog, for_sizing=for_sizing)
     pools = add_node_pools(JoinedCluster(design, inventory, catalog))
-    gaps = [*list_workload_gaps(workload), *pools.gaps, *_describe_unread(inventory)]
+    gaps = [*list_workload_gaps(workload), *pools.gaps, *_describe_unread(inventory, workload)]
     if unattached:
         remedy = "If they run in it, add them with --load."
         gaps.append(
@@ -260,17 +267,16 @@ def _drop_replaced_objects(sources: Iterable[ObjectSource]) -> Iterator[ObjectSo
         )
 
 
-def _describe_unread(inventory: Inventory) -> Iterator[Gap]:
+def _describe_unread(inventory: Inventory, workload: WorkloadTotals) -> Iterator[Gap]:
+    """Yield the gaps of the objects, except for those that the workload names."""
+    described = {(gap.subject, gap.reason) for gap in workload.gaps}
     names: dict[str, list[str]] = defaultdict(list)
     for name, reason in inventory.unread:
-        names[reason].append(name)
+        if (name, reason) not in described:
+            names[reason].append(name)
     for reason, listed in names.items():
-        yield Gap(GapKind.OBJECT, join_names(listed), reason, _LOAD_RENDERED)
-    if patched := [each.label for each in inventory.objects if each.is_patched]:
-        reason = "Kustomize patches are not applied"
-        yield Gap(
-            GapKind.OBJECT, join_names(list(dict.fromkeys(patched)), 3), reason, _LOAD_RENDERED
-        )
+        yield Gap(GapKind.OBJECT, join_names(listed), reason, LOAD_RENDERED)
+    yield from describe_patched(inventory)
     if kinds := sorted(inventory.unchecked_kinds):
         subject = f"objects of kind {join_names(kinds, _MAX_NAMED_KINDS)}"
         yield Gap(GapKind.OBJECT, subject, "no check covers them")

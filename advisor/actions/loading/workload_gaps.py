@@ -2,35 +2,31 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Final
 
+from advisor.formats.objects.inventory import Inventory
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.gaps import Gap, GapKind
 
+LOAD_RENDERED: Final = "Add the rendered objects with --load."
 _MAX_NAMED: Final = 5
 
 
 def list_workload_gaps(workload: WorkloadTotals) -> list[Gap]:
-    """Return the parts of the manifests whose pods are missing from the workload."""
-    gaps = [
-        Gap(
-            GapKind.OBJECT,
-            "a part of the manifests",
-            f"it is invalid ({problem.rstrip('.')})",
-            omits_cost=True,
-        )
-        for problem in workload.problems[:_MAX_NAMED]
+    """Return the parts of the manifests that are missing from the workload."""
+    by_reason: dict[str, list[Gap]] = defaultdict(list)
+    for gap in workload.gaps:
+        by_reason[gap.reason].append(gap)
+    merged = [
+        replace(similar[0], subject=join_names([each.subject for each in similar]))
+        for similar in by_reason.values()
     ]
-    if (hidden := len(workload.problems) - _MAX_NAMED) > 0:
-        gaps.append(
-            Gap(
-                GapKind.OBJECT,
-                f"{hidden} more parts of the manifests",
-                "they are invalid",
-                omits_cost=True,
-            )
-        )
+    gaps = [*workload.doubts, *merged[:_MAX_NAMED], *describe_patched(workload.inventory)]
+    if hidden := [each.subject for each in merged[_MAX_NAMED:]]:
+        gaps.append(Gap(GapKind.OBJECT, join_names(hidden), "they are invalid", omits_cost=True))
     if workload.unread:
         subject = f"the pods of {join_names(workload.unread)}"
         remedy = "To include them, load the output of kubectl get pods -A -o json."
@@ -38,6 +34,13 @@ def list_workload_gaps(workload: WorkloadTotals) -> list[Gap]:
             Gap(GapKind.OBJECT, subject, "a controller creates them", remedy, omits_cost=True)
         )
     return gaps
+
+
+def describe_patched(inventory: Inventory) -> list[Gap]:
+    """Return one gap for the objects that a kustomization may change, if there are any."""
+    patched = list(dict.fromkeys(each.label for each in inventory.objects if each.is_patched))
+    reason = "Kustomize patches are not applied"
+    return [Gap(GapKind.OBJECT, join_names(patched, 3), reason, LOAD_RENDERED)] if patched else []
 
 
 def join_names(names: Sequence[str], limit: int = _MAX_NAMED) -> str:

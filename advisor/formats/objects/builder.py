@@ -62,6 +62,16 @@ class InventoryBuilder:
             self.is_partial,
         )
 
+    def add_inventory(self, other: Inventory) -> None:
+        """Add what another builder has collected from a file."""
+        kept = other.objects[: MAX_KEPT_OBJECTS - len(self.objects)]
+        self.objects += kept
+        self._dropped += len(other.objects) - len(kept)
+        self.releases += other.releases
+        self._unread += other.unread
+        self._unchecked_kinds |= other.unchecked_kinds
+        self.is_partial |= other.is_partial
+
     def add_unread(self, name: str, reason: str) -> None:
         """Record a file or resource whose objects cannot be read."""
         self._unread.append(Unread(printable(name, 300), reason))

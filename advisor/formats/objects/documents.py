@@ -22,15 +22,15 @@ _SMALL_FILE_BYTES: Final = 4 * 1024**2
 _MAX_DEPTH: Final = 200
 _MAX_VALUES_PER_OBJECT: Final = 2_000_000
 
-MANIFEST_SUFFIXES: Final = (".yaml", ".yml", ".json")
-
 _Loader: Final[Any] = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _DOCUMENT_START: Final = re.compile(rb"^(?=---(?:\s|$))", re.MULTILINE)
 _LIST_KIND: Final = re.compile(rb'"kind"\s*:\s*"(\w*List)"')
 _INTEGER: Final = re.compile(r"-?(0|[1-9][0-9]{0,17})")
 _CONSTANTS: Final = {"": None, "~": None, "null": None, "true": True, "false": False}
-_HELM_HINT: Final = "If this is a Helm chart, render it first: helm template CHART > manifests.yaml"
-
+_SYNTAX_REASON: Final = "the YAML or JSON is invalid"
+_SYNTAX_HINT: Final = (
+    "Correct the syntax. If the file is part of a Helm chart, load the output of helm template."
+)
 
 KeyLines = list[tuple[Object, str, int]]
 """Each mapping of an object with one of its keys, and the line of that key."""
@@ -43,7 +43,17 @@ class ParsedObject(NamedTuple):
     key_lines: KeyLines
 
 
-def iter_objects(stream: IO[bytes], name: str) -> Iterator[ParsedObject | DocumentError]:
+class ManifestError(DocumentError):
+    """A part of a file cannot be parsed. ``reason`` is a clause without a period."""
+
+    def __init__(self, file: str, line: int | None, reason: str, *, hint: str) -> None:
+        self.place = f"{file}:{line}" if line else file
+        self.reason = reason
+        where = f"{file}, line {line}" if line else file
+        super().__init__(f"{where}: {reason}.", hint=hint)
+
+
+def iter_objects(stream: IO[bytes], name: str) -> Iterator[ParsedObject | ManifestError]:
     """Yield each object of a file, and an error for each part that cannot be read."""
     source = _Utf8Reader(stream, name)
     try:
@@ -55,7 +65,7 @@ def iter_objects(stream: IO[bytes], name: str) -> Iterator[ParsedObject | Docume
             yield from (ParsedObject(each, []) for each in _iter_json_items(source, head, name))
         else:
             yield from _YamlObjects(source, name)
-    except DocumentError as error:
+    except ManifestError as error:
         yield error
 
 
@@ -88,16 +98,15 @@ class _Utf8Reader:
         data = self._stream.read(size)
         self._total += len(data)
         if self._total > MAX_STREAM_BYTES:
-            raise DocumentError(
-                f"{self._name}: the input is larger than {MAX_STREAM_BYTES // 1024**3} GiB.",
-                hint="List the workload controllers instead of their pods.",
-            )
+            reason = f"the input is larger than {MAX_STREAM_BYTES // 1024**3} GiB"
+            hint = "List the workload controllers instead of their pods."
+            raise ManifestError(self._name, None, reason, hint=hint)
         return self._decoder.decode(data, final=not data).encode()
 
 
 def _iter_small_file(
     data: bytes, name: str, *, is_json: bool
-) -> Iterator[ParsedObject | DocumentError]:
+) -> Iterator[ParsedObject | ManifestError]:
     if is_json:
         try:
             document = json.loads(data)
@@ -120,11 +129,11 @@ def split_documents(data: bytes) -> Iterator[tuple[int, bytes]]:
 
 def iter_document_objects(
     document: bytes, name: str, first_line: int = 0
-) -> Iterator[ParsedObject | DocumentError]:
+) -> Iterator[ParsedObject | ManifestError]:
     """Parse one document alone, so that a broken one does not hide those after it."""
     try:
         yield from _YamlObjects(document, name, first_line)
-    except DocumentError as error:
+    except ManifestError as error:
         yield error
 
 
@@ -163,22 +172,20 @@ def _iter_json_items(source: _Utf8Reader, head: bytes, name: str) -> Iterator[Ob
             count += 1
             yield _with_kind(as_mapping(item), named[1].decode() if named else "")
     except (ijson.JSONError, ValueError, OverflowError):
-        raise DocumentError(
-            f"{name}: invalid or incomplete JSON after {count:,} objects.",
-            hint="Create the file again with: kubectl get pods -A -o json",
-        ) from None
+        reason = f"the JSON is invalid or incomplete after {count:,} objects"
+        hint = "Create the file again with: kubectl get pods -A -o json"
+        raise ManifestError(name, None, reason, hint=hint) from None
     if not count:
-        raise DocumentError(
-            f"{name}: a JSON file of this size must be a list with `items`.",
-            hint="Create the file with: kubectl get pods -A -o json",
-        )
+        reason = "a JSON file of this size must be a list with `items`"
+        hint = "Create the file with: kubectl get pods -A -o json"
+        raise ManifestError(name, None, reason, hint=hint)
 
 
 class _YamlObjects:
     """Builds objects from the events of the YAML parser, which needs no whole document."""
 
     def __init__(self, source: bytes | _Utf8Reader, name: str, first_line: int = 0) -> None:
-        self._parser = _Loader(source)
+        self._source, self._parser = source, _Loader(source)
         self._name, self._first_line = name, first_line
         self._anchors: dict[str, Any] = {}
         self._values = 0
@@ -190,8 +197,7 @@ class _YamlObjects:
                 if isinstance(event, yaml.NodeEvent):
                     return self._build(event, 0)
         except (yaml.YAMLError, ValueError) as problem:
-            mark = getattr(problem, "problem_mark", None)
-            raise self._describe(mark, "invalid YAML or JSON") from None
+            raise self._describe_syntax(problem) from None
         return None
 
     def __iter__(self) -> Iterator[ParsedObject]:
@@ -202,8 +208,7 @@ class _YamlObjects:
                 elif isinstance(event, yaml.SequenceStartEvent):
                     yield from self._iter_items("")
         except (yaml.YAMLError, ValueError) as problem:
-            mark = getattr(problem, "problem_mark", None)
-            raise self._describe(mark, "invalid YAML or JSON") from None
+            raise self._describe_syntax(problem) from None
 
     def _iter_document(self) -> Iterator[ParsedObject]:
         whole: Object = {}
@@ -228,7 +233,7 @@ class _YamlObjects:
         while not isinstance(event := next_event(), yaml.MappingEndEvent):
             if not isinstance(event, yaml.ScalarEvent):
                 if not isinstance(event, yaml.AliasEvent):  # such as {{ .Values.name }}
-                    raise self._describe(event.start_mark, "invalid YAML or JSON")
+                    raise self._describe(event.start_mark, _SYNTAX_REASON)
                 yield as_text(self._build(event, depth + 1)), next_event()
             else:
                 mark: Any = event.start_mark
@@ -276,9 +281,16 @@ class _YamlObjects:
             found.append(self._build(event, depth + 1))
         return found
 
-    def _describe(self, mark: Any, problem: str) -> DocumentError:
-        line = f", line {self._first_line + mark.line + 1}" if mark else ""
-        return DocumentError(f"{self._name}{line}: {problem}.", hint=_HELM_HINT)
+    def _describe(self, mark: Any, problem: str) -> ManifestError:
+        line = self._first_line + mark.line + 1 if mark else None
+        return ManifestError(self._name, line, problem, hint=_SYNTAX_HINT)
+
+    def _describe_syntax(self, problem: Exception) -> ManifestError:
+        if isinstance(problem, yaml.reader.ReaderError) and isinstance(self._source, bytes):
+            # For a character that YAML forbids, the parser reports only an offset.
+            line = self._first_line + self._source.count(b"\n", 0, problem.position) + 1
+            return ManifestError(self._name, line, _SYNTAX_REASON, hint=_SYNTAX_HINT)
+        return self._describe(getattr(problem, "problem_mark", None), _SYNTAX_REASON)
 
 
 def _resolve_plain_scalar(text: str) -> Any:

@@ -1,4 +1,4 @@
-"""Reads the Helm releases that Argo CD, Flux, Cluster API and umbrella charts declare."""
+"""Reads Helm's hooks, and the releases that Argo CD, Flux, Cluster API and charts declare."""
 
 from __future__ import annotations
 
@@ -27,6 +27,13 @@ RELEASE_KINDS: Final = frozenset(
         ("kustomize.config.k8s.io", "Kustomization"),
     }
 )
+_HOOKS_OF_A_RUNNING_RELEASE: Final = ("install", "upgrade")
+
+
+def is_inactive_hook(whole: Object) -> bool:
+    """Return whether only a Helm test, rollback or deletion creates the object."""
+    hooks = as_text(get_mapping(whole, "metadata", "annotations").get("helm.sh/hook"))
+    return bool(hooks) and not any(word in hooks for word in _HOOKS_OF_A_RUNNING_RELEASE)
 
 
 def iter_declared_releases(whole: Object, position: Position) -> Iterator[ChartRelease]:

@@ -42,7 +42,7 @@ class KubernetesObject:
     is_applied: bool = True
     """False if only the location of its file suggests that the cluster has it."""
     is_patched: bool = False
-    """Whether it is not exact because a kustomization of the cluster may change it."""
+    """Whether a kustomization of the cluster may change it."""
     chart: str = ""
     """The chart whose values describe it, if it is not written as a manifest."""
 

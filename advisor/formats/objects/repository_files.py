@@ -1,7 +1,6 @@
-"""Reads the manifests of a repository, where a file is not always applied as it is written.
+"""Reads the manifests of a folder, where a file is not always applied as it is written.
 
-Helm templates are not rendered. Kustomize patches are not applied: they are left out, and so is
-every conclusion from the fields of the objects that they may change.
+Helm templates are not rendered, and Kustomize patches are not applied. Both are left out.
 """
 
 from __future__ import annotations
@@ -10,39 +9,44 @@ import posixpath
 import re
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from io import BytesIO
 from typing import Final, NamedTuple
 
-from advisor.errors import DocumentError
 from advisor.formats.objects.builder import InventoryBuilder, forget_values
 from advisor.formats.objects.documents import (
+    ManifestError,
+    ParsedObject,
     iter_document_objects,
-    parse_embedded_yaml,
+    iter_objects,
     split_documents,
 )
-from advisor.formats.objects.fields import (
-    UNKNOWN,
-    Object,
-    as_mapping,
-    as_text,
-    get_list,
-    get_mapping,
-    get_mappings,
-)
+from advisor.formats.objects.fields import UNKNOWN, Object, as_text, get_mapping, get_mappings
+from advisor.formats.objects.file_names import CHART_NAME, KUSTOMIZATION_NAMES, is_kustomization
 from advisor.formats.objects.gitops import (
     RELEASE_KINDS,
+    is_inactive_hook,
     iter_chart_dependencies,
     iter_declared_releases,
 )
 from advisor.formats.objects.inventory import Inventory, KubernetesObject, Unread
 from advisor.formats.objects.kept_fields import is_kept
+from advisor.formats.objects.kustomizations import (
+    ANY,
+    Kustomization,
+    PatchTarget,
+    identify_object,
+    iter_gitops_kustomizations,
+    iter_patch_targets,
+    read_kustomization,
+)
 from advisor.model.position import Position
+from advisor.model.text import printable
 from advisor.patterns import LazyPattern
 
 CHART_REASON: Final = "Helm charts are not rendered"
 TEMPLATE_REASON: Final = "templates are not rendered"
-INVALID_REASON: Final = "the YAML is invalid"
 PASTED_REASON: Final = "a no-break space (U+00A0) stands where YAML needs a space"
 
 _PASTED_SPACE: Final = re.compile(
@@ -56,50 +60,39 @@ _TOOL_GROUP: Final = LazyPattern(
     r"|(?:kubelet|kubeproxy)\.config\.k8s\.io|kind\.x-k8s\.io|backstage\.io|^skaffold"
 )
 """The API groups of the files that configure a tool instead of running in a cluster."""
-_KUSTOMIZATION_NAMES: Final = ("kustomization.yaml", "kustomization.yml")
 _FLUX_KUSTOMIZATION: Final = ("kustomize.toolkit.fluxcd.io", "Kustomization")
-_ANY: Final = ""
+_RENAMING_KEYS: Final = ("namespace", "namePrefix", "nameSuffix")
 
-
-class PatchTarget(NamedTuple):
-    """The objects that a patch may change. An empty field matches all."""
-
-    kind: str
-    name: str
+PodReader = Callable[[ParsedObject, str], None]
+"""Takes each whole object with the name of its file, which an inventory does not keep."""
 
 
 class ManifestFile(NamedTuple):
     """What one file contributes."""
 
     inventory: Inventory
-    patch_files: tuple[str, ...] = ()
-    patch_targets: tuple[PatchTarget, ...] = ()
+    kustomizations: tuple[Kustomization, ...] = ()
     identities: tuple[PatchTarget, ...] = ()
-    """The kind and name of each of its objects, which it patches if it is a patch."""
-    included: tuple[str, ...] = ()
-    """The files and folders that it applies, if it is a kustomization."""
-    sets_namespace: bool = False
+    """The kind and name of each of its objects."""
     destinations: frozenset[str] = frozenset()
     """The clusters that its Argo CD Applications name."""
+    sets_namespace: bool = False
 
 
-def read_repository_files(files: Mapping[str, bytes]) -> dict[str, ManifestFile]:
+def read_repository_files(
+    files: Mapping[str, bytes], read_pods: PodReader | None = None
+) -> dict[str, ManifestFile]:
     """Return what each file contributes, by its path with forward slashes."""
-    charts = {posixpath.dirname(name) for name in files if posixpath.basename(name) == "Chart.yaml"}
-    read = {
-        name: _read_file(name, data)
-        for name, data in files.items()
-        if not _is_in_chart(name, charts)
-    }
-    patch_files = {each for file in read.values() for each in file.patch_files}
-
-    def add_patch_files(file: ManifestFile) -> ManifestFile:
-        named = (
-            each for name in file.patch_files if name in read for each in read[name].identities
-        )
-        return file._replace(patch_targets=(*file.patch_targets, *named))
-
-    return {name: add_patch_files(file) for name, file in read.items() if name not in patch_files}
+    charts = {posixpath.dirname(name) for name in files if posixpath.basename(name) == CHART_NAME}
+    names = [name for name in files if not _is_in_chart(name, charts)]
+    read = {name: _read_kustomization_file(name, files) for name in filter(is_kustomization, names)}
+    inputs = {path for file in read.values() for one in file.kustomizations for path in one.inputs}
+    for name in names:
+        if posixpath.basename(name) == CHART_NAME:
+            read[name] = _read_chart(name, files)
+        elif name not in read and name not in inputs:
+            read[name] = _read_file(name, files[name], read_pods)
+    return {name: read[name] for name in names if name in read}
 
 
 class InclusionGraph:
@@ -114,22 +107,22 @@ class InclusionGraph:
         for name in pending:
             if name in self._files and name not in seen:
                 seen.add(name)
-                pending += (
-                    e for target in self._files[name].included for e in self._resolve(target)
-                )
+                for kustomization in self._files[name].kustomizations:
+                    pending += (e for path in kustomization.included for e in self.resolve(path))
         return seen
 
     def index_patchers(self) -> dict[str, list[str]]:
         """Return, for each file, those that apply it with patches or in another namespace."""
         index = defaultdict(list)
         for name, file in self._files.items():
-            if file.patch_targets or file.sets_namespace:
+            if file.sets_namespace or _list_patched([file]) or _list_scaled([file]):
                 for included in self.find_included([name]) - {name}:
                     index[included].append(name)
         return index
 
-    def _resolve(self, target: str) -> list[str]:
-        entries = [posixpath.join(target, each) for each in _KUSTOMIZATION_NAMES]
+    def resolve(self, target: str) -> list[str]:
+        """Return the files that a path stands for; none if it was not read."""
+        entries = [posixpath.normpath(posixpath.join(target, e)) for e in KUSTOMIZATION_NAMES]
         named = [each for each in (target, *entries) if each in self._files]
         # Flux and Argo CD apply every manifest of a folder that has no kustomization.
         start, end = (bisect_left(self._sorted, target + each) for each in "/0")  # "0" follows "/"
@@ -145,154 +138,153 @@ def _is_in_chart(name: str, charts: set[str]) -> bool:
     )
 
 
-def _read_file(name: str, data: bytes) -> ManifestFile:
-    builder, base = InventoryBuilder(), posixpath.basename(name)
-    if base == "Chart.yaml" or base in _KUSTOMIZATION_NAMES:
-        return _read_build_file(name, data)
-    targets: list[PatchTarget] = []
-    identities, destinations, included = [], set(), []
-    for line, document in _skip_pasted_documents(name, data, builder):
-        kind, group = _KIND.search(document), _API_GROUP.search(document)
-        if kind is None or group is None:
+def _read_file(name: str, data: bytes, read_pods: PodReader | None) -> ManifestFile:
+    builder = InventoryBuilder(has_workload=read_pods is not None)
+    kustomizations: list[Kustomization] = []
+    identities, destinations = [], set()
+    for parsed, is_exact in _iter_file_objects(name, data, builder, parses_all=bool(read_pods)):
+        whole = parsed.body
+        key = as_text(whole.get("apiVersion")).rpartition("/")[0], as_text(whole.get("kind"))
+        if _configures_tool(*key) or is_inactive_hook(whole):
             continue
-        key = (group[1] or b"").decode(), kind[1].decode()
-        if _TOOL_GROUP.search(key[0]) or key == ("", "Config"):
-            continue
-        # CRDs and dashboards are most of the bytes of a repository, so they are not parsed.
-        is_checked = is_kept(*key, "aws-auth" if b"aws-auth" in document else "")
-        if not (is_checked or key in RELEASE_KINDS or key == _FLUX_KUSTOMIZATION):
-            builder.add_unchecked_kind(key[1], key[0])
-            continue
-        for parsed in iter_document_objects(document, name, line):
-            if isinstance(parsed, DocumentError):
-                is_template = b"{{" in document or b"${" in document or b"%{" in document
-                builder.add_unread(name, TEMPLATE_REASON if is_template else INVALID_REASON)
-                continue
-            identities.append(_identify(parsed.body))
-            for options, path in _iter_applied_folders(parsed.body):
-                builder.is_partial = True
-                targets += _iter_patch_targets(options)
-                included.append(path)
-            destinations.add(as_text(get_mapping(parsed.body, "spec", "destination").get("name")))
-            if key != _FLUX_KUSTOMIZATION:
-                builder.add_parsed(parsed, name, is_exact=b"{%" not in document)
+        if read_pods:
+            read_pods(parsed, name)
+        if key in RELEASE_KINDS or key == _FLUX_KUSTOMIZATION:
+            identities.append(identify_object(whole))
+            kustomizations += iter_gitops_kustomizations(whole, name)
+            destinations.add(as_text(get_mapping(whole, "spec", "destination").get("name")))
+        if key != _FLUX_KUSTOMIZATION:
+            builder.add_parsed(parsed, printable(name, 300), is_exact=is_exact)
+    builder.is_partial |= bool(kustomizations)
     return ManifestFile(
         builder.build(),
-        patch_targets=tuple(targets),
-        identities=tuple(identities),
-        included=tuple(_iter_repository_paths(name, filter(None, included))),
-        destinations=frozenset(filter(None, destinations)),
+        tuple(kustomizations),
+        tuple(identities),
+        frozenset(filter(None, destinations)),
     )
 
 
-def _skip_pasted_documents(
-    name: str, data: bytes, builder: InventoryBuilder
-) -> Iterator[tuple[int, bytes]]:
-    """Yield the documents, except objects whose keys a no-break space would silently change."""
-    for line, document in split_documents(data):
+def _iter_file_objects(
+    name: str, data: bytes, builder: InventoryBuilder, *, parses_all: bool
+) -> Iterator[tuple[ParsedObject, bool]]:
+    """Yield each object with whether it is applied as it is, and record what is left out."""
+    data = data.decode("utf-8-sig", errors="replace").encode()
+    is_json = name.lower().endswith(".json") or data.lstrip().startswith(b'{"')
+    is_template = False
+    for line, document in [(0, data)] if is_json else split_documents(data):
         if b"\xc2\xa0" in document and b"apiVersion" in document and _PASTED_SPACE.search(document):
-            builder.add_unread(name, PASTED_REASON)
+            builder.add_unread(name, PASTED_REASON)  # it would silently change a key
+            continue
+        if not (parses_all or is_json) and _skip_unchecked_document(document, builder):
+            continue
+        if is_json:
+            results = iter_objects(BytesIO(document), name)
         else:
-            yield line, document
+            results = iter_document_objects(document, name, line)
+        is_exact = b"{%" not in document
+        for parsed in results:
+            if not isinstance(parsed, ManifestError):
+                yield parsed, is_exact
+            elif not any(mark in document for mark in (b"{{", b"${", b"%{")):
+                builder.add_unread(parsed.place, parsed.reason)
+            elif not is_template:  # its other documents would only repeat this
+                is_template = True
+                builder.add_unread(parsed.place, TEMPLATE_REASON)
 
 
-def _iter_applied_folders(whole: Object) -> Iterator[tuple[Object, str]]:
-    """Yield the Kustomize options and the path of each folder that Flux or Argo CD applies."""
-    spec = as_mapping(whole.get("spec"))
-    if whole.get("kind") == "Kustomization":
-        yield spec, as_text(spec.get("path"))
-    elif whole.get("kind") == "Application":
-        for source in get_mappings(spec, "sources") or [get_mapping(spec, "source")]:
-            yield get_mapping(source, "kustomize"), as_text(source.get("path"))
+def _skip_unchecked_document(document: bytes, builder: InventoryBuilder) -> bool:
+    """Return whether no check reads a document. CRDs and dashboards are most of a repository."""
+    kind, group = _KIND.search(document), _API_GROUP.search(document)
+    if kind is None or group is None:
+        return b"kind" not in document or b"apiVersion" not in document
+    key = (group[1] or b"").decode(), kind[1].decode()
+    if _configures_tool(*key):
+        return True
+    is_checked = is_kept(*key, "aws-auth" if b"aws-auth" in document else "")
+    if is_checked or key in RELEASE_KINDS or key == _FLUX_KUSTOMIZATION or key[1].endswith("List"):
+        return False
+    builder.add_unchecked_kind(key[1], key[0])
+    return True
 
 
-def _iter_repository_paths(name: str, paths: Iterable[str]) -> Iterator[str]:
-    """Yield what each path from the top of the repository can mean: any folder above ``name``."""
-    parts = name.split("/")[:-1]
-    for path in paths:
-        if posixpath.normpath(path) != ".":
-            for length in range(len(parts) + 1):
-                yield posixpath.normpath(posixpath.join("/".join(parts[:length]), path.lstrip("/")))
+def _configures_tool(group: str, kind: str) -> bool:
+    return _TOOL_GROUP.search(group) is not None or (group, kind) == ("", "Config")
 
 
-def _read_build_file(name: str, data: bytes) -> ManifestFile:
-    """Read a ``Chart.yaml`` or a kustomization."""
-    try:
-        whole = as_mapping(parse_embedded_yaml(data.decode(errors="replace")))
-    except DocumentError:
-        return ManifestFile(Inventory(unread=(Unread(name, INVALID_REASON),)))
-    if posixpath.basename(name) == "Chart.yaml":
-        dependencies = tuple(iter_chart_dependencies(whole, Position(name)))
-        has_templates = not dependencies and whole.get("type") != "library"
-        unread = (Unread(posixpath.dirname(name) or ".", CHART_REASON),) if has_templates else ()
-        return ManifestFile(Inventory(releases=dependencies, unread=unread))
+def _parse_build_file(name: str, data: bytes) -> Object | Unread:
+    """Return the content of a ``Chart.yaml`` or a kustomization."""
+    parsed = next(iter_objects(BytesIO(data), name), ParsedObject({}, []))
+    if isinstance(parsed, ManifestError):
+        return Unread(printable(parsed.place, 300), parsed.reason)
+    return parsed.body
 
-    def resolve(paths: Iterable[object]) -> tuple[str, ...]:
-        joined = (posixpath.join(posixpath.dirname(name), as_text(each)) for each in paths if each)
-        return tuple(map(posixpath.normpath, joined))
 
-    patches = [*get_list(whole, "patchesStrategicMerge"), *get_list(whole, "patches")]
+def _read_chart(name: str, files: Mapping[str, bytes]) -> ManifestFile:
+    whole, folder = _parse_build_file(name, files[name]), posixpath.dirname(name)
+    if isinstance(whole, Unread):
+        return ManifestFile(Inventory(unread=(whole,)))
+    dependencies = tuple(iter_chart_dependencies(whole, Position(name)))
+    templates = posixpath.join(folder, "templates/")
+    is_umbrella = dependencies and not any(each.startswith(templates) for each in files)
+    if is_umbrella or whole.get("type") == "library":
+        return ManifestFile(Inventory(releases=dependencies))
+    unread = Unread(printable(folder or ".", 300), CHART_REASON)
+    return ManifestFile(Inventory(releases=dependencies, unread=(unread,)))
+
+
+def _read_kustomization_file(name: str, files: Mapping[str, bytes]) -> ManifestFile:
+    whole = _parse_build_file(name, files[name])
+    if isinstance(whole, Unread):
+        return ManifestFile(Inventory(unread=(whole,)), (read_kustomization(name, {}, files),))
     releases = iter_declared_releases(whole | {"kind": "Kustomization"}, Position(name))
     return ManifestFile(
         Inventory(releases=tuple(releases)),
-        patch_files=resolve(e.get("path") if isinstance(e, dict) else e for e in patches),
-        patch_targets=tuple(_iter_patch_targets(whole)),
-        included=resolve(
-            each for key in ("resources", "bases", "components") for each in get_list(whole, key)
-        ),
-        sets_namespace=any(map(whole.get, ("namespace", "namePrefix", "nameSuffix"))),
+        (read_kustomization(name, whole, files),),
+        sets_namespace=any(map(whole.get, _RENAMING_KEYS)),
     )
 
 
-def _identify(whole: Object) -> PatchTarget:
-    return PatchTarget(
-        as_text(whole.get("kind")), as_text(get_mapping(whole, "metadata").get("name"))
+def _list_patched(patchers: Sequence[ManifestFile]) -> set[PatchTarget]:
+    kustomizations = (each for file in patchers for each in file.kustomizations)
+    return {target for each in kustomizations for target in iter_patch_targets(each)}
+
+
+def _list_scaled(patchers: Sequence[ManifestFile]) -> set[PatchTarget]:
+    return {
+        PatchTarget(kind, as_text(entry.get("name")))
+        for file in patchers
+        for each in file.kustomizations
+        for entry in get_mappings(each.options, "replicas")
+        for kind in ("Deployment", "StatefulSet")
+    }
+
+
+def _is_targeted(kind: str, name: str, targets: set[PatchTarget]) -> bool:
+    return any((k, n) in targets for k in (kind, ANY) for n in (name, ANY))
+
+
+def mark_patched_objects(file: ManifestFile, patchers: Sequence[ManifestFile]) -> Inventory:
+    """Return the objects of a file as they are written, and mark those that may be changed."""
+    targets = _list_patched(patchers) | _list_scaled(patchers)
+    objects = (
+        replace(each, is_patched=True) if _is_targeted(each.kind, each.name, targets) else each
+        for each in file.inventory.objects
     )
-
-
-def _iter_patch_targets(kustomization: Object) -> Iterator[PatchTarget]:
-    """Yield the targets that a kustomization names itself, as opposed to in a patch file."""
-    if kustomization.get("commonAnnotations") or kustomization.get("transformers"):
-        yield from (PatchTarget(kind, _ANY) for kind in ("Ingress", "Service", "ServiceAccount"))
-    patches = [
-        e for key in ("patches", "patchesJson6902") for e in get_mappings(kustomization, key)
-    ]
-    selectors = [each["target"] for each in patches if each.get("target")]
-    for replacement in get_mappings(kustomization, "replacements"):
-        selectors += [each.get("select") for each in get_mappings(replacement, "targets")]
-    for selector in map(as_mapping, selectors):
-        kind, name = (as_text(selector.get(key)) for key in ("kind", "name"))
-        # Both can be regular expressions.
-        yield PatchTarget(*(e if re.fullmatch(r"[\w-]+", e) else _ANY for e in (kind, name)))
-    inline = [each.get("patch") for each in patches if not each.get("target")]
-    for text in (*inline, *get_list(kustomization, "patchesStrategicMerge")):
-        if isinstance(text, str) and "\n" in text:
-            for parsed in iter_document_objects(text.encode(errors="replace"), ""):
-                if not isinstance(parsed, DocumentError) and parsed.body.get("kind"):
-                    yield _identify(parsed.body)
+    return replace(file.inventory, objects=tuple(objects))
 
 
 def apply_kustomizations(file: ManifestFile, patchers: Sequence[ManifestFile]) -> Inventory:
     """Return the objects of a file, without what the kustomizations that apply it may change."""
-    targets = {target for each in patchers for target in each.patch_targets}
-    is_moved = any(each.sets_namespace for each in patchers)
-
-    def is_patched(kind: str, name: str) -> bool:
-        return any((k, n) in targets for k in (kind, _ANY) for n in (name, _ANY))
+    targets, is_moved = _list_patched(patchers), any(each.sets_namespace for each in patchers)
 
     def adjust(one: KubernetesObject) -> KubernetesObject:
         moved = replace(one, namespace=UNKNOWN) if is_moved else one
-        return (
-            replace(moved, is_exact=False, is_patched=True)
-            if is_patched(one.kind, one.name)
-            else moved
-        )
+        is_changed = _is_targeted(one.kind, one.name, targets)
+        return replace(moved, is_exact=False) if is_changed else moved
 
-    inventory = file.inventory
-    if not targets and not is_moved:
-        return inventory
+    inventory = mark_patched_objects(file, patchers)
     releases = inventory.releases
-    if any(is_patched(*each) for each in file.identities):
+    if any(_is_targeted(*each, targets) for each in file.identities):
         releases = tuple(map(forget_values, releases))
     if is_moved:
         releases = tuple(replace(each, namespace="") for each in releases)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import IO, Final, NamedTuple
 
-from advisor.errors import AdvisorError, DocumentError
+from advisor.errors import DocumentError
 from advisor.formats.objects.builder import InventoryBuilder
-from advisor.formats.objects.documents import iter_objects
+from advisor.formats.objects.documents import ManifestError, ParsedObject, iter_objects
 from advisor.formats.objects.fields import (
     InvalidFieldError,
     Object,
@@ -23,12 +23,14 @@ from advisor.formats.objects.fields import (
     get_mappings,
     parse_quantity,
 )
+from advisor.formats.objects.gitops import is_inactive_hook
 from advisor.formats.workloads.budgets import Budget, keeps_finished_pods, read_budget
 from advisor.formats.workloads.evictions import list_eviction_annotations, read_eviction_effect
 from advisor.formats.workloads.operators import list_operator_pods, probably_creates_pods
 from advisor.formats.workloads.pod_constraints import PodConstraints, read_constraints
 from advisor.formats.workloads.pod_requests import PodRequests, calculate_pod_requests, read_amounts
 from advisor.formats.workloads.strimzi import STRIMZI_GROUP, KafkaClusters, KafkaNodePool
+from advisor.model.gaps import Gap, GapKind
 from advisor.model.storage_classes import CLASS_ANNOTATION, DEFAULT_CLASS_ANNOTATIONS
 from advisor.model.text import printable
 from advisor.model.vocabulary import EvictionEffect
@@ -41,7 +43,6 @@ _MAX_SEPARATE_POD_OWNERS: Final = 30_000
 _REPLICA_SET_HASH: Final = re.compile(r"-[a-z0-9]{5,10}$")
 _SCHEDULED_TIME: Final = re.compile(r"-[0-9]{8,}$")
 """The suffix of the Jobs that a CronJob creates."""
-_HOOKS_OF_A_RUNNING_RELEASE: Final = ("install", "upgrade")
 _UNIFORM_KINDS: Final = frozenset(
     {"CronJob", "DaemonSet", "Deployment", "Job", "Pod", "Rollout", "StatefulSet"}
 )
@@ -101,6 +102,16 @@ class Autoscaler(NamedTuple):
     most: int
 
 
+class Definition(NamedTuple):
+    """Where an object is defined, and what was read from it."""
+
+    key: ObjectKey
+    placeholder: str
+    """The namespace that stands for its file."""
+    place: str
+    content: object
+
+
 class ObjectCollector:
     """The scheduling fields of all objects that were read."""
 
@@ -123,61 +134,88 @@ class ObjectCollector:
         self.default_requests: dict[str, dict[str, int]] = {}
         self.inventory = InventoryBuilder(has_workload=True)
         self.unread: list[ObjectKey] = []
-        self.problems: list[AdvisorError] = []
+        self.definitions: list[Definition] = []
+        self.gaps: list[Gap] = []
+        """The parts of the input that could not be read."""
+        self.doubts: list[Gap] = []
+        """Why the pods that run may differ from those that were read."""
+        self.rendering = ""
+        """How to render the kustomizations of the input, if it has any."""
         self.release_namespaces: dict[str, set[str]] = {}
         """For each file's placeholder, the namespaces that its workloads, HPAs and PDBs name."""
         self._kafka = KafkaClusters()
         self._count = 0
-        self._files = 0
 
-    def read(self, stream: IO[bytes], name: str) -> None:
-        """Add the objects of a file. What cannot be read is recorded in ``problems``."""
+    def read(self, stream: IO[bytes], name: str, *, is_strict: bool = False) -> None:
+        """Add the objects of a file. A syntax error is a gap, or is raised with ``is_strict``."""
         name = printable(name, 300)
-        self._files += 1
-        placeholder = f"\0{self._files}"
         for parsed in iter_objects(stream, name):
-            if isinstance(parsed, DocumentError):
-                self.problems.append(parsed)
-                continue
-            each = parsed.body
-            if not _is_inactive_hook(each):
-                self.inventory.add_parsed(parsed, name)
-            self._count += 1
-            if self._count > MAX_OBJECTS:
-                raise DocumentError(f"Cannot read {name}: there are over {MAX_OBJECTS:,} objects.")
-            metadata = as_mapping(each.get("metadata"))
-            namespace = as_text(metadata.get("namespace")) or placeholder
-            own_name = as_text(metadata.get("name") or metadata.get("generateName"))
-            key = ObjectKey(as_text(each.get("kind")), namespace, own_name)
-            if key.kind in _RELEASE_KINDS and namespace not in (placeholder, "kube-system"):
-                self.release_namespaces.setdefault(placeholder, set()).add(namespace)
-            try:
-                self._add(each, key)
-            except InvalidFieldError as error:
-                where = printable(f"{key.kind} {key.name}".rstrip(), 200)
-                self.problems.append(
-                    DocumentError(f"{name}: {where}: {error.message}.", hint=error.hint)
-                )
+            if not isinstance(parsed, ManifestError):
+                if not is_inactive_hook(parsed.body):
+                    self.inventory.add_parsed(parsed, name)
+                    self.add_pods(parsed, name)
+            elif is_strict:
+                raise parsed
+            else:
+                self.add_gap(parsed.place, parsed.reason, parsed.hint)
 
-    def _add(self, whole: Object, key: ObjectKey) -> None:
-        if _is_inactive_hook(whole) or _requests_spare_capacity(whole, key):
-            return
+    def add_pods(self, parsed: ParsedObject, file: str) -> bool:
+        """Add what an object means for scheduling. Return whether it defines a part of that."""
+        self._count += 1
+        if self._count > MAX_OBJECTS:
+            name = printable(file, 300)
+            raise DocumentError(f"Cannot read {name}: there are over {MAX_OBJECTS:,} objects.")
+        whole, placeholder = parsed.body, f"\0{file}"
+        metadata = as_mapping(whole.get("metadata"))
+        namespace = as_text(metadata.get("namespace")) or placeholder
+        own_name = as_text(metadata.get("name") or metadata.get("generateName"))
+        key = ObjectKey(as_text(whole.get("kind")), namespace, own_name)
+        if key.kind in _RELEASE_KINDS and namespace not in (placeholder, "kube-system"):
+            self.release_namespaces.setdefault(placeholder, set()).add(namespace)
+        place = f"{file}:{parsed.key_lines[0][2]}" if parsed.key_lines else file
+        try:
+            content = self._add(whole, key)
+        except InvalidFieldError as error:
+            label = printable(f"{key.kind} {key.name}".rstrip(), 200)
+            self.add_gap(place, f"{label} is invalid ({error.message})", error.hint)
+            return True  # a patch may correct it
+        # Each object with a generated name is a new one.
+        if content is not None and metadata.get("name"):
+            self.definitions.append(Definition(key, placeholder, place, content))
+        return content is not None
+
+    def add_gap(self, place: str, reason: str, remedy: str) -> None:
+        """Record a file, or a part of one, whose pods are missing."""
+        self.gaps.append(
+            Gap(GapKind.OBJECT, printable(place, 300), reason, remedy, omits_cost=True)
+        )
+
+    def add_doubt(self, reason: str, remedy: str) -> None:
+        """Record that a kustomization can change the pods."""
+        subject, reason = "the pods that Kustomize renders", printable(reason, 500)
+        self.doubts.append(Gap(GapKind.FILE, subject, reason, remedy, omits_cost=True))
+
+    def _add(self, whole: Object, key: ObjectKey) -> object:
+        """Return what two definitions of the object must agree on; None if it does not matter."""
+        if _requests_spare_capacity(whole, key):
+            return None
         if _is_finished(whole, key):
             self._add_finished(whole, key)
-            return
+            return None
         group = as_text(whole.get("apiVersion")).rpartition("/")[0]
         spec = as_mapping(whole.get("spec"))
         if group in ("karpenter.sh", "karpenter.k8s.aws"):
-            return
+            return None
         if (read := _READERS.get(key.kind)) and _is_standard_kind(group, key.kind):
-            read(self, whole, key)
-        elif (group, key.kind) == (STRIMZI_GROUP, "KafkaNodePool"):
+            return read(self, whole, key)
+        if (group, key.kind) == (STRIMZI_GROUP, "KafkaNodePool"):
             self._add_kafka_pool(self._kafka.add_pool(key.namespace, key.name, whole))
-        else:
-            self._add_custom_resource(group, key, spec)
-            if (group, key.kind) == (STRIMZI_GROUP, "Kafka"):
-                for pool in self._kafka.add_cluster(key.namespace, key.name, spec):
-                    self._add_kafka_pool(pool)
+            return list_operator_pods(group, key.kind, spec)
+        pods = self._add_custom_resource(group, key, spec)
+        if (group, key.kind) == (STRIMZI_GROUP, "Kafka"):
+            for pool in self._kafka.add_cluster(key.namespace, key.name, spec):
+                self._add_kafka_pool(pool)
+        return pods
 
     def _add_finished(self, whole: Object, key: ObjectKey) -> None:
         owner = [key, *_iter_owners(whole, key)][-1]
@@ -185,7 +223,7 @@ class ObjectCollector:
             pod = whole if key.kind == "Pod" else get_mapping(whole, "spec", "template")
             self.finished_jobs[owner] = get_labels(get_mapping(pod, "metadata"))
 
-    def _add_custom_resource(self, group: str, key: ObjectKey, spec: Object) -> None:
+    def _add_custom_resource(self, group: str, key: ObjectKey, spec: Object) -> object:
         pods = list_operator_pods(group, key.kind, spec)
         if pods is None and probably_creates_pods(group, key.kind, spec):
             self.unread.append(key)
@@ -194,6 +232,7 @@ class ObjectCollector:
             source = self._add_template(own, each.template, each.replicas)
             source.claim_templates = tuple(Claim("", parse_quantity(s)) for s in each.volume_sizes)
             source.derived = True
+        return pods
 
     def _add_kafka_pool(self, pool: KafkaNodePool) -> None:
         key = ObjectKey("KafkaNodePool", pool.namespace, pool.name)
@@ -203,12 +242,12 @@ class ObjectCollector:
         source = self.controllers[key] = _read_pods(key, template, replicas, listed=False)
         return source
 
-    def _add_pod(self, whole: Object, key: ObjectKey) -> None:
+    def _add_pod(self, whole: Object, key: ObjectKey) -> object:
         owners = list(_iter_owners(whole, key))
         self.owners.update(owners)
         owner = owners[-1] if owners else key
         if owner.kind == "Node":  # a static pod of the control plane or the node image
-            return
+            return None
         requests = calculate_pod_requests(as_mapping(whole.get("spec")))
         variant = None if owner.kind in _UNIFORM_KINDS else requests
         if (owner, variant) not in self.listed_pods and (
@@ -221,38 +260,44 @@ class ObjectCollector:
         elif owners or variant:
             known.replicas = (known.replicas or 0) + 1
             known.requests = known.requests.at_least(requests)
+        if owner != key:
+            return None
+        return _omit_key(_read_pods(key, whole, 1, listed=True))
 
-    def _add_controller(self, whole: Object, key: ObjectKey) -> None:
+    def _add_controller(self, whole: Object, key: ObjectKey) -> object:
         spec = as_mapping(whole.get("spec"))
         owners = list(_iter_owners(whole, key))
         if key.kind == "ReplicaSet" and owners:
-            return
+            return None
         self.owners.update(owners)
         replicas = get_count(spec, "replicas")
         if reference := get_mapping(spec, "workloadRef"):
             target = ObjectKey("Deployment", key.namespace, as_text(reference.get("name")))
             self.rollout_references.append((key, target, replicas))
-            return
+            return target.name, replicas
         claims = tuple(map(_read_claim, get_mappings(spec, "volumeClaimTemplates")))
         source = self._add_template(key, get_mapping(spec, "template"), replicas)
         source.claim_templates = claims
         source.first_ordinal = get_count(get_mapping(spec, "ordinals"), "start") or 0
+        return _omit_key(source)
 
-    def _add_job(self, whole: Object, key: ObjectKey) -> None:
+    def _add_job(self, whole: Object, key: ObjectKey) -> object:
         spec = as_mapping(whole.get("spec"))
         job = get_mapping(spec, "jobTemplate", "spec") if key.kind == "CronJob" else spec
-        if spec.get("suspend") is not True:
-            owners = list(_iter_owners(whole, key))
-            self.owners.update(owners)
-            parallelism, completions = get_count(job, "parallelism"), get_count(job, "completions")
-            count = 1 if parallelism is None else parallelism
-            count = count if completions is None else min(count, completions)
-            source = self._add_template(key, get_mapping(job, "template"), count)
-            source.eviction = read_eviction_effect(key.kind, get_mapping(job, "template"), job)
-            if count and not owners and keeps_finished_pods(whole, job):
-                self.finished_jobs[key] = source.labels
+        if spec.get("suspend") is True:
+            return "suspended"
+        owners = list(_iter_owners(whole, key))
+        self.owners.update(owners)
+        parallelism, completions = get_count(job, "parallelism"), get_count(job, "completions")
+        count = 1 if parallelism is None else parallelism
+        count = count if completions is None else min(count, completions)
+        source = self._add_template(key, get_mapping(job, "template"), count)
+        source.eviction = read_eviction_effect(key.kind, get_mapping(job, "template"), job)
+        if count and not owners and keeps_finished_pods(whole, job):
+            self.finished_jobs[key] = source.labels
+        return _omit_key(source)
 
-    def _add_autoscaler(self, whole: Object, key: ObjectKey) -> None:
+    def _add_autoscaler(self, whole: Object, key: ObjectKey) -> object:
         spec = as_mapping(whole.get("spec"))
         reference = get_mapping(spec, "scaleTargetRef")
         kind = as_text(reference.get("kind")) or "Deployment"
@@ -264,35 +309,42 @@ class ObjectCollector:
             least, most = get_count(spec, "minReplicas") or 1, get_count(spec, "maxReplicas") or 0
         if most:
             self.autoscalers.append(Autoscaler(target, min(least, most), most))
+        return kind, target.name, least, most
 
-    def _add_budget(self, whole: Object, key: ObjectKey) -> None:
-        self.budgets[key] = read_budget(as_mapping(whole.get("spec")), key.namespace, key.name)
+    def _add_budget(self, whole: Object, key: ObjectKey) -> object:
+        budget = read_budget(as_mapping(whole.get("spec")), key.namespace, key.name)
+        self.budgets[key] = budget
+        return budget.selector, budget.limits
 
-    def _add_claim(self, whole: Object, key: ObjectKey) -> None:
+    def _add_claim(self, whole: Object, key: ObjectKey) -> object:
         self.claims[key] = _read_claim(whole)
+        return self.claims[key].size  # a listed claim also has the class that admission adds
 
-    def _add_storage_class(self, whole: Object, key: ObjectKey) -> None:
+    def _add_storage_class(self, whole: Object, key: ObjectKey) -> object:
         self.provisioners[key.name] = as_text(whole.get("provisioner"))
         annotations = get_mapping(whole, "metadata", "annotations")
         if any(as_text(annotations.get(each)) == "true" for each in DEFAULT_CLASS_ANNOTATIONS):
             self.default_class = key.name
+        return self.provisioners[key.name]
 
     def _add_volume(self, whole: Object, _: ObjectKey) -> None:
         spec = as_mapping(whole.get("spec"))
         storage_class = as_text(spec.get("storageClassName"))
         self.volume_sources.setdefault(storage_class, set()).add("local" in spec)
 
-    def _add_runtime_class(self, whole: Object, key: ObjectKey) -> None:
+    def _add_runtime_class(self, whole: Object, key: ObjectKey) -> object:
         self.runtime_overheads[key.name] = read_amounts(get_mapping(whole, "overhead", "podFixed"))
+        return self.runtime_overheads[key.name]
 
-    def _add_limit_range(self, whole: Object, key: ObjectKey) -> None:
+    def _add_limit_range(self, whole: Object, key: ObjectKey) -> object:
         for each in get_mappings(as_mapping(whole.get("spec")), "limits"):
             if each.get("type") == "Container":
                 amounts = [read_amounts(each.get(k)) for k in ("max", "default", "defaultRequest")]
                 self.default_requests[key.namespace] = amounts[0] | amounts[1] | amounts[2]
+        return self.default_requests.get(key.namespace, {})
 
 
-_READERS: Final[dict[str, Callable[[ObjectCollector, Object, ObjectKey], None]]] = {
+_READERS: Final[dict[str, Callable[[ObjectCollector, Object, ObjectKey], object]]] = {
     "CronJob": ObjectCollector._add_job,
     "DaemonSet": ObjectCollector._add_controller,
     "Deployment": ObjectCollector._add_controller,
@@ -336,6 +388,11 @@ def _read_pods(
     return source
 
 
+def _omit_key(source: PodSource) -> PodSource:
+    """Return a copy that equals the pods of an identical definition in another file."""
+    return replace(source, key=ObjectKey("", "", ""))
+
+
 def _read_claim(whole: Object) -> Claim:
     spec = as_mapping(whole.get("spec"))
     annotations = get_mapping(whole, "metadata", "annotations")
@@ -374,12 +431,6 @@ def _requests_spare_capacity(whole: Object, key: ObjectKey) -> bool:
         return False
     pod = whole if key.kind == "Pod" else get_mapping(whole, "spec", "template")
     return "spare-capacity-in" in get_labels(get_mapping(pod, "metadata"))
-
-
-def _is_inactive_hook(whole: Object) -> bool:
-    """Return whether only a Helm test, rollback or deletion creates the object."""
-    hooks = as_text(get_mapping(whole, "metadata", "annotations").get("helm.sh/hook"))
-    return bool(hooks) and not any(word in hooks for word in _HOOKS_OF_A_RUNNING_RELEASE)
 
 
 def _is_finished(whole: Object, key: ObjectKey) -> bool:

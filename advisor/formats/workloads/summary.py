@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
+from advisor.errors import DocumentError
 from advisor.formats.objects.fields import GIB
 from advisor.formats.objects.inventory import Inventory
 from advisor.formats.workloads.pod_requests import PodRequests
+from advisor.model.gaps import Gap
 from advisor.model.shapes import PodShape
 from advisor.scheduling.drain import JOB_KINDS
 
@@ -93,8 +95,10 @@ class WorkloadTotals:
     """All workloads in the order of the input, including Jobs and DaemonSets."""
     unread: tuple[str, ...] = ()
     """The custom resources that probably create pods and are not counted."""
-    problems: tuple[str, ...] = ()
-    """Why parts of the input could not be read."""
+    gaps: tuple[Gap, ...] = ()
+    """The parts of the input that could not be read."""
+    doubts: tuple[Gap, ...] = ()
+    """Why other pods may run than these: a kustomization, or definitions that conflict."""
     has_node_pools: bool = False
     traffic: Mapping[str, Any] = dataclasses.field(default_factory=dict, hash=False)
     """The design fields about clients that the objects state, by path."""
@@ -108,9 +112,18 @@ class WorkloadTotals:
         return tuple(sorted(kept, key=lambda a: (-a.replicas, a.namespace, a.name)))
 
     @property
+    def problems(self) -> tuple[str, ...]:
+        """Why parts of the input could not be read, or may not be what runs."""
+        return tuple(f"{each.subject}: {each.reason}." for each in (*self.doubts, *self.gaps))
+
+    @property
     def partial(self) -> bool:
         """Whether the input has pods that are missing from the totals."""
-        return bool(self.problems or self.unread)
+        return bool(self.doubts or self.gaps or self.unread)
+
+    def require_known_pods(self) -> None:
+        """Raise ``DocumentError`` if other pods may run. Whatever sizes or stores them calls it."""
+        reject_gaps(self.doubts)
 
     @property
     def peak_factor(self) -> float | None:
@@ -122,3 +135,10 @@ class WorkloadTotals:
         memory = sum(requests.memory * more for requests, more in growing) / Decimal(GIB)
         pairs = ((cpu, self.vcpus), (memory, self.memory_gib))
         return round(1 + float(max((more / now for more, now in pairs if now), default=0)), 2)
+
+
+def reject_gaps(gaps: Sequence[Gap]) -> None:
+    """Raise ``DocumentError`` for the first of the gaps that leave the workload unknown."""
+    if gaps:
+        first = gaps[0]
+        raise DocumentError(f"Cannot read {first.subject}: {first.reason}.", hint=first.remedy)

@@ -16,13 +16,21 @@ from typing import Any, Final
 from advisor.errors import DocumentError
 from advisor.formats.objects.fields import GIB, MAX_REPLICAS, MIB, as_text
 from advisor.formats.workloads.budgets import SelectedPods, derive_limits
-from advisor.formats.workloads.collector import Claim, ObjectCollector, ObjectKey, PodSource
+from advisor.formats.workloads.collector import (
+    Claim,
+    Definition,
+    ObjectCollector,
+    ObjectKey,
+    PodSource,
+)
 from advisor.formats.workloads.pod_requests import PodRequests
 from advisor.formats.workloads.selectors import LabelIndex, Selector
 from advisor.formats.workloads.storage_classes import find_backing
-from advisor.formats.workloads.summary import Application, WorkloadTotals
+from advisor.formats.workloads.summary import Application, WorkloadTotals, reject_gaps
 from advisor.formats.workloads.traffic import read_traffic
+from advisor.model.gaps import Gap, GapKind
 from advisor.model.shapes import MAX_REQUEST, DisruptionBudget, PodShape
+from advisor.model.text import printable
 from advisor.scheduling.drain import JOB_KINDS
 
 _WITH_SHARED_CLAIMS: Final = JOB_KINDS | {"DaemonSet", "Deployment", "Rollout"}
@@ -46,8 +54,7 @@ def compute_totals(found: ObjectCollector, *, allow_empty: bool = False) -> Work
     workloads = joined.build_applications()
     unread = joined.list_unread()
     if not workloads and not allow_empty:
-        if found.problems:
-            raise found.problems[0]
+        reject_gaps((*found.doubts, *found.gaps))
         unknown = f" Custom resources such as {unread[0]} are not read." if unread else ""
         raise DocumentError(
             f"No Pods or workload controllers were found in these files.{unknown}",
@@ -70,7 +77,8 @@ def compute_totals(found: ObjectCollector, *, allow_empty: bool = False) -> Work
         read=True,
         workloads=workloads,
         unread=unread,
-        problems=(*(each.message for each in found.problems), *joined.conflicts),
+        gaps=tuple(found.gaps),
+        doubts=(*found.doubts, *joined.describe_conflicts()),
         traffic=read_traffic(found.inventory.objects),
         inventory=found.inventory.build(),
         has_node_pools=any(each.kind == "NodePool" for each in found.inventory.objects),
@@ -87,16 +95,8 @@ class _JoinedObjects:
         self._claims = {self._resolve(key): claim for key, claim in found.claims.items()}
         self._bounds = {self._resolve(each.target): each for each in found.autoscalers}
         self._defaults = {self._namespace(n): each for n, each in found.default_requests.items()}
-        self._controllers: dict[ObjectKey, PodSource] = {}
-        self.conflicts: list[str] = []
-        for source in found.controllers.values():
-            own = replace(source, key=self._resolve(source.key))
-            if self._controllers.get(own.key, own) != own:
-                kind, namespace, name = own.key
-                self.conflicts.append(
-                    f"{kind} {namespace}/{name} is defined in several files; the last one is used."
-                )
-            self._controllers[own.key] = own
+        resolved = (replace(s, key=self._resolve(s.key)) for s in found.controllers.values())
+        self._controllers = {source.key: source for source in resolved}
         for rollout, target, replicas in found.rollout_references:
             if referenced := self._controllers.pop(self._resolve(target), None):
                 key = self._resolve(rollout)
@@ -126,6 +126,26 @@ class _JoinedObjects:
             self._build_application(index, budgets.get(index, []))
             for index in range(len(self._sources))
         )
+
+    def describe_conflicts(self) -> list[Gap]:
+        """Return one gap that names the first object with different definitions, if any has."""
+        first: dict[ObjectKey, Definition] = {}
+        conflicts: dict[ObjectKey, str] = {}
+        for each in self._found.definitions:
+            key = self._resolve(each.key)
+            if first.setdefault(key, each).content != each.content:
+                conflicts.setdefault(key, f"{first[key].place} and {each.place}")
+        if not conflicts:
+            return []
+        (kind, namespace, name), places = next(iter(conflicts.items()))
+        reason = f'{places} define {kind} "{namespace}/{name}" differently'
+        if len(conflicts) > 1:
+            reason += f" (the first of {len(conflicts):,} conflicts)"
+        remedy = "Load only the definition that the cluster runs."
+        if self._found.rendering and not self._found.doubts:  # a doubt already has the command
+            remedy = self._found.rendering
+        subject = "the pods of conflicting definitions"
+        return [Gap(GapKind.FILE, subject, printable(reason, 700), remedy, omits_cost=True)]
 
     def list_unread(self) -> tuple[str, ...]:
         keys = [*self._found.unread, *(each[0] for each in self._found.rollout_references)]
@@ -327,7 +347,13 @@ def _find_file_namespaces(found: ObjectCollector) -> dict[str, str]:
         if "\0" in namespace:
             candidates.setdefault(namespace, set()).update(running.get((kind, name), ()))
     options = (*found.release_namespaces.items(), *candidates.items())
-    return {file: min(each) for file, each in options if len(each) == 1}
+    chosen = {file: min(each) for file, each in options if len(each) == 1}
+    # A file does not define an object twice, so its namesake without a namespace is elsewhere.
+    defined = {(each.placeholder, each.key) for each in found.definitions}
+    for file, key in defined:
+        if key.namespace == chosen.get(file) and (file, key._replace(namespace=file)) in defined:
+            del chosen[file]
+    return chosen
 
 
 def _name_shapes(sources: Iterable[PodSource]) -> list[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
@@ -94,4 +95,4 @@ def test_same_budget_in_two_files_does_not_overlap_itself() -> None:
 )
 def test_budget_that_the_api_server_rejects_is_named(limits: dict[str, Any]) -> None:
     (problem,) = read(WEB, budget("keep", "web", **limits)).problems
-    assert problem.startswith("all.yaml: PodDisruptionBudget keep: ")
+    assert re.match(r"all\.yaml:\d+: PodDisruptionBudget keep is invalid", problem)

@@ -136,9 +136,10 @@ def test_broken_document_is_named_and_the_others_are_read() -> None:
         [("x.yaml", f"a: {{{{ .b }}}}\n---\nkind: [a]\n---\n{good}---\n{bad}")]
     )
     assert (found.pods, found.partial) == (7, True)
+    line = len(good.splitlines()) + 6
     assert found.problems == (
-        "x.yaml, line 1: invalid YAML or JSON.",
-        "x.yaml: Deployment api: invalid resource quantity 'lots'.",
+        "x.yaml:1: the YAML or JSON is invalid.",
+        f"x.yaml:{line}: Deployment api is invalid (invalid resource quantity 'lots').",
     )
 
 
@@ -170,7 +171,7 @@ def test_pod_list_is_read_whole_or_streamed(
 def test_truncated_listing_is_partial(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(documents, "_SMALL_FILE_BYTES", 256)
     found = calculate_workload_totals([("pods.json", json.dumps(pod_list(20))[:-50])])
-    assert found.problems == ("pods.json: invalid or incomplete JSON after 19 objects.",)
+    assert found.problems == ("pods.json: the JSON is invalid or incomplete after 19 objects.",)
 
 
 def test_merging_keeps_the_largest_pod_and_the_totals() -> None:

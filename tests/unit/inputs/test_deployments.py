@@ -12,6 +12,7 @@ from advisor.catalog import bundled
 from advisor.errors import NotFoundError
 from advisor.inputs import InputOptions, resolve, resolve_fleet, split_clusters, walk
 from advisor.inputs.discovery import NoClusterFilesError
+from advisor.inputs.manifest_files import read_named_folders
 from tests.support.root_module import MAIN
 
 EKSCTL = """\
@@ -376,17 +377,22 @@ def test_an_eksctl_config_without_a_region_has_an_unknown_one():
 def test_a_named_folder_includes_hidden_folders_and_linked_files(tmp_path):
     write({"apps/.base/a.yaml": "", "apps/.git/b.yaml": "", "../shared/c.yaml": ""})
     Path("apps/c.yaml").symlink_to(tmp_path / "shared/c.yaml")
-    files, problems = walk.list_named_folder(Path("apps"), [".yaml"])
-    assert (files, problems) == ([Path("apps/.base/a.yaml"), Path("apps/c.yaml")], [])
-    assert walk.list_named_folder(Path("apps"), [".yaml"], Path.cwd())[0] == files[:1]
+    assert read_named_folders([Path("apps")]) == (
+        {"apps/.base/a.yaml": b"", "apps/c.yaml": b""},
+        [],
+        [],
+    )
+    assert list(read_named_folders([Path.cwd() / "apps"], Path.cwd()).files) == [
+        "apps/.base/a.yaml"
+    ]
 
 
 def test_a_named_folder_past_the_limit_is_reported(monkeypatch):
     monkeypatch.setattr(walk, "MAX_ENTRIES", 2)
     write({"apps/a.yaml": "", "apps/more/b.yaml": ""})
-    files, (problem,) = walk.list_named_folder(Path("apps"), [".yaml"])
-    assert files == [Path("apps/a.yaml")]
-    assert problem.message.startswith("Cannot search apps/more: the search stops after 2")
+    files, _, (gap,) = read_named_folders([Path("apps")])
+    assert list(files) == ["apps/a.yaml"]
+    assert gap.describe().startswith("Not read: apps/more, because the search stops after 2")
 
 
 def test_a_cluster_that_a_syntax_error_hides_is_named():
