@@ -40,7 +40,7 @@ def list_different_fields(one: Design, other: Design) -> list[str]:
     for field in (NODE_GROUPS, _APPLICATIONS):
         old, new = ({each.name for each in paths.get(design, field)} for design in (one, other))
         whole += (f"{field}[{name}]" for name in sorted(old ^ new))
-        if not (old and new):  # an empty list has a path of its own
+        if not (old and new):  # an empty list is flattened to one more path
             emptied.append(field)
     if one.workload.shapes != other.workload.shapes:
         whole.append(_SHAPES)

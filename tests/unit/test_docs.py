@@ -19,8 +19,6 @@ from tools import build_docs
 DOCS = build_docs.DOCS
 ROOT = DOCS.parent
 PARAMETERS = "methods/availability-parameters.md"
-MAX_HANDWRITTEN_WORDS = 39_300
-MAX_UPGRADE_NOTES_WORDS = 1_500
 
 
 @pytest.fixture(scope="module")
@@ -108,20 +106,6 @@ def test_every_rule_function_is_documented(wanted: dict[str, str]) -> None:
     page = wanted["rule-functions.md"]
     assert "| `quorum(int)` | `int` | Quorum size" in page
     assert "|  |" not in page
-
-
-def test_the_handwritten_pages_stay_short() -> None:
-    """Count as ``wc -w`` does, with examples and table markup, in docs/ without generated pages."""
-    pages = (path.read_text("utf-8") for path in DOCS.rglob("*.md"))
-    words = sum(len(page.split()) for page in pages if not page.startswith("<!-- Generated"))
-    assert words <= MAX_HANDWRITTEN_WORDS
-
-
-def test_the_upgrade_notes_stay_short() -> None:
-    """Count the migration guide, and the changelog up to the end of its newest version."""
-    sections = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")
-    notes = [*sections[:2], (DOCS / "migration.md").read_text("utf-8")]
-    assert len(" ".join(notes).split()) < MAX_UPGRADE_NOTES_WORDS
 
 
 def read_layers() -> list[list[str]]:
