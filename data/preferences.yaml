@@ -129,7 +129,7 @@ preferences:
   - id: cilium-by-default
     minor: true
     when: "!design.control_plane.managed"
-    prefer: design.network.cni == "cilium"
+    prefer: design.network.cni in ["cilium", "cilium-eni"]
     reason: Cilium is the kops default for production
     source:
       ref: "kops documentation, Recommendations for production setups"

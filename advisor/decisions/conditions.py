@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.decisions.decision import Condition
-from advisor.model.design import Design
+from advisor.model.derived_fields import is_derived
+from advisor.model.design import Design, cluster_exists
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Cni,
@@ -73,6 +74,14 @@ def uses_cilium(design: Design) -> bool:
 def has_vpc_pod_ips(design: Design) -> bool:
     """Return whether pods have VPC IP addresses, which load balancers can target directly."""
     return design.network.cni in VPC_NATIVE_CNIS
+
+
+def keeps_overlay(design: Design) -> bool:
+    """Return whether the pods stay outside the VPC's routes, whichever load balancer is chosen."""
+    if has_vpc_pod_ips(design):
+        return False
+    is_held = "network.cni" in design.origin.held or cluster_exists(design)
+    return is_held or not (uses_kops(design) and is_derived(design, "network.cni"))
 
 
 def is_ec2_node_group(pool: NodePool) -> bool:

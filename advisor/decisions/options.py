@@ -9,6 +9,7 @@ from functools import lru_cache
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.decisions.conditions import keeps_overlay
 from advisor.decisions.decision import Decision, Input, Option, Value, get_platform_key
 from advisor.decisions.figures import explain
 from advisor.decisions.labels import label
@@ -65,8 +66,12 @@ def describe_options(
     # Imported lazily: most commands show no options.
     from advisor.decisions.prerequisites import find_prerequisite
 
+    sections = [get_platform_key(design)]
+    if keeps_overlay(design):
+        sections.append("overlay")
+
     def describe(option: Option) -> Option:
-        if written := find_trade_off(decision.id, option.value, get_platform_key(design)):
+        if written := find_trade_off(decision.id, option.value, *sections):
             written = written._replace(detail=explain(written.detail, design, catalog))
             needs = find_prerequisite(decision, option, design)
             return replace(option, tradeoff=written.text, written=written, needs=needs)

@@ -213,14 +213,14 @@ _POD_ADDRESSES: Final = (
         path="network.prefix_delegation",
         step=_STEP,
         in_dialogue=True,
-        title="VPC CNI prefix delegation",
+        title="Prefix delegation",
         why=(
             "Assigns pod IP addresses in blocks of 16, which raises the limit on an m5.large "
             "from 29 to 110 pods. Blocks must be contiguous, so a fragmented subnet can have "
             "free IPs but no free blocks."
         ),
         input=Input.SWITCH,
-        applies=_has_configurable_vpc_cni_ips,
+        applies=lambda d: _has_configurable_vpc_cni_ips(d) or d.network.cni == Cni.CILIUM_ENI,
         source="EKS best practices networking/prefix-mode_linux",
         options=(
             Option(

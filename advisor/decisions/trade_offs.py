@@ -1,7 +1,8 @@
 """Reads from ``data/trade_offs.json`` what each option is good for, and what it gives up.
 
 An entry is keyed by question ID and value. Its ``eks`` and ``kops`` sections replace the texts that
-differ on that platform. Other self-managed clusters get the entry as it is.
+differ on that platform. Other self-managed clusters get the entry as it is. An ``overlay`` section
+applies to a design that keeps an overlay network.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from typing import Any, Final, NamedTuple
 
 from advisor.resources import find_bundled_directory
 
-_PLATFORMS: Final = {"eks": "EKS", "kops": "kops"}
+_PLATFORMS: Final = {"eks": "EKS", "kops": "kops", "overlay": "an overlay network"}
 
 
 class WrittenTradeOff(NamedTuple):
@@ -36,10 +37,12 @@ class WrittenTradeOff(NamedTuple):
         return " ".join([*self.sentences.values(), self.detail]).strip()
 
 
-def find_trade_off(question: str, value: object, platform: str = "") -> WrittenTradeOff | None:
-    """Return an option's trade-off on a platform, with its price placeholders."""
+def find_trade_off(question: str, value: object, *sections: str) -> WrittenTradeOff | None:
+    """Return an option's trade-off in these sections, with its price placeholders."""
     entry = _find_entry(question, value)
-    return _build_trade_off(entry | entry.get(platform, {})) if entry else None
+    for section in sections:
+        entry = entry | entry.get(section, {})
+    return _build_trade_off(entry) if entry else None
 
 
 def list_platform_differences(question: str, value: object) -> list[str]:

@@ -28,8 +28,12 @@ HELD_TYPES: Final = "nodes.pools[].instance_types"
 """If held, the node groups are planned again on their present instance types."""
 HELD_TAINTS: Final = "nodes.pools[].taints"
 """If held, the system group is planned again without a taint, as earlier rules did."""
-RULES_VERSION: Final = 6
-"""Raise this when the same answers lead to other nodes, or to fewer resources."""
+HELD_TRAFFIC_PATH: Final = (
+    "network.cni", "load_balancing.kind", "load_balancing.ingress", "load_balancing.target_type",
+)  # fmt: skip
+"""If held, they outlast the held nodes, because a change interrupts the traffic."""
+RULES_VERSION: Final = 7
+"""Raise this when the same answers lead to other nodes or load balancers, or to fewer resources."""
 COUNT_FIELDS: Final = ("min", "desired", "max")
 PLANNED_FIELDS: Final = ("instance_types", *COUNT_FIELDS)
 """The fields of a node group that have an entry each. The others share the group's."""

@@ -18,6 +18,7 @@ from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import Network, NodePool
 from advisor.model.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import (
+    Cni,
     IpFamily,
     OperatingSystem,
     PoolKind,
@@ -57,7 +58,7 @@ from advisor.plan.pod_sets import compute_peak_requests
 from advisor.plan.pod_subnets import has_separate_pod_addresses
 from advisor.plan.provisioning import requires_etcd_manager
 from advisor.plan.replication import replicates_etcd_bucket
-from advisor.plan.reserved_enis import count_reserved_enis, has_trunk_eni
+from advisor.plan.reserved_enis import count_cilium_eni_pods, count_reserved_enis, has_trunk_eni
 from advisor.plan.resources import Meter, ResourceKind, ResourceRole, Resources
 from advisor.plan.traffic import worker_zones
 from advisor.plan.unread_facts import is_kops_release_assumed
@@ -288,6 +289,8 @@ def _count_pod_addresses(pool: NodePool, kind: InstanceType, design: Design) -> 
         is_separate = has_separate_pod_addresses(pool, design)
         return eni_max_pods(kind, prefix_delegation=False, custom_networking=is_separate)
     network = design.network
+    if network.cni == Cni.CILIUM_ENI and not network.prefix_delegation:
+        return count_cilium_eni_pods(kind, design)
     return eni_max_pods(
         kind,
         prefix_delegation=uses_prefix_delegation(network),
@@ -336,6 +339,9 @@ def choose_max_pods(pool: NodePool, kinds: Sequence[InstanceType], design: Desig
     prefix delegation or custom networking. A managed node group gets a limit only if reserved ENIs
     lower it. An imported node group stays as its files define it.
     """
+    if _needs_cilium_limit(pool, design):
+        limit = min(count_cilium_eni_pods(kind, design) for kind in kinds)
+        return limit if limit < _KUBELET_MAX_PODS else None
     is_lowered = (
         pool.kind == PoolKind.MANAGED_NODE_GROUP
         and count_reserved_enis(design) > 0
@@ -356,6 +362,14 @@ def choose_max_pods(pool: NodePool, kinds: Sequence[InstanceType], design: Desig
     limit = min(min(_count_pod_addresses(pool, kind, design), kind.pod_cap) for kind in kinds)
     default = min(eni_max_pods(k, prefix_delegation=False, custom_networking=False) for k in kinds)
     return None if limit == default else limit
+
+
+def _needs_cilium_limit(pool: NodePool, design: Design) -> bool:
+    """kops calculates maxPods as for the VPC CNI (nodeup/pkg/model/kubelet.go in 1.36)."""
+    network = design.network
+    if network.cni != Cni.CILIUM_ENI or network.prefix_delegation or pool.max_pods is not None:
+        return False
+    return detect_platform(design) == "kops" and not is_imported(design)
 
 
 def max_pods_of_type(pool: NodePool, kind: InstanceType, design: Design) -> int:

@@ -59,13 +59,13 @@ def derive_design(
     deriver = _start_deriver(given, context, is_new=is_new, spot_share=spot_share)
     ideal = deriver.build_ideal()
     # Earlier rules ignored the budget of a design that misses a goal, and its nodes must stay.
-    predates_budget = bool(given.held and ideal.candidate.missed_goals)
+    predates_budget = bool(given.holds_earlier_nodes and ideal.candidate.missed_goals)
     if ideal.design.goals.monthly_budget_usd is None or predates_budget:
         draft = deriver.confirm(ideal) if confirms else ideal
         return _describe(Entry(draft, ()), draft)
     entry = select_for_budget(deriver, ideal)
     derivation = _describe(entry, deriver.confirm(ideal) if entry.concessions else entry.draft)
-    if derivation.exceeds_budget and given.held:
+    if derivation.exceeds_budget and given.holds_earlier_nodes:
         # A budget that was met is still met, even if that takes other nodes than the stored ones.
         free = derive_design(given.release(), context, is_new=is_new)
         return derivation if free.exceeds_budget else free

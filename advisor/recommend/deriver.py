@@ -8,6 +8,8 @@ from typing import Final
 
 from advisor import decisions
 from advisor.model.existing_egress import list_fixed_subnets
+from advisor.model.vocabulary import Cni
+from advisor.plan.addresses import plan_addresses
 from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.concessions import (
     MOST_SPOT,
@@ -58,7 +60,7 @@ class Deriver:
             UnschedulableWorkloadError: No possible node platform can run one of the workloads.
         """
         draft = self._build_first_draft(Overrides(spot_share=self._spot_share or 0))
-        draft = self._repair(self._move_etcd_out(draft))
+        draft = self._repair(self._save_addresses(self._move_etcd_out(draft)))
         if prefers_spot(draft.design):
             draft = self._try_spot(draft)
         if has_heavy_egress(draft.design):
@@ -157,6 +159,16 @@ class Deriver:
             return draft
         choices = {**draft.overrides.choices, question.id: choice}
         return self._try_building(replace(draft.overrides, choices=choices)) or draft
+
+    def _save_addresses(self, draft: Draft) -> Draft:
+        """Only the sized nodes show that the VPC has too few addresses for Cilium's ENI mode."""
+        if draft.design.network.cni is not Cni.CILIUM_ENI:
+            return draft
+        addresses = plan_addresses(draft.design, self._context.catalog)
+        if addresses is None or addresses.has_reserve:
+            return draft
+        reason = "The VPC has too few addresses for the pods, so Cilium puts them in an overlay."
+        return self.adjust(draft, [Adjustment({"cni": Cni.CILIUM.value})], reason) or draft
 
     def _repair(self, draft: Draft) -> Draft:
         """Keep each repair that meets a goal or resolves an error."""

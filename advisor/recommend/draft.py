@@ -19,7 +19,12 @@ from advisor.decisions.region_changes import FAILOVER_SETTINGS
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.changes import apply_changes
-from advisor.model.derived_fields import record_given_fields, record_held_fields, update_origin
+from advisor.model.derived_fields import (
+    HELD_TRAFFIC_PATH,
+    record_given_fields,
+    record_held_fields,
+    update_origin,
+)
 from advisor.model.design import Design, cluster_exists
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import ServiceDns
@@ -201,6 +206,12 @@ class DraftBuilder:
         values = {**answers, **given.values}
         if choose_provisioner(values, given.design).excluded.keys() & {*answers, TOOL, MANAGED}:
             values = dict(given.values)
+        if held := given.held.intersection(HELD_TRAFFIC_PATH) - given.fields:
+            free = {path: value for path, value in values.items() if path not in held}
+            provisioner, _ = choose_provisioner(free, given.design)
+            if provisioner.managed != given.design.control_plane.managed:  # it is another cluster
+                given = self._given = given.remove(held)
+                values = free
         self._design = build_starting_design(
             replace(given, values=values), self._context.catalog
         ).design

@@ -11,6 +11,7 @@ from advisor.decisions.needs import list_implied_settings
 from advisor.model import paths
 from advisor.model.derived_fields import (
     COUNT_FIELDS,
+    HELD_TRAFFIC_PATH,
     HELD_TYPES,
     NODE_GROUPS,
     SPOT_SHARE,
@@ -68,11 +69,17 @@ class Given:
         return HELD_TYPES in self.held
 
     def release(self) -> Given:
-        """Return these answers without what is held from earlier rules."""
-        kept = read_given(record_held_fields(self.design, ()), self.fields)
+        """Return these answers without the nodes that are held from earlier rules."""
+        staying = self.held.intersection(HELD_TRAFFIC_PATH)
+        kept = read_given(record_held_fields(self.design, sorted(staying)), self.fields)
         released = self.held - self.fields - kept.values.keys()
         values = {path: value for path, value in self.values.items() if path not in released}
-        return replace(self, design=kept.design, values=values, held=frozenset())
+        return replace(self, design=kept.design, values=values, held=staying)
+
+    @property
+    def holds_earlier_nodes(self) -> bool:
+        """Whether anything is held that ``release`` gives up."""
+        return not self.held.issubset(HELD_TRAFFIC_PATH)
 
     def add(self, values: Mapping[str, Value]) -> Given:
         """Return these answers with further or changed ones."""

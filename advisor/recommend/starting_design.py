@@ -61,6 +61,14 @@ _SELF_MANAGED_IN_DEVELOPMENT: Final[dict[str, Any]] = {
     "etcd.expected_db_gib": 0.1,
     "etcd.backup.retention_days": 7,
 }
+_ON_KOPS: Final[dict[str, Any]] = {
+    "network.cni": "cilium-eni",
+    "load_balancing.kind": "alb",
+    "load_balancing.ingress": "gateway-api-alb",
+    "load_balancing.target_type": "ip",
+    "load_balancing.readiness_gates": True,
+}
+"""The stages take an overlay network or an NLB in a starting design for the user's answer."""
 _REGION: Final = "placement.region"
 
 
@@ -133,6 +141,8 @@ def _adapt_preset(provisioner: Provisioner, environment: Environment, region: st
         changes |= _IN_DEVELOPMENT | ({} if provisioner.managed else _SELF_MANAGED_IN_DEVELOPMENT)
     if not provisioner.managed:
         changes["identity.discovery_store"] = EXAMPLE_DISCOVERY_STORE
+    if provisioner.tool is Tool.KOPS:
+        changes |= _ON_KOPS
     design = paths.replace(
         presets.load("eks-standard" if provisioner.managed else "ha-kops"), changes
     )

@@ -6,16 +6,18 @@ keeps the resources that a new one would not get.
 
 from __future__ import annotations
 
-from advisor.decisions.conditions import lacks_public_subnets
+from advisor.decisions.conditions import lacks_public_subnets, uses_kops
 from advisor.decisions.geographies import suggest_second_region
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
     HELD_TAINTS,
+    HELD_TRAFFIC_PATH,
     HELD_TYPES,
     RULES_VERSION,
     SPOT_SHARE,
     has_derived_architecture,
+    is_derived,
     list_given_fields,
     record_given_fields,
     record_held_fields,
@@ -31,6 +33,7 @@ from advisor.recommend.given import AUTOSCALER, MANAGED, read_given
 from advisor.recommend.needed_resources import FLOW_LOGS, list_unused_addons
 from advisor.sizing.cluster_services import SERVICE_SIZE_FIELDS
 
+_CNI = "network.cni"
 _NODE_FIELDS = (AUTOSCALER, HELD_TYPES)
 _SYSTEM_FIELDS = (HELD_TAINTS, *SERVICE_SIZE_FIELDS)
 _OTHER_REGIONS = ("regions.backup_regions", "regions.additional")
@@ -42,6 +45,8 @@ def hold_stored_nodes(design: Design, context: DerivationContext) -> Design:
     if not _has_earlier_rules(design):
         return design
     design, held = _keep_stored_resources(design), list(design.origin.held)
+    if uses_kops(design) and is_derived(design, _CNI) and _CNI not in held:
+        held.append(_CNI)  # any later answer could lead to an ALB, and so to Cilium's ENI mode
     # What is held can change what a budget gives up, so compare again until nothing differs.
     while differing := _list_differences(record_held_fields(design, held), context):
         if set(differing) <= set(held):
@@ -80,6 +85,9 @@ def _list_differences(design: Design, context: DerivationContext) -> list[str]:
         derived = derive_design(given, context, confirms=False).design
     except AdvisorError:  # the edit reports it
         return []
+    traffic = [p for p in HELD_TRAFFIC_PATH if paths.get(design, p) != paths.get(derived, p)]
+    if unheld := [path for path in traffic if path not in given.held]:
+        return unheld[:1]  # the others, and the nodes, may follow from it
     differing = list_etcd_differences(design, derived)
     if design.goals.monthly_budget_usd is not None:
         differing += [p for p in _CONCEDED_FIELDS if paths.get(design, p) != paths.get(derived, p)]
@@ -113,10 +121,12 @@ def _describe_spot(design: Design) -> object:
 def release_for_answer(design: Design, path: str) -> Design:
     """Return ``design`` without the holds that an answer for ``path`` decides again."""
     held = design.origin.held
-    if path in (AUTOSCALER, MANAGED):  # another platform replaces the nodes anyway
+    if path == MANAGED:  # that is another cluster
         remaining = []
+    elif path == AUTOSCALER:  # another platform replaces the nodes anyway
+        remaining = [each for each in held if each in HELD_TRAFFIC_PATH]
     elif path.startswith("goals."):
-        staying = (*_NODE_FIELDS, *_SYSTEM_FIELDS, *SIZED_FOR_DATABASE)
+        staying = (*_NODE_FIELDS, *_SYSTEM_FIELDS, *SIZED_FOR_DATABASE, *HELD_TRAFFIC_PATH)
         remaining = [each for each in held if each in staying]
     elif path == DATABASE_SIZE:
         remaining = [each for each in held if each not in SIZED_FOR_DATABASE]

@@ -16,13 +16,13 @@ from advisor.model.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,
-    Cni,
     Environment,
     InstanceStore,
     KarpenterHost,
     OperatingSystem,
     PoolKind,
 )
+from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.facts import uses_prefix_delegation
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.plan.required_sizes import must_survive_zone_outage
@@ -158,7 +158,7 @@ class GroupLayout:
     def can_add_prefixes(self) -> bool:
         """Whether prefix delegation is off, and would give the nodes more pod addresses."""
         network = self.design.network
-        if network.cni != Cni.AMAZON_VPC or uses_prefix_delegation(network):
+        if network.cni not in POD_ADDRESSES_FROM_VPC or uses_prefix_delegation(network):
             return False
         return self.templates.workers.kind != PoolKind.AUTO_MODE and not self.needs_windows
 

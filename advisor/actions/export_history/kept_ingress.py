@@ -3,44 +3,77 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from pathlib import Path
+from typing import Final
 
+from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
+from advisor.decisions.conditions import CILIUM, has_vpc_pod_ips
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
 from advisor.model import paths
 from advisor.model.assumed_fields import is_stand_in
-from advisor.model.derived_fields import has_derived_architecture, is_derived
+from advisor.model.derived_fields import (
+    has_derived_architecture,
+    is_derived,
+    list_given_fields,
+    record_given_fields,
+)
 from advisor.model.design import Design
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.vocabulary import LoadBalancerKind
+from advisor.recommend.stages.ingress import prefers_alb
+
+_CNI: Final = "network.cni"
+_FOLLOWING_THE_CNI: Final = (
+    "network.prefix_delegation", "network.pod_cidr", "network.service_cidr",
+    "network.non_masquerade_cidr", "load_balancing.target_type", "load_balancing.readiness_gates",
+)  # fmt: skip
+_INGRESS: Final = ("load_balancing.kind", "load_balancing.ingress", "load_balancing.cross_zone")
 
 
 def keep_ingress_settings(
-    export: Export, earlier: ExportRecord | None, catalog: Catalog, *, is_saved: bool
+    export: Export, earlier: ExportRecord | None, catalog: Catalog, place: DesignPlace, folder: Path
 ) -> tuple[Export, tuple[str, ...]]:
-    """Return ``export`` with the values of ``earlier`` that carry its traffic, and their fields.
-
-    Args:
-        is_saved: Whether the design has a file. Otherwise it is a preset, or was never saved.
-    """
+    """Return ``export`` with the values of ``earlier`` that carry its traffic, and their fields."""
     design = export.design
-    if earlier is None or design is None or not export.holds_design:
+    if earlier is None or design is None or not export.holds_design or place.is_in(folder):
         return export, ()
     if (earlier.target, earlier.design.name) != (export.target, design.name):
         return export, ()
-    kept = _list_kept_values(earlier.design, design, is_saved=is_saved)
-    if not kept:
+    is_preset = place.file is None and not has_derived_architecture(design)
+    fields = [
+        *_list_earlier_defaults(earlier.design, design, is_preset=is_preset),
+        *_list_earlier_choices(earlier.design, design),
+    ]
+    if not fields:
         return export, ()
-    again = writing.export(export.target, paths.replace(design, kept), catalog)
-    return replace(again, holds_design=True), tuple(kept)
+    kept = paths.replace(design, {path: paths.get_plain(earlier.design, path) for path in fields})
+    if has_derived_architecture(design):
+        kept = record_given_fields(kept, list_given_fields(design).union(fields))
+    again = writing.export(export.target, kept, catalog)
+    return replace(again, holds_design=True), tuple(fields)
 
 
-def _list_kept_values(earlier: Design, design: Design, *, is_saved: bool) -> dict[str, Any]:
-    is_preset = not is_saved and not has_derived_architecture(design)
-    kept = {}
+def _list_earlier_defaults(earlier: Design, design: Design, *, is_preset: bool) -> list[str]:
+    fields = []
     for path, default in NEW_INGRESS_DEFAULTS.items():
         is_only_default = is_preset or is_derived(design, path) or is_stand_in(design, path)
         if is_only_default and paths.get(design, path) == default != paths.get(earlier, path):
-            kept[path] = paths.get_plain(earlier, path)
-    return kept
+            fields.append(path)
+    return fields
+
+
+def _list_earlier_choices(earlier: Design, design: Design) -> list[str]:
+    """A running cluster cannot change its CNI, whatever today's rules derive."""
+    fields: list[str] = []
+    is_other_mode = {earlier.network.cni, design.network.cni} == CILIUM
+    if is_other_mode and is_derived(design, _CNI):
+        fields += (_CNI, *_FOLLOWING_THE_CNI)
+    # Earlier rules put an ALB on an overlay network, where today's choose an NLB.
+    had_alb = earlier.load_balancing.kind is LoadBalancerKind.ALB and not has_vpc_pod_ips(earlier)
+    if had_alb and prefers_alb(design) and all(is_derived(design, path) for path in _INGRESS):
+        fields += _INGRESS
+    differing = (path for path in fields if paths.get(earlier, path) != paths.get(design, path))
+    return [path for path in differing if is_derived(design, path)]

@@ -35,6 +35,7 @@ from advisor.formats.kops.instances import (
 )
 from advisor.formats.kops.network import KopsSubnetLayout
 from advisor.model.infrastructure import NodePool
+from advisor.plan.facts import choose_max_pods
 from advisor.plan.layout import assign_zones_round_robin, deduplicate, pool_zones
 from advisor.plan.node_groups import NodeGroup, expand_pool
 
@@ -196,7 +197,7 @@ def _build_worker_group(
         "associatePublicIp": None if has_private_nodes(draft.design) else pool.public_ip,
         **build_root_volume(pool.root),
         "instanceMetadata": build_imds_settings(pool),
-        "kubelet": {"maxPods": pool.max_pods} if pool.max_pods is not None else None,
+        "kubelet": _build_kubelet(draft, pool, first),
         "nodeLabels": dict(pool.labels) or None,
         "taints": _format_taints(pool),
         "warmPool": {"minSize": warm, "maxSize": warm} if warm else None,
@@ -213,6 +214,17 @@ def _build_worker_group(
         for key in ("warmPool", "rollingUpdate", "suspendProcesses"):
             spec[key] = None
     return _build_instance_group_document(draft, name, spec)
+
+
+def _build_kubelet(draft: KopsExportContext, pool: NodePool, first: bool) -> dict[str, Any] | None:
+    if pool.max_pods is not None:
+        return {"maxPods": pool.max_pods}
+    kinds = [kind for name in pool.instance_types if (kind := draft.catalog.instance_type(name))]
+    limit = choose_max_pods(pool, kinds, draft.design) if kinds else None
+    if limit is None:
+        return None
+    reason = "The default would also count the addresses that Cilium keeps for itself."
+    return {"maxPods": draft.with_comment(limit, "network.cni", reason) if first else limit}
 
 
 def _build_size_fields(

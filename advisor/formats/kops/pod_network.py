@@ -20,6 +20,7 @@ from advisor.formats.kops.capabilities import (
     uses_cilium_gateway,
 )
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
+from advisor.model.infrastructure import Network
 from advisor.model.vocabulary import CiliumIdentity, Cni, Encryption
 
 _REASONS = {
@@ -94,9 +95,7 @@ def _build_cilium(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:
     return "cilium", {
         "enableNodePort": True if is_kube_proxy_disabled(draft.design) else None,
         "ipam": "eni" if eni else None,
-        "extraConfig": {"aws-enable-prefix-delegation": "true"}
-        if eni and network.prefix_delegation
-        else None,
+        "extraConfig": _build_eni_settings(network) if eni else None,
         "identityAllocationMode": "kvstore" if kvstore else None,
         "etcdManaged": True if kvstore else None,
         "enableEncryption": True if encrypted else None,
@@ -111,6 +110,17 @@ def _build_cilium(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:
         "gatewayAPI": {"enabled": True} if uses_cilium_gateway(draft.design) else None,
         **(_CILIUM_FOR_AMBIENT_MESH if installs_ambient_mesh(draft.design) else {}),
     }
+
+
+def _build_eni_settings(network: Network) -> dict[str, str] | None:
+    settings = {}
+    if network.prefix_delegation:
+        settings["aws-enable-prefix-delegation"] = "true"
+    if network.dns.node_local:
+        # ENI mode turns on eBPF host routing, which bypasses the cache's link-local address
+        # (cilium/cilium issue 36761).
+        settings["enable-host-legacy-routing"] = "true"
+    return settings or None
 
 
 def _build_calico(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:

@@ -11,7 +11,7 @@ from typing import Final
 
 from advisor.addons.ingress import supports_ip_targets
 from advisor.decisions.conditions import has_vpc_pod_ips, lacks_public_subnets, may_face_internet
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.ingress_traffic import (
     CONTROLLERS_BY_CLASS,
     DEFAULT_CLASS,
@@ -40,6 +40,10 @@ _ALB: Final = LoadBalancerKind.ALB.value
 _ENVOY: Final = IngressController.GATEWAY_API_ENVOY.value
 _ALB_GATEWAY: Final = IngressController.GATEWAY_API_ALB.value
 _GATEWAY_API: Final = "Gateway API is the successor of the frozen Ingress API."
+_NODE_PORTS: Final = "On an overlay network, every Service behind the ALB needs node ports."
+_PROXY_ON_OVERLAY: Final = (
+    "An ALB cannot reach a ClusterIP Service on an overlay network, but a proxy behind an NLB can."
+)
 
 
 def choose_scheme(design: Design) -> Iterator[Choice]:
@@ -63,13 +67,32 @@ def choose_scheme(design: Design) -> Iterator[Choice]:
 
 def choose_load_balancer(design: Design) -> Iterator[Choice]:
     """Choose an ALB for HTTP, and an NLB for other protocols or in front of a proxy."""
-    for choice in _choose_by_traffic(design):
+    for choice in _choose_by_pod_network(design):
         if not wants_waf(design):
             yield choice
         elif choice.value == _ALB:
             yield Choice(_ALB, f"AWS WAF needs an ALB. {choice.reason}", rival=_NLB)
         else:
             yield choice._replace(reason=f"{choice.reason} AWS WAF cannot protect an NLB.")
+
+
+def prefers_alb(design: Design) -> bool:
+    """Return whether the traffic calls for an ALB, whatever the CNI."""
+    return next(_choose_by_traffic(design)).value == _ALB
+
+
+def _choose_by_pod_network(design: Design) -> Iterator[Choice]:
+    """On an overlay network, an ALB reaches only the Services that have node ports."""
+    if has_vpc_pod_ips(design) or not prefers_alb(design):
+        yield from _choose_by_traffic(design)
+        return
+    proxy = Choice(_NLB, _PROXY_ON_OVERLAY, rival=_ALB)
+    if wants_waf(design):
+        yield Choice(_ALB, _NODE_PORTS)
+    elif cluster_exists(design) and design.load_balancing.kind is LoadBalancerKind.ALB:
+        yield keep(_ALB, f"Another load balancer would have another DNS name. {_NODE_PORTS}", _NLB)
+    yield proxy
+    yield Choice(_ALB, _NODE_PORTS, rival=_NLB)
 
 
 def _choose_by_traffic(design: Design) -> Iterator[Choice]:
@@ -168,6 +191,8 @@ def choose_target_type(design: Design) -> Iterator[Choice]:
         yield Choice(instance, "This load balancer or controller cannot register pods.")
     elif has_fargate or design.network.ip_family is IpFamily.IPV6:
         yield Choice(ip, f"{'Fargate' if has_fargate else 'IPv6'} pods need IP targets.")
+    elif design.load_balancing.kind is LoadBalancerKind.ALB:
+        yield Choice(ip, "With IP targets, the ALB reaches ClusterIP Services without node ports.")
     elif own == ip or has_traffic_answers(design):
         yield Choice(ip, "Your pods have VPC addresses, so traffic needs no hop through a node.")
     else:

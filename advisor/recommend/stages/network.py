@@ -9,7 +9,15 @@ from advisor.decisions.conditions import lacks_public_subnets, uses_kops
 from advisor.model.design import Design, is_imported
 from advisor.model.existing_egress import list_fixed_subnets
 from advisor.model.node_zones import count_node_zones, count_zones
-from advisor.model.vocabulary import Cni, IpFamily, NatMode, NetworkAccess, ScenarioId, SubnetRole
+from advisor.model.vocabulary import (
+    Cni,
+    IpFamily,
+    LoadBalancerKind,
+    NatMode,
+    NetworkAccess,
+    ScenarioId,
+    SubnetRole,
+)
 from advisor.plan.provisioning import vpc_exists
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.stages.choice import (
@@ -20,6 +28,7 @@ from advisor.recommend.stages.choice import (
     must_survive_zone,
     prefer,
 )
+from advisor.recommend.stages.ingress import prefers_alb
 
 DECIDED_BY_SUBNETS: Final = ("node-subnets", "nat")
 """The questions that existing subnets answer, since no export changes their routes."""
@@ -85,15 +94,20 @@ def choose_nat(design: Design) -> Iterator[Choice]:
 
 
 def choose_cni(design: Design) -> Iterator[Choice]:
-    """Choose the default CNI of the platform."""
+    """Choose the default CNI of the platform, in the mode that its load balancer needs."""
     if design.control_plane.managed:
         reason = "The Amazon VPC CNI is the EKS default. AWS supports and updates it."
         yield prefer(Cni.AMAZON_VPC.value, "vpc-cni-on-eks", reason, rival=Cni.CILIUM.value)
-    else:
-        merit = (
-            "is the kops default for production"
-            if uses_kops(design)
-            else "enforces network policies"
-        )
-        reason = f"Cilium {merit}. Pods use no VPC addresses."
+        return
+    if not uses_kops(design):
+        reason = "Cilium enforces network policies. Pods use no VPC addresses."
         yield prefer(Cni.CILIUM.value, "cilium-by-default", reason, rival=Cni.CALICO.value)
+        return
+    merit = "Cilium is the kops default for production."
+    reason = f"{merit} In ENI mode, the load balancer reaches pods without node ports or a proxy."
+    eni = prefer(Cni.CILIUM_ENI.value, "cilium-by-default", reason, rival=Cni.CILIUM.value)
+    if design.load_balancing.kind is LoadBalancerKind.ALB and prefers_alb(design):
+        yield eni
+    reason = f"{merit} Pods use no VPC addresses."
+    yield prefer(Cni.CILIUM.value, "cilium-by-default", reason, rival=Cni.CALICO.value)
+    yield eni  # for an answer that needs IP targets

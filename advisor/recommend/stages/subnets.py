@@ -1,6 +1,7 @@
 """Makes the nodes and pods fit the VPC: by dividing it differently, and then with pod subnets.
 
-Neither IPv6 nor another CNI is chosen for a shortage, since both change how applications work.
+IPv6 is not chosen for a shortage, since it changes how applications work. Cilium in ENI mode has no
+pod subnets, so the deriver falls back to its overlay.
 """
 
 from __future__ import annotations
