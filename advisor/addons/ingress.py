@@ -11,6 +11,7 @@ from advisor.addons.nlb_settings import ClientIp, Setting
 from advisor.addons.protections import Protections, build_attributes, select_protections
 from advisor.addons.target import Distribution, Target
 from advisor.model import ingress_traffic
+from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import INTERNAL_GATEWAY
 from advisor.model.node_platforms import uses_auto_mode
@@ -32,6 +33,10 @@ _GATEWAY_API: Final = (
     IngressController.GATEWAY_API_ENVOY,
     IngressController.ISTIO,
 )
+_TLS_POLICY: Final = "ELBSecurityPolicy-TLS13-1-2-2021-06"
+"""Source: User Guide for Network Load Balancers, "Security policies", as of 2026-12-31."""
+_CLASSIC_TLS_POLICY: Final = "ELBSecurityPolicy-TLS-1-2-2017-01"
+"""A Classic Load Balancer has no policy with TLS 1.3."""
 
 
 def supports_ip_targets(design: Design) -> bool:
@@ -150,8 +155,8 @@ class IngressFacts:
 
     @property
     def traffic_annotations(self) -> dict[str, str]:
-        """The Service annotations that follow from the answers about traffic."""
-        return nlb_settings.build_annotations(self.alpn, self.client_ip)
+        """The Service annotations that follow from the TLS policy and the kind of traffic."""
+        return nlb_settings.build_annotations(self.alpn, self.client_ip, self.tls_policy)
 
     @property
     def traffic_annotations_json(self) -> str:
@@ -206,16 +211,41 @@ class IngressFacts:
         return wanted.value if self.creates_load_balancers else Tls.NONE.value
 
     @property
+    def tls_policy(self) -> str:
+        """The security policy that the listeners name; empty if they get the default."""
+        if self.tls != Tls.ACM or ingress_traffic.accepts_old_tls(self._design):
+            return ""
+        is_classic = self._design.load_balancing.kind == LoadBalancerKind.CLB
+        return _CLASSIC_TLS_POLICY if is_classic and not self.behind_alb else _TLS_POLICY
+
+    @property
+    def envoy_forwarded_headers(self) -> list[dict[str, object]]:
+        """What an Envoy route configuration adds behind the listener that terminated TLS."""
+        headers = {"x-forwarded-proto": "https", "x-forwarded-port": "443"}
+        return [
+            {"header": {"key": key, "value": value}, "append_action": "OVERWRITE_IF_EXISTS_OR_ADD"}
+            for key, value in headers.items()
+        ]
+
+    @property
+    def alb_settings_digest(self) -> str:
+        """A short text that changes with the configuration of a Gateway's ALB."""
+        settings = (self.schemes, self.target_type, self.tls, self._design.load_balancing.domain)
+        protections = (self.load_balancer_attributes, self.protections.web_acl)
+        return digest_value([settings, protections])
+
+    @property
     def redirects_to_https(self) -> bool:
         """Whether port 80 only redirects.
 
-        Behind an NLB that terminates TLS, Cilium cannot tell the two ports apart. Skipper needs
-        an X-Forwarded-Proto header, which an NLB does not add.
+        Behind an NLB that terminates TLS, Cilium cannot tell the two ports apart. A stored design
+        with Skipper has served plain HTTP, and keeps it until it gets a TLS policy.
         """
         if self.ingress == IngressController.GATEWAY_API_CILIUM:
             return self.tls == Tls.CERT_MANAGER
-        unable = (IngressController.NONE, IngressController.SKIPPER)
-        return self.tls != Tls.NONE and self.ingress not in unable
+        if self.ingress == IngressController.SKIPPER:
+            return bool(self.tls_policy)
+        return self.tls != Tls.NONE and self.ingress != IngressController.NONE
 
     @property
     def domain(self) -> str:

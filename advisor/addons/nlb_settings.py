@@ -144,7 +144,11 @@ def _pass_client_ip(design: Design, target_type: str, *, is_internal: bool) -> S
     )
 
 
-def build_annotations(alpn: Setting, client_ip: Setting) -> dict[str, str]:
+def build_annotations(alpn: Setting, client_ip: Setting, tls_policy: str) -> dict[str, str]:
     """Return the annotations of the Service behind the NLB."""
-    values = {"alpn-policy": alpn.value, "target-group-attributes": client_ip.value}
+    values = {
+        "ssl-negotiation-policy": tls_policy,
+        "alpn-policy": alpn.value,
+        "target-group-attributes": client_ip.value,
+    }
     return {_PREFIX + name: str(value) for name, value in values.items() if value}

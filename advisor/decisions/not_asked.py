@@ -81,6 +81,8 @@ NOT_ASKED: Final[dict[str, str]] = {
     "network.dns.memory_mib": _KNOB,
     "load_balancing.gateways": _FILE,
     "load_balancing.public_by_default": _HISTORY,
+    "load_balancing.tls_policy": _HISTORY,
+    "load_balancing.dns_txt_prefix": _HISTORY,
     "load_balancing.readiness_gates": "derived from the load balancer target type",
     "nodes.pools[].placeholder_pods": _KNOB,
     "nodes.pools[].instance_categories": "set with the node groups; naming types clears it",

@@ -61,6 +61,7 @@ from advisor.model.vocabulary import (
     TaintEffect,
     TargetType,
     Tls,
+    TlsPolicy,
     Tool,
     VolumeType,
     WafMode,
@@ -721,8 +722,14 @@ class LoadBalancing(Section):
     """Whether pods use readiness gates, which wait until the load balancer target is healthy."""
     dns: ServiceDns = ServiceDns.EXTERNAL_DNS
     """How DNS records for applications are managed."""
+    dns_txt_prefix: bool = False
+    """Whether the ownership records of external-dns have a prefix, without which it cannot own the
+    apex of a hosted zone. New designs turn this on. A change orphans the existing records."""
     tls: Tls = Tls.ACM
     """Source of TLS certificates for applications."""
+    tls_policy: TlsPolicy = TlsPolicy.DEFAULT
+    """Security policy of the listeners with an ACM certificate. The default accepts TLS 1.0, except
+    on a Gateway's ALB. New designs have tls-1.2, which requires TLS 1.2 or later."""
     access_logs: bool = False
     """Whether the load balancers write access logs to an S3 bucket."""
     deletion_protection: bool = False

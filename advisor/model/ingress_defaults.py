@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from advisor.model.vocabulary import TlsPolicy
+
 NEW_INGRESS_DEFAULTS: Final[dict[str, Any]] = {
     "load_balancing.public_by_default": False,
+    "load_balancing.tls_policy": TlsPolicy.TLS_1_2,
+    "load_balancing.dns_txt_prefix": True,
 }
 """Presets, derived designs and imports start with these.
 

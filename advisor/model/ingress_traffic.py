@@ -15,6 +15,8 @@ from advisor.model.vocabulary import (
     LoadBalancerController,
     LoadBalancerKind,
     Scheme,
+    Tls,
+    TlsPolicy,
     Tool,
     TrafficProtocol,
 )
@@ -98,6 +100,15 @@ def list_public_defaults(design: Design) -> list[str]:
     if has_default_alb_class(design):
         defaults.append("class")
     return defaults
+
+
+def accepts_old_tls(design: Design) -> bool:
+    """Return whether listeners get the API's default policy. A Gateway's ALB always names one."""
+    balancing = design.load_balancing
+    if balancing.tls != Tls.ACM or balancing.tls_policy != TlsPolicy.DEFAULT:
+        return False
+    has_listeners = balancing.kind != LoadBalancerKind.NONE
+    return has_listeners and balancing.ingress != IngressController.GATEWAY_API_ALB
 
 
 def get_ingress_class(design: Design) -> str:

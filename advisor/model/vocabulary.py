@@ -305,6 +305,13 @@ class ServiceDns(StrEnum):
     MANUAL = "manual"
 
 
+class TlsPolicy(StrEnum):
+    """The TLS versions that a load balancer accepts."""
+
+    DEFAULT = "default"
+    TLS_1_2 = "tls-1.2"
+
+
 class Tls(StrEnum):
     NONE = "none"
     ACM = "acm"

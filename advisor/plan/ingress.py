@@ -9,6 +9,7 @@ from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import (
     LoadBalancerGroup,
+    accepts_old_tls,
     get_ingress_class,
     list_load_balancer_groups,
     list_public_defaults,
@@ -107,10 +108,11 @@ def estimate_load_balancer_usage(
     return (Usage(Meter.LCU_HOURS, units * hours, how),)
 
 
-def build_ingress_facts(design: Design, _: Catalog) -> dict[str, list[str] | str]:
+def build_ingress_facts(design: Design, _: Catalog) -> dict[str, object]:
     """Return the facts about ingress that rules read."""
     return {
         "unserved_ingress_classes": list_unserved_classes(design),
+        "accepts_old_tls": accepts_old_tls(design),
         "ingress_class": get_ingress_class(design),
         "public_by_default": list_public_defaults(design),
     }

@@ -63,6 +63,8 @@ network:
     autoscale: false
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   kind: clb
   count: 3
   controller: in-tree

@@ -56,6 +56,8 @@ network:
   endpoints: []
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   gateways:
     - name: public
   backend_replicas: 2

@@ -57,6 +57,8 @@ network:
   kube_proxy: iptables
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   kind: alb
   controller: auto-mode
   ingress: alb

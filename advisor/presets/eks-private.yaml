@@ -73,6 +73,8 @@ network:
   kube_proxy: iptables
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   kind: alb
   # ExternalDNS would need a Route 53 VPC endpoint, which none of the tools create.
   dns: manual

@@ -60,6 +60,8 @@ network:
   kube_proxy: iptables
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   kind: alb
   ingress: gateway-api-alb
   gateways:

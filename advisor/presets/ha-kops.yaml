@@ -64,6 +64,8 @@ network:
   endpoints: []
 load_balancing:
   public_by_default: false
+  tls_policy: tls-1.2
+  dns_txt_prefix: true
   backend_replicas: 6
   gateways:
     - name: public

@@ -176,6 +176,7 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "observability.logging",
     "plan.unserved_ingress_classes": "workload.ingress_classes load_balancing.ingress "
     "load_balancing.controller",
+    "plan.accepts_old_tls": "load_balancing.tls load_balancing.tls_policy",
     "plan.ingress_class": "load_balancing.ingress",
     "plan.public_by_default": "load_balancing.public_by_default",
     "plan.failover_switch": _FAILOVER,

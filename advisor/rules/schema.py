@@ -252,6 +252,7 @@ PLAN_FACTS = _declare_facts(
     ("overconstrained_workloads[]", _STRING, ""),
     ("unserved_ingress_classes", _LIST, "ingress classes in use that no controller serves"),
     ("unserved_ingress_classes[]", _STRING, ""),
+    ("accepts_old_tls", _BOOL, "whether the load balancers accept TLS 1.0 and 1.1"),
     ("ingress_class", _STRING, "the IngressClass that the export installs; empty without one"),
     ("public_by_default", _LIST, "the defaults that are internet-facing: scheme, class"),
     ("public_by_default[]", _STRING, ""),

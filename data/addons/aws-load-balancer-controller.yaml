@@ -45,7 +45,7 @@ $if addon.native && cluster.ingress == "gateway-api-alb":
 ready:
   - [rollout, status, deployment/aws-load-balancer-controller]
 pods:
-  - {name: aws-load-balancer-controller, replicas: 2, on_control_plane: "{{ cluster.controllers_on_control_plane }}"}
+  - {name: aws-load-balancer-controller, replicas: '{{ target.distribution == "kops" ? 1 : 2 }}', on_control_plane: "{{ cluster.controllers_on_control_plane }}"}
 $if design.load_balancing.kind != "none" && design.load_balancing.count > 0:
   endpoints: {elasticloadbalancing: load_balancing.kind}
 $if design.load_balancing.waf != "none" && cluster.protections.web_acl:

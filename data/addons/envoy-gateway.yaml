@@ -14,6 +14,10 @@ values:
     pod: {tolerations: "{{ cluster.tolerations }}"}
   certgen:
     job: {tolerations: "{{ cluster.tolerations }}"}
+  $if cluster.tls == "acm":
+    config:
+      envoyGateway:
+        extensionApis: {enableEnvoyPatchPolicy: true}
   $if cluster.webhooks_need_host_network:
     topologyInjector: {enabled: false}
   $if design.security.image_mirror:
@@ -64,6 +68,24 @@ after:
             - $for name in cluster.gateways:
                 - {group: gateway.networking.k8s.io, kind: Gateway, name: "{{ name }}"}
           proxyProtocol: {optional: false}
+  # Envoy sets X-Forwarded-Proto from its own connection, which is plain HTTP behind the NLB. It
+  # replaces an early header of a ClientTrafficPolicy, unless it trusts the client's X-Forwarded-For.
+  - $if cluster.tls == "acm":
+      - $for name in cluster.gateways:
+          - apiVersion: gateway.envoyproxy.io/v1alpha1
+            kind: EnvoyPatchPolicy
+            metadata: {name: "{{ name }}-forwarded-https", namespace: ingress}
+            spec:
+              targetRef: {group: gateway.networking.k8s.io, kind: Gateway, name: "{{ name }}"}
+              type: JSONPatch
+              jsonPatches:
+                - type: type.googleapis.com/envoy.config.route.v3.RouteConfiguration
+                  # The runtime flag XDSNameSchemeV2, which is off up to 1.9, makes this http-443.
+                  name: "ingress/{{ name }}/https"
+                  operation:
+                    op: add
+                    path: /request_headers_to_add
+                    value: "{{ cluster.envoy_forwarded_headers }}"
 $for gateway_class in ["envoy"]:
   $include gateways:
 pods:

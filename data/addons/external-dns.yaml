@@ -14,6 +14,8 @@ values:
   # It deletes only the records that carry this owner ID.
   policy: sync
   txtOwnerId: "{{ design.name }}"
+  # This puts the ownership record of a zone's apex inside the zone.
+  $if design.load_balancing.dns_txt_prefix: {txtPrefix: "%{record_type}."}
   domainFilters: ["{{ cluster.domain }}"]
   extraArgs: [--aws-zone-match-parent]
   sources:
@@ -34,12 +36,16 @@ values:
 eks_configuration:
   policy: sync
   txtOwnerId: "{{ design.name }}"
+  $if design.load_balancing.dns_txt_prefix: {txtPrefix: "%{record_type}."}
   tolerations: "{{ cluster.tolerations }}"
 ready:
   - [rollout, status, deployment/external-dns]
 pods:
   - {name: external-dns, on_control_plane: "{{ cluster.controllers_on_control_plane }}"}
-delivers: [load_balancing.dns]
+delivers:
+  - load_balancing.dns
+  # The add-on of kops has no setting for it.
+  - $if design.load_balancing.dns_txt_prefix && (cluster.eks || !addon.native): [load_balancing.dns_txt_prefix]
 manual_steps:
   - field: load_balancing.domain
     text: >-

@@ -29,7 +29,7 @@ after:
           $if design.network.ip_family == "ipv6": {ipAddressType: dualstack}
           $if cluster.tls == "acm":
             listenerConfigurations:
-              - {protocolPort: "HTTPS:443", defaultCertificate: "${CERTIFICATE_ARN}", sslPolicy: ELBSecurityPolicy-TLS13-1-2-2021-06}
+              - {protocolPort: "HTTPS:443", defaultCertificate: "${CERTIFICATE_ARN}", sslPolicy: "{{ cluster.tls_policy }}"}
           $include alb-attributes:
           # The controller's documentation shows a name here, but its code takes only an ARN.
           $if cluster.protections.web_acl:

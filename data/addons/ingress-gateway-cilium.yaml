@@ -9,3 +9,9 @@ namespace: ingress
 $include ingress-path:
 $for gateway_class in ["cilium"]:
   $include gateways:
+$if cluster.tls == "acm":
+  manual_steps:
+    - field: load_balancing.tls
+      text: >-
+        Turn off HTTPS redirects in your applications, or use cert-manager. Behind the NLB, Cilium
+        cannot tell the two ports apart, and sends X-Forwarded-Proto as http.

@@ -23,10 +23,27 @@ after:
               metadata:
                 annotations:
                   proxy.istio.io/config: '{"gatewayTopology": {"proxyProtocol": {}}}'
-      $if size(cluster.traffic_annotations) > 0:
-        service: |
-          metadata:
-            annotations: {{ cluster.traffic_annotations_json }}
+      # Istio adds its status port to the Service, and the load balancer would listen on it.
+      service: |
+        metadata:
+          annotations: {{ cluster.traffic_annotations_json }}
+        spec:
+          ports:
+            - {$patch: delete, port: 15021}
+  # Envoy sets X-Forwarded-Proto from its own connection, which is plain HTTP behind the NLB.
+  - $if cluster.tls == "acm":
+      - apiVersion: networking.istio.io/v1alpha3
+        kind: EnvoyFilter
+        metadata: {name: forwarded-https, namespace: ingress}
+        spec:
+          configPatches:
+            - applyTo: ROUTE_CONFIGURATION
+              match:
+                context: GATEWAY
+                routeConfiguration: {portNumber: 443}
+              patch:
+                operation: MERGE
+                value: {request_headers_to_add: "{{ cluster.envoy_forwarded_headers }}"}
 $for gateway_class in ["istio"]:
   $include gateways:
 pods:

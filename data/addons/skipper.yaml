@@ -71,7 +71,10 @@ after:
                 - -enable-kubernetes-endpointslices
                 - -proxy-preserve-host
                 - -address=:9999
+                - $if cluster.redirects_to_https:
+                    - -forwarded-headers=X-Forwarded-Proto=https,X-Forwarded-Port=443
                 - $if cluster.tls == "cert-manager":
+                    - -forwarded-headers=X-Forwarded-Proto=auto
                     - -insecure-address=:9998
                     - -tls-cert=/etc/tls/tls.crt
                     - -tls-key=/etc/tls/tls.key
@@ -85,6 +88,23 @@ after:
                 capabilities: {drop: [ALL]}
               $if cluster.tls == "cert-manager":
                 volumeMounts: [{name: tls, mountPath: /etc/tls, readOnly: true}]
+            # Without a certificate Skipper has one port, which must get only the NLB's TLS traffic.
+            - $if cluster.redirects_to_https:
+                - name: redirect
+                  image: "{{ cluster.mirror }}ghcr.io/zalando/skipper:{{ addon.version }}"
+                  args:
+                    - skipper
+                    - -address=:9998
+                    - -support-listener=
+                    - '-inline-routes=* -> redirectTo(308, "https:") -> <shunt>'
+                  readinessProbe:
+                    tcpSocket: {port: 9998}
+                  resources:
+                    requests: {cpu: 10m, memory: 32Mi}
+                  securityContext:
+                    allowPrivilegeEscalation: false
+                    readOnlyRootFilesystem: true
+                    capabilities: {drop: [ALL]}
           $if cluster.tls == "cert-manager":
             volumes:
               - name: tls
@@ -101,7 +121,7 @@ after:
       type: LoadBalancer
       selector: {app: skipper}
       ports:
-        - {name: http, port: 80, targetPort: '{{ cluster.tls == "cert-manager" ? 9998 : 9999 }}'}
+        - {name: http, port: 80, targetPort: '{{ cluster.tls == "cert-manager" || cluster.redirects_to_https ? 9998 : 9999 }}'}
         - $if cluster.tls != "none":
             - {name: https, port: 443, targetPort: 9999}
 finish:
@@ -111,7 +131,10 @@ address: [get, service/skipper, "--output=jsonpath={.status.loadBalancer.ingress
 $for ingress_class in ["skipper"]:
   $include example-ingress:
 pods:
-  - {name: skipper, replicas: "{{ cluster.proxy_replicas }}", cpu_millicores: 100, memory_mib: 200}
+  - name: skipper
+    replicas: "{{ cluster.proxy_replicas }}"
+    cpu_millicores: "{{ cluster.redirects_to_https ? 110 : 100 }}"
+    memory_mib: "{{ cluster.redirects_to_https ? 232 : 200 }}"
 delivers: [load_balancing.backend_replicas]
 $if cluster.tls == "cert-manager":
   manual_steps:

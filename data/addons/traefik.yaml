@@ -29,6 +29,17 @@ values:
       websecure:
         http:
           tls: {enabled: false}
+          middlewares: [forwarded-https@file]
+    # Otherwise an application that enforces HTTPS would redirect forever.
+    providers:
+      file:
+        enabled: true
+        content:
+          http:
+            middlewares:
+              forwarded-https:
+                headers:
+                  customRequestHeaders: {X-Forwarded-Proto: https, X-Forwarded-Port: "443"}
   $if cluster.uses_proxy_protocol:
     ports:
       $for port in ["web", "websecure"]:

@@ -10,8 +10,8 @@ from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
 from advisor.model.design import Design
 from advisor.model.gaps import GapKind
-from advisor.model.ingress_traffic import list_public_defaults
-from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode
+from advisor.model.ingress_traffic import accepts_old_tls, list_public_defaults
+from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode, ServiceDns
 from advisor.plan.provisioning import nat_zones, vpc_exists
 
 _OWN_NAT: Final = (NatMode.PER_ZONE, NatMode.SINGLE, NatMode.REGIONAL)
@@ -62,6 +62,23 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
             "replaces public ALBs",
             "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
             "Each object that must stay public sets its scheme.",
+        )
+    old, new = before.load_balancing, after.load_balancing
+    if accepts_old_tls(before) and new.tls_policy != old.tls_policy:
+        yield Loss(
+            LossKind.ACCESS,
+            "ends TLS 1.0",
+            "clients without TLS 1.2 can no longer connect to the load balancers",
+            "All clients support TLS 1.2.",
+        )
+    has_records = old.dns == new.dns == ServiceDns.EXTERNAL_DNS
+    if has_records and old.dns_txt_prefix != new.dns_txt_prefix:
+        yield Loss(
+            LossKind.ACCESS,
+            "orphans DNS records",
+            "external-dns stops updating its existing records, whose ownership records have other "
+            "names",
+            "You have copied each ownership record to its new name.",
         )
 
 

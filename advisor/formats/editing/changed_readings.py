@@ -221,6 +221,8 @@ NEW_FIELDS: Final = (
     ChangedReading(_THIRD, "load_balancing.access_logs", False),
     ChangedReading(_THIRD, "load_balancing.deletion_protection", False),
     ChangedReading(_THIRD, "load_balancing.public_by_default", True),
+    ChangedReading(_THIRD, "load_balancing.tls_policy", "default"),
+    ChangedReading(_THIRD, "load_balancing.dns_txt_prefix", False),
     ChangedReading(_THIRD, "load_balancing.waf", "none"),
     ChangedReading(_THIRD, "observability.log_encryption", False),
     ChangedReading(_THIRD, "nodes.pools[].consolidation_policy", "WhenEmptyOrUnderutilized"),

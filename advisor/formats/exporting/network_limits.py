@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.model.design import Design
+from advisor.model.ingress_traffic import uses_gateway_routes
 from advisor.model.vocabulary import Cni, LoadBalancerKind
 
 _OVERLAYS: Final = (Cni.CALICO, Cni.CILIUM)
@@ -18,6 +19,11 @@ def describe_network_limits(design: Design) -> Iterator[str]:
     docs/guide/ingress/annotations.md of the AWS Load Balancer Controller.
     """
     if design.load_balancing.kind is LoadBalancerKind.ALB:
+        yield (
+            "An ALB checks the path / and expects the status 200, whatever the readiness probe "
+            "says. With readiness gates, a pod that fails this check never becomes ready. Set "
+            f"another path {_name_health_check_setting(design)}."
+        )
         yield "An ALB has a default quota of 100 rules, and each host and path takes one."
         yield (
             "The addresses of an ALB change. If clients need fixed ones, put an NLB or AWS Global "
@@ -32,3 +38,11 @@ def describe_network_limits(design: Design) -> Iterator[str]:
             "The EKS API server cannot reach pods in an overlay. Run your webhooks and aggregated "
             "APIs with hostNetwork."
         )
+
+
+def _name_health_check_setting(design: Design) -> str:
+    if uses_gateway_routes(design):
+        return (
+            "with healthCheckConfig.healthCheckPath in a TargetGroupConfiguration for the Service"
+        )
+    return "with the annotation alb.ingress.kubernetes.io/healthcheck-path"

@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, Final
 
 from pydantic import ValidationError
+from pydantic_core import to_jsonable_python
 
 from advisor.formats.import_result import DECLARED, ImportedField, ValueOrigin
 from advisor.model.assumed_fields import remove_answered_fields
@@ -199,7 +200,7 @@ def assume_ingress_defaults(design: Design) -> tuple[Design, list[ImportedField]
     """Return ``design`` with the ingress settings that an export gives a new cluster."""
     reason = "the input does not show it, so the value of a new design is assumed"
     readings = [
-        ImportedField(path, ValueOrigin.ASSUMED, value, None, reason)
+        ImportedField(path, ValueOrigin.ASSUMED, to_jsonable_python(value), None, reason)
         for path, value in NEW_INGRESS_DEFAULTS.items()
     ]
     values = {path.rpartition(".")[2]: value for path, value in NEW_INGRESS_DEFAULTS.items()}

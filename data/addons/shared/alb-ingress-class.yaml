@@ -14,6 +14,7 @@ after:
           tags: [{key: "{{ key }}", value: "{{ design.account.tags[key] }}"}]
       $if cluster.tls == "acm":
         '{{ cluster.auto_mode ? "certificateARNs" : "certificateArn" }}': ["${CERTIFICATE_ARN}"]
+      $if cluster.tls_policy != "" && !cluster.auto_mode: {sslPolicy: "{{ cluster.tls_policy }}"}
       $include alb-attributes:
       $if cluster.protections.web_acl && !cluster.auto_mode: {wafv2AclArn: "${WEB_ACL_ARN}"}
   - apiVersion: networking.k8s.io/v1
@@ -45,7 +46,9 @@ after:
         # Without the annotation, the controller disables the protection and deletes the ALB.
         $if cluster.protections.deletion_protection:
           alb.ingress.kubernetes.io/load-balancer-attributes: deletion_protection.enabled=true
-        # The IngressClassParams of Auto Mode have no field for it.
+        # The IngressClassParams of Auto Mode have no fields for these.
+        $if cluster.tls_policy != "" && cluster.auto_mode:
+          alb.ingress.kubernetes.io/ssl-policy: "{{ cluster.tls_policy }}"
         $if cluster.protections.web_acl && cluster.auto_mode:
           alb.ingress.kubernetes.io/wafv2-acl-arn: ${WEB_ACL_ARN}
     spec:

@@ -20,6 +20,8 @@ $for name in cluster.gateways:
               $if name == cluster.gateways[0] && "external-dns" in target.native:
                 $include wildcard-record:
           $if gateway_class == "alb":
+            # A new configuration raises the generation, so that no earlier status passes the wait.
+            annotations: {k8s-advisor/configuration: "{{ cluster.alb_settings_digest }}"}
             parametersRef:
               group: gateway.k8s.aws
               kind: LoadBalancerConfiguration
@@ -54,6 +56,8 @@ $for name in cluster.gateways:
                   - type: RequestRedirect
                     requestRedirect: {scheme: https, port: 443, statusCode: 301}
   finish:
+    # Programmed stays true when the controller rejects a change.
+    - [wait, --for=condition=Accepted, "gateway.gateway.networking.k8s.io/{{ name }}"]
     - [wait, --for=condition=Programmed, "gateway.gateway.networking.k8s.io/{{ name }}"]
 address: [get, "gateway.gateway.networking.k8s.io/{{ cluster.gateways[0] }}", "--output=jsonpath={.status.addresses[0].value}"]
 examples:

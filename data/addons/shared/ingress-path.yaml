@@ -81,8 +81,14 @@ delivers:
   - $if (design.load_balancing.kind == "alb") == cluster.behind_alb: [load_balancing.kind]
   - $if cluster.target_type == design.load_balancing.target_type: [load_balancing.target_type]
   - $if cluster.tls == design.load_balancing.tls: [load_balancing.tls]
+  - $if cluster.tls_policy != "": [load_balancing.tls_policy]
   - $if cluster.example_host != null: [load_balancing.domain]
 manual_steps:
+  - $if cluster.behind_alb && cluster.target_type == "instance":
+      - field: load_balancing.target_type
+        text: >-
+          Give every Service behind the ALB the type NodePort, as in the example. The ALB reaches
+          pods only through node ports, and one ClusterIP Service stops all of its updates.
   - $if design.load_balancing.dns == "manual" || design.load_balancing.dns == "external-dns" && cluster.ingress == "gateway-api-alb" && "external-dns" in target.native:
       - field: load_balancing.dns
         text: Create the DNS record *.{{ cluster.domain }} as an alias of the load balancer.

@@ -10,7 +10,8 @@ $if design.load_balancing.controller == "in-tree" || design.load_balancing.kind 
     service.beta.kubernetes.io/aws-load-balancer-access-log-enabled: "true"
     service.beta.kubernetes.io/aws-load-balancer-access-log-s3-bucket-name: ${ACCESS_LOG_BUCKET}
 $if design.load_balancing.controller != "in-tree" && design.load_balancing.kind != "clb":
-  $if !cluster.auto_mode:
+  # The controller's webhook claims the Service anyway, and a Cilium Gateway needs the place.
+  $if !cluster.auto_mode && (cluster.ingress != "gateway-api-cilium" || cluster.tls_policy == ""):
     service.beta.kubernetes.io/aws-load-balancer-type: external
   service.beta.kubernetes.io/aws-load-balancer-scheme: "{{ scheme }}"
   service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: "{{ cluster.target_type }}"

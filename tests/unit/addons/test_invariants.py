@@ -36,6 +36,7 @@ KEYS = {
     "delivers", "manual_steps", "for_each_chart", "aws_resources", "removal",
 }  # fmt: skip
 CRD_PROVIDERS = {
+    "networking.istio.io": "istio-base",
     "argoproj.io": "argo-cd",
     "cert-manager.io": "cert-manager",
     "cilium.io": "cilium",

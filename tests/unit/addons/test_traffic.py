@@ -162,6 +162,8 @@ def test_internal_clients_of_public_nodes_need_tagged_subnets():
     assert any("role/internal-elb" in step.text for step in addon.manual_steps)
 
 
-@pytest.mark.parametrize(("changes", "defaults"), [({}, 1), (BOTH, 0)])
+@pytest.mark.parametrize(
+    ("changes", "defaults"), [({}, 0), ({"load_balancing.public_by_default": True}, 1), (BOTH, 0)]
+)
 def test_no_default_class_can_expose_an_internal_ingress(changes, defaults):
     assert str(export("eks-standard", "alb", changes).after).count("is-default-class") == defaults

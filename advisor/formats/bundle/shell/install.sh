@@ -20,7 +20,8 @@ wait_once() {
     printf '%s\n' "${output##*$'\n'}"
     return
   fi
-  [[ $output =~ NotFound|no\ matching\ resources|have\ a\ resource\ type ]] || fail "$output"
+  [[ $output =~ NotFound|no\ matching\ resources|have\ a\ resource\ type ]] ||
+    fail "$output" "For the cause, run kubectl describe on it in the namespace $1."
   printf '%s\n' "$output" >&2
   return 1
 }
