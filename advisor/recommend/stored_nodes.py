@@ -86,7 +86,8 @@ def _list_differences(design: Design, context: DerivationContext) -> list[str]:
     except AdvisorError:  # the edit reports it
         return []
     traffic = [p for p in HELD_TRAFFIC_PATH if paths.get(design, p) != paths.get(derived, p)]
-    if unheld := [path for path in traffic if path not in given.held]:
+    unheld = [path for path in traffic if path not in given.held]
+    if unheld and design.control_plane.managed == derived.control_plane.managed:
         return unheld[:1]  # the others, and the nodes, may follow from it
     differing = list_etcd_differences(design, derived)
     if design.goals.monthly_budget_usd is not None:

@@ -50,7 +50,9 @@ def test_the_file_has_dated_sources_and_nothing_unused():
     document = json.loads((find_bundled_directory("data") / "trade_offs.json").read_bytes())
     entries = [entry for options in document["questions"].values() for entry in options.values()]
     assert len(entries) == len(ROUTE_OPTIONS)
-    entries += [each.pop(key) for each in entries for key in ("eks", "kops") if key in each]
+    entries += [
+        each.pop(key) for each in entries for key in ("eks", "kops", "overlay") if key in each
+    ]
     assert set().union(*entries) == {"good_for", "drawback", "detail", "source"}
     assert {entry["source"] for entry in entries if "source" in entry} == set(document["sources"])
     for source in document["sources"].values():

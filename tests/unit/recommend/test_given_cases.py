@@ -142,6 +142,7 @@ def stored_kops(*changes):
     return update_origin(mark(kops(*changes)), rules_version=4)
 
 
+CNI, KIND = "network.cni", "load_balancing.kind"
 DATABASE = {"etcd.expected_db_gib": 6.0}
 LARGER_ETCD = {"etcd.quota_gib": 8.0, "control_plane.instance_type": "m6i.4xlarge"}
 NODES = (ENGINE, HELD_TYPES)
@@ -170,11 +171,12 @@ MORE_DNS = {"network.dns.replicas": 4}
         "AZs for a budget": (stored(TWO_ZONES, LIMITED), eks(), (ZONES,)),
         "public nodes for a budget": (stored(PUBLIC_NODES, LIMITED), eks(), tuple(PUBLIC_NODES)),
         "EKS for a budget": (stored(LIMITED), kops(), (MANAGED,)),
-        "a larger etcd": (stored_kops(DATABASE), kops(DATABASE, LARGER_ETCD), tuple(LARGER_ETCD)),
-        "the same etcd": (stored_kops(DATABASE), kops(DATABASE), ()),
-        "no database size": (stored_kops(), kops(LARGER_ETCD), ()),
+        "a larger etcd": (stored_kops(DATABASE), kops(DATABASE, LARGER_ETCD), (CNI, *LARGER_ETCD)),
+        "the same etcd": (stored_kops(DATABASE), kops(DATABASE), (CNI,)),
+        "no database size": (stored_kops(), kops(LARGER_ETCD), (CNI,)),
+        "another load balancer": (stored_kops({KIND: "alb"}), kops(), (CNI, KIND)),
         "a database on EKS": (stored(DATABASE), kops(DATABASE, LARGER_ETCD), ()),
-        "a database that moves to EKS": (stored_kops(DATABASE), eks(DATABASE, LARGER_ETCD), ()),
+        "a database that moves to EKS": (stored_kops(DATABASE), eks(DATABASE, LARGER_ETCD), (CNI,)),
         "a design of today's rules": (mark(eks()), eks(LARGER), ()),
         "a design without a record": (remove_record(eks()), eks(LARGER), ()),
     },

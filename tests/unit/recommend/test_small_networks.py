@@ -21,6 +21,8 @@ def choose_workers(derivation):
 def test_larger_nodes_are_taken_and_explained(tool):
     load = {"pods": 1_300, "cpu_requests_vcpus": 190, "memory_requests_gib": 380}
     answers = {f"workload.{field}": value for field, value in load.items()}
+    if tool == "kops":
+        answers["network.cni"] = "cilium"  # in ENI mode, the pod limit already needs larger nodes
     usual, tight = derive(tool, 190, answers), derive(tool, 190, answers | SMALL_VPC)
     assert list_errors(tight) == []
     assert choose_workers(usual).value[0] == "m6a.2xlarge"

@@ -253,13 +253,18 @@ def test_nat(design, modes, because):
 @named_cases(
     "design, cni, because",
     {
-        "EKS": (eks(), "amazonvpc", "EKS default"),
-        "kops": (kops(), "cilium", "kops default"),
-        "kubeadm": (kops({TOOL: "kubeadm"}), "cilium", "network policies"),
+        "EKS": (eks(), ["amazonvpc"], "EKS default"),
+        "kops with an NLB": (kops(), ["cilium", "cilium-eni"], "no VPC addresses"),
+        "kops with an ALB": (
+            kops({"load_balancing.kind": "alb"}),
+            ["cilium-eni", "cilium", "cilium-eni"],
+            "without node ports",
+        ),
+        "kubeadm": (kops({TOOL: "kubeadm"}), ["cilium"], "network policies"),
     },
 )
 def test_cni(design, cni, because):
-    check(network.choose_cni(design), [cni], because)
+    check(network.choose_cni(design), cni, because)
 
 
 @named_cases(
@@ -305,7 +310,9 @@ def test_load_balancer_scheme(changes, scheme, because):
     },
 )
 def test_load_balancer(changes, kinds, because):
-    check(ingress.choose_load_balancer(kops(changes)), kinds, because)
+    check(
+        ingress.choose_load_balancer(kops({"network.cni": "cilium-eni"}, changes)), kinds, because
+    )
 
 
 @named_cases(

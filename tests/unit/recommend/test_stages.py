@@ -66,7 +66,7 @@ CASES = {
     ),
     "kops": (
         {"tool": Tool.KOPS},
-        {ENGINE: "cluster-autoscaler", "control_plane.count": 3, "network.cni": "cilium",
+        {ENGINE: "cluster-autoscaler", "control_plane.count": 3, "network.cni": "cilium-eni",
          "network.endpoints": ["s3"], "control_plane.instance_type": "m6a.large"},
     ),
     "development on EKS": (
