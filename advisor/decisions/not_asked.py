@@ -36,6 +36,7 @@ NOT_ASKED: Final[dict[str, str]] = {
     "workload.applications": _FILE,
     "workload.ingress_classes": "read from Kubernetes manifests by --load",
     "workload.exposed_namespaces": "read from Kubernetes manifests by --load",
+    "workload.load_balancer_services": "read from Kubernetes manifests by --load",
     "workload.shapes": "read from Kubernetes manifests by --load",
     "placement.zone_ids": "specific to the AWS account; set by an import",
     "placement.outpost": "an AWS Outposts rack; set by an import",

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from fnmatch import fnmatchcase
 from functools import cached_property
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
+from advisor.addons.addon import Addon
 from advisor.catalog import Catalog
 from advisor.formats.objects.fields import as_mapping, has_unknown, is_unknown
 from advisor.formats.objects.inventory import Inventory, KubernetesObject
@@ -40,11 +41,22 @@ Scope = tuple[str, str | None]
 """A namespace, and the folder within which it is the same one if its name does not say so."""
 
 
+class Export(NamedTuple):
+    """What the export of a design installs."""
+
+    addons: Mapping[str, Addon]
+    objects: frozenset[KubernetesObject]
+
+
 class JoinedCluster:
     """Answers the questions that checks ask. None always means that the answer is unknown."""
 
-    def __init__(self, design: Design, inventory: Inventory, catalog: Catalog) -> None:
+    def __init__(
+        self, design: Design, inventory: Inventory, catalog: Catalog, export: Export | None = None
+    ) -> None:
+        """``export`` is set if the inventory includes what the export of the design installs."""
         self.design, self.inventory, self.catalog = design, inventory, catalog
+        self.export = export
         self.declared = design.origin.declared
         self.installations = find_installations(inventory)
         self._by_kind: dict[str, list[KubernetesObject]] = defaultdict(list)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import Any, Final
@@ -12,17 +12,21 @@ from advisor.evaluate import Evaluation
 from advisor.in_cluster.checks.admission import check_admission
 from advisor.in_cluster.checks.aws_auth import check_aws_auth
 from advisor.in_cluster.checks.backends import check_backends
+from advisor.in_cluster.checks.clashes import check_clashes
 from advisor.in_cluster.checks.controllers import check_controllers
 from advisor.in_cluster.checks.facts import load_check_data
 from advisor.in_cluster.checks.gateways import check_gateways
+from advisor.in_cluster.checks.health_checks import check_health_checks
 from advisor.in_cluster.checks.helm_values import check_helm_values
 from advisor.in_cluster.checks.load_balancing import check_load_balancing
 from advisor.in_cluster.checks.node_pools import check_node_pools
+from advisor.in_cluster.checks.pod_admission import check_pod_security
 from advisor.in_cluster.checks.ports import check_api_server_ports
 from advisor.in_cluster.checks.required_addons import check_required_addons
 from advisor.in_cluster.checks.service_accounts import check_service_accounts
 from advisor.in_cluster.checks.storage import check_storage
 from advisor.in_cluster.checks.storage_parameters import check_storage_parameters
+from advisor.in_cluster.checks.unpriced_load_balancers import check_unpriced_load_balancers
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem
 from advisor.model.position import Position
@@ -49,6 +53,10 @@ _CHECKS: Final = (
     check_service_accounts,
     check_admission,
     check_api_server_ports,
+    check_pod_security,
+    check_clashes,
+    check_health_checks,
+    check_unpriced_load_balancers,
 )
 
 
@@ -73,10 +81,12 @@ def add_object_findings(
     problems: Sequence[Problem],
     field_positions: Mapping[str, Position],
     rules: RuleBook,
+    decided: Collection[str] = (),
 ) -> Evaluation:
     """Return ``evaluation`` with ``problems``, and with its findings located at their objects.
 
     A problem with the ID of a rule replaces that rule's result, because it names the object.
+    Without one, the rules in ``decided`` pass even if the design alone leaves them open.
     """
     findings, design = evaluation.findings, evaluation.design
     reported = {
@@ -103,6 +113,9 @@ def add_object_findings(
     unread = {problem.check: problem for problem in reversed(wanted) if not problem.is_evaluated}
     left_open = [*findings.not_evaluated, *(_leave_open(each, rules) for each in unread.values())]
 
+    settled = [each.rule for each in left_open if each.rule in decided]
+    left_open = [each for each in left_open if each.rule not in decided]
+
     def keep(listed: Iterable[Finding]) -> list[Finding]:
         return [
             _locate(each, field_positions, rules) for each in listed if each.rule not in replaced
@@ -113,7 +126,7 @@ def add_object_findings(
         fired=sort_findings((*keep(findings.fired), *fired)),
         waived=(*keep(findings.waived), *waived),
         not_evaluated=tuple(each for each in left_open if each.rule not in replaced),
-        passed=tuple(rule for rule in findings.passed if rule not in replaced),
+        passed=tuple(rule for rule in (*findings.passed, *settled) if rule not in replaced),
         idle_waivers=tuple(rule for rule in findings.idle_waivers if rule not in replaced),
     )
     return replace(evaluation, findings=merged)

@@ -25,6 +25,8 @@ class Problem(NamedTuple):
     """A design rule that reports the same fault if the design has taken in the object."""
     is_evaluated: bool = True
     """False if the check lacks a value. ``message`` then names that value instead of a fault."""
+    name: str = ""
+    """The name of the object, with its namespace if it sets one."""
 
 
 def report(
@@ -40,7 +42,8 @@ def report(
     steps = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in field)
     is_proven = is_proven and not one.chart  # its templates can add to the values
     subject = f"{one.kind}[{one.chart or one.qualified_name}]{steps}"
-    return Problem(check, one.locate(*field), subject, f"{one.label} {fault}", remedy, is_proven)
+    message, name = f"{one.label} {fault}", one.chart or one.qualified_name
+    return Problem(check, one.locate(*field), subject, message, remedy, is_proven, name=name)
 
 
 def quote(value: Any) -> str:

@@ -141,7 +141,10 @@ class Goals(Section):
 
 
 class Application(Section):
-    """An application whose volumes, topology spread and disruption settings the rules check."""
+    """An application whose volumes, topology spread and disruption settings the rules check.
+
+    ``--load`` sets the switches that it does not read to null, which means unknown.
+    """
 
     name: Slug
     """Name of the application, as shown in findings."""
@@ -159,13 +162,13 @@ class Application(Section):
     """The maxUnavailable value of the application's PodDisruptionBudget, in pods."""
     requests: bool = True
     """Whether the containers set resource requests."""
-    memory_limit: bool = True
+    memory_limit: bool | None = True
     """Whether the containers set a memory limit."""
     priority_class: str | None = None
     """Name of the PriorityClass that the pods use."""
     autoscaled: bool = False
     """Whether a HorizontalPodAutoscaler controls the number of replicas."""
-    liveness_checks_dependencies: bool = False
+    liveness_checks_dependencies: bool | None = False
     """Whether the liveness probe checks external dependencies, such as a database."""
     volume: ApplicationVolume = ApplicationVolume.NONE
     """Type of persistent storage that the application uses."""
@@ -179,13 +182,13 @@ class Application(Section):
     """Recovery time objective (RTO) of the application, in minutes."""
     daemonset: bool = False
     """Whether the application runs as a DaemonSet."""
-    privileged: bool = False
+    privileged: bool | None = False
     """Whether the application runs privileged containers."""
-    host_network: bool = False
+    host_network: bool | None = False
     """Whether the pods use the node's network (hostNetwork: true)."""
     gpu: bool = False
     """Whether the application needs a GPU."""
-    uses_aws_api: bool = False
+    uses_aws_api: bool | None = False
     """Whether the application calls AWS APIs and therefore needs IAM credentials."""
     registries: tuple[RegistryHost, ...] = ()
     """Hosts of the registries that serve the application's container images, such as quay.io. If
@@ -239,6 +242,8 @@ class Workload(Section):
     exposed_namespaces: tuple[NamespaceName, ...] = ()
     """Namespaces with Ingresses, routes or LoadBalancer Services, as read by --load. An export
     enables readiness gates in them."""
+    load_balancer_services: Count = 0
+    """Number of Services of type LoadBalancer, as read by --load. Each gets a load balancer."""
     ingress_gb_month: Count = 100
     """Traffic from the internet to the load balancers, in GB per month."""
     egress_gb_month: Count = 300

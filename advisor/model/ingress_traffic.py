@@ -65,6 +65,20 @@ def list_load_balancer_groups(design: Design) -> list[LoadBalancerGroup]:
     return [LoadBalancerGroup("services", kind, scheme, count), *added]
 
 
+def list_priced_groups(design: Design) -> list[LoadBalancerGroup]:
+    """Return the same groups, with a load balancer for each of the workload's Services."""
+    groups, services = list_load_balancer_groups(design), design.workload.load_balancer_services
+    if not (groups and services):
+        return groups
+    first, balancing = groups[0], design.load_balancing
+    # The export creates no load balancer for these options, so the design counts Services anyway.
+    if balancing.ingress in (IngressController.NONE, IngressController.INGRESS_NGINX):
+        missing = max(0, services - sum(group.quantity for group in groups))
+        return [first._replace(quantity=first.quantity + missing), *groups[1:]]
+    own = LoadBalancerGroup(LAYER_4_GROUP, LoadBalancerKind.NLB, balancing.scheme, services)
+    return [*(group for group in groups if group.name != LAYER_4_GROUP), own]
+
+
 def has_traffic_answers(design: Design) -> bool:
     """Return whether the design says anything about its clients."""
     workload = design.workload

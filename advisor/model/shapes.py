@@ -88,6 +88,9 @@ class PodShape(Section):
     """CPU request of each pod, in millicores."""
     memory_mib: _Request = 0
     """Memory request of each pod, in MiB."""
+    lacks_requests: bool = False
+    """Whether a container has no CPU or memory request. A design that is sized for the pods has an
+    assumed one, and any other counts it as zero."""
     ephemeral_mib: _Request = 0
     """Ephemeral storage request of each pod, in MiB."""
     scratch_disk: bool = False

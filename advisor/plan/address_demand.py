@@ -11,7 +11,7 @@ from advisor.catalog import Catalog
 from advisor.catalog.limits import InstanceType
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
-from advisor.model.ingress_traffic import list_load_balancer_groups
+from advisor.model.ingress_traffic import list_priced_groups
 from advisor.model.vocabulary import IpFamily, LoadBalancerKind, PoolKind, Scheme
 from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.layout import (
@@ -101,7 +101,7 @@ def count_fixed_addresses(design: Design, catalog: Catalog) -> Demand:
     created = () if uses_existing_endpoints(design) else design.network.endpoints
     endpoints = set(created) - GATEWAY_ENDPOINTS
     in_each_zone = Counter({Consumer.INTERNAL: len(endpoints)})
-    for group in list_load_balancer_groups(design):
+    for group in list_priced_groups(design):
         addresses = _count_balancer_addresses(group.kind, catalog)
         in_each_zone[_get_consumer(group.scheme)] += group.quantity * addresses
     for zone in zones_in_use(design):

@@ -224,6 +224,9 @@ def _build_node_size_facts(design: Design, catalog: Catalog) -> Facts:
         "nodes_max": sum(p.max for p in pools),
         "peak_vcpus": compute_peak_requests(design)[0],
     }
+    without_requests = sum(s.replicas for s in design.workload.shapes if s.lacks_requests)
+    if without_requests * 10 <= design.workload.pods:
+        found["requested_peak_vcpus"] = found["peak_vcpus"]
     if any(name not in types for p in pools for name in p.instance_types):
         return found
     # Use each node group's smallest type, because EC2 can launch any of them.

@@ -11,7 +11,7 @@ from advisor.model.ingress_traffic import (
     LoadBalancerGroup,
     accepts_old_tls,
     get_ingress_class,
-    list_load_balancer_groups,
+    list_priced_groups,
     list_public_defaults,
     list_unserved_classes,
 )
@@ -36,7 +36,7 @@ def plan_ingress_resources(design: Design, catalog: Catalog) -> list[Resource]:
     """Return the load balancers, their public IP addresses and the hosted zone for their names."""
     lb = design.load_balancing
     found: list[Resource] = []
-    if not is_load_balancer_unseen(design) and (groups := list_load_balancer_groups(design)):
+    if not is_load_balancer_unseen(design) and (groups := list_priced_groups(design)):
         # The workload does not divide its traffic, so the first group is charged for all of it.
         usage = estimate_load_balancer_usage(lb.kind, design, catalog, tls=lb.tls == Tls.ACM)
         found += _plan_group(groups[0], design, usage)

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from advisor.model.text import printable
 from advisor.plan.device_plugins import DevicePlugin
 from advisor.plan.presence import Presence
+
+
+def name_workloads(names: Sequence[str]) -> str:
+    """Return the first name, and the number of the others."""
+    first, *others = names
+    return printable(first) + (f" and {len(others)} more" if others else "")
 
 
 class MissingNodes(NamedTuple):
@@ -41,8 +48,7 @@ class MissingPlugin(NamedTuple):
     @property
     def users(self) -> str:
         """Such as ``shop/model and 2 more``."""
-        first, *others = self.workloads
-        return printable(first) + (f" and {len(others)} more" if others else "")
+        return name_workloads(self.workloads)
 
     @property
     def obstacle(self) -> str:
@@ -66,6 +72,8 @@ class Conditions(NamedTuple):
     pending_at_peak: int = 0
     """The pods that find no node at peak load, even in the largest cluster."""
     lacks_eni_configs: bool = False
+    rejected: tuple[str, ...] = ()
+    """The workloads whose pods Pod Security does not admit."""
 
     @property
     def assumptions(self) -> tuple[str, ...]:
@@ -73,4 +81,7 @@ class Conditions(NamedTuple):
         clauses = [each.assumption for each in (self.nodes, *self.plugins) if each]
         if self.lacks_eni_configs:
             clauses.append("each AZ has an ENIConfig, although the input shows none")
+        if self.rejected:
+            names = name_workloads(self.rejected)
+            clauses.append(f"the pods of {names} exist, although Pod Security rejects them")
         return tuple(clauses)

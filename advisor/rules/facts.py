@@ -102,6 +102,7 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "plan.peak_vcpus_on_machines": "workload.pods workload.cpu_requests_vcpus "
     "workload.peak_factor nodes.pools[].kind nodes.pools[].desired",
     "plan.peak_vcpus": "workload.cpu_requests_vcpus workload.peak_factor",
+    "plan.requested_peak_vcpus": "workload.cpu_requests_vcpus workload.peak_factor",
     "plan.peak_memory_gib": "workload.memory_requests_gib workload.peak_factor",
     "plan.largest_node_share": f"{_FLEET} nodes.pools[].min",
     "plan.on_demand_vcpus_max": f"{_PLANE} control_plane.instance_type control_plane.spot "

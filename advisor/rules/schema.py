@@ -231,6 +231,7 @@ PLAN_FACTS = _declare_facts(
     ("sizes_to_lose_a_zone[].pool", _STRING, ""),
     ("sizes_to_lose_a_zone[].size", _INT, "smallest sufficient minimum size"),
     ("peak_vcpus", _NUMBER, "CPU requests of the workload times its peak factor"),
+    ("requested_peak_vcpus", _NUMBER, "peak_vcpus; absent if over 10% of pods lack requests"),
     ("peak_vcpus_on_machines", _NUMBER, "peak_vcpus excluding Fargate pods"),
     ("largest_node_share", _NUMBER, "capacity share of the largest non-GPU node at minimum size"),
     ("memory_gib_max", _NUMBER, "worker memory at maximum size; absent with Fargate"),

@@ -13,6 +13,7 @@ from advisor.cost.rates import get_region_rates
 from advisor.model import paths
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
+from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import NODE_POOL_KINDS, InstanceStore
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.layout import pool_zones
@@ -31,6 +32,8 @@ from advisor.plan.required_sizes import (
 )
 from advisor.plan.simulation import grow_until_scheduled, list_size_checks, simulate_design
 from advisor.plan.zone_capacity import needs_spare_nodes
+from advisor.scheduling import PodSet
+from advisor.scheduling.bounds import needs_own_node
 from advisor.sizing.allowances import (
     SAMPLE_PODS,
     add_memory_margin,
@@ -249,8 +252,8 @@ def grow_from_sizes(
     if grown and design.workload.shapes and effort > Effort.BOUNDS and not is_sampled(design):
         shuffles = orders if effort is Effort.RANDOM_ORDERS else 0
         grown = grow_until_scheduled(grown, catalog, orders=shuffles, with_margin=True)
-        if grown and any(shape.node_max_skew for shape in design.workload.shapes):
-            # Without the margin, other pods can fill a node that the spread needs.
+        if grown and any(map(_limits_pods_per_node, design.workload.shapes)):
+            # Without the margin, other pods can fill a node that such a workload needs.
             grown = grow_until_scheduled(grown, catalog)
     elif grown and effort > Effort.BOUNDS and _keeps_spare_for_totals(design):
         grown = _make_room_for_addons(grown, catalog)
@@ -259,6 +262,10 @@ def grow_from_sizes(
     launched = apply_launched_counts(grown, catalog)
     pairs = zip(design.nodes.pools, _set_limits(launched, start).nodes.pools, strict=True)
     return with_node_groups(design, [_settle_counts(old, new, design, start) for old, new in pairs])
+
+
+def _limits_pods_per_node(shape: PodShape) -> bool:
+    return bool(shape.node_max_skew) or needs_own_node(PodSet.of(shape))
 
 
 def _make_room_for_addons(design: Design, catalog: Catalog) -> Design:

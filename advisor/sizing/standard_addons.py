@@ -24,6 +24,7 @@ _FIELDS: Final = {
         "protocols",
         "ingress_classes",
         "exposed_namespaces",
+        "load_balancer_services",
         "needs_client_ip",
     ),
 }

@@ -355,3 +355,18 @@ checks:
     severity: warning
     why: The controller's default scheme applies to every Service, Ingress and Gateway without one. Most charts and guides expect the upstream default, which is internal.
     sources: [alb]
+  K8S-090:
+    title: Object clashes with an add-on of the cluster
+    severity: warning
+    why: An API has one APIService, and most controllers must run only once. Helm does not install a chart over objects that it does not own, and a later apply overwrites those of the add-on.
+    sources: [kubernetes]
+  K8S-091:
+    title: ALB health check does not use the path of the readiness probe
+    severity: advice
+    why: The controller does not read probes. The ALB requests "/" and expects 200 for an Ingress, or 200 to 399 for a Gateway. With readiness gates, a pod is ready only once this check passes.
+    sources: [alb]
+  K8S-092:
+    title: Ingress or Gateway gets a load balancer that the estimate does not include
+    severity: advice
+    why: Each Gateway, and each Ingress or IngressGroup outside the exported classes, gets a separate load balancer. It has none of the export's settings, such as its certificate, web ACL and access logs.
+    sources: [alb]

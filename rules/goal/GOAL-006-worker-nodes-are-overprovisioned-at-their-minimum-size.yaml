@@ -6,7 +6,7 @@ applies_to: [any]
 since: 0.1.0
 when: >-
   !plan.work_on_fargate
-  && double(plan.vcpus_min) > 3.0 * plan.peak_vcpus
+  && double(plan.vcpus_min) > 3.0 * plan.requested_peak_vcpus
   && plan.memory_gib_desired > 3.0 * plan.peak_memory_gib
   && plan.nodes_min > plan.nodes_needed_less_zone
 message: >-
@@ -15,7 +15,7 @@ message: >-
 why: >-
   Surviving an AZ outage requires twice the peak capacity with two AZs, or 1.5 times with three. CPU
   and memory beyond three times the peak are never used, unless the nodes are needed for the pod
-  count.
+  count. If more than a tenth of the pods lack requests, their demand is unknown.
 remedy:
   terraform: >-
     Lower `min_size` of the node groups and rely on autoscaling, or use smaller `instance_types`.

@@ -8,9 +8,10 @@ when: >-
   !design.identity.irsa && !design.identity.pod_identity
   && design.workload.applications.exists(a, a.uses_aws_api)
 message: >-
-  {named("Application", design.workload.applications.filter(a, a.uses_aws_api).map(a, a.name))}
-  {plural(design.workload.applications.filter(a, a.uses_aws_api).map(a, a.name), "calls", "call")}
-  AWS APIs with the node's IAM role, which every other pod on the node can also use.
+  {named("Application", design.workload.applications.filter(a, has(a.uses_aws_api) &&
+  a.uses_aws_api).map(a, a.name))} {plural(design.workload.applications.filter(a,
+  has(a.uses_aws_api) && a.uses_aws_api).map(a, a.name), "calls", "call")} AWS APIs with the node's
+  IAM role, which every other pod on the node can also use.
 why: >-
   The node role must then include every permission that any pod needs. The older workarounds,
   kube2iam and kiam, are unmaintained and increased latency tenfold in one published incident.

@@ -12,17 +12,18 @@ when: >-
   && design.nodes.pools.exists(p, p.kind == "fargate" && (!has(a.runs_on) || p.name == a.runs_on))
   && design.nodes.pools.all(p, p.kind == "fargate" || (has(a.runs_on) && p.name != a.runs_on)))
 message: >-
-  {named("Application", design.workload.applications.filter(a, (a.daemonset || a.privileged ||
-  a.host_network || a.gpu || a.volume == "ebs") && design.nodes.pools.exists(p, p.kind == "fargate"
-  && (!has(a.runs_on) || p.name == a.runs_on)) && design.nodes.pools.all(p, p.kind == "fargate" ||
-  (has(a.runs_on) && p.name != a.runs_on)) ).map(a, a.name))} would run on Fargate, which does not
-  support {[design.workload.applications.filter(a, (a.daemonset || a.privileged || a.host_network ||
+  {named("Application", design.workload.applications.filter(a, (a.daemonset || has(a.privileged) &&
+  a.privileged || has(a.host_network) && a.host_network || a.gpu || a.volume == "ebs") &&
+  design.nodes.pools.exists(p, p.kind == "fargate" && (!has(a.runs_on) || p.name == a.runs_on)) &&
+  design.nodes.pools.all(p, p.kind == "fargate" || (has(a.runs_on) && p.name != a.runs_on)) ).map(a,
+  a.name))} would run on Fargate, which does not support {[design.workload.applications.filter(a,
+  (a.daemonset || has(a.privileged) && a.privileged || has(a.host_network) && a.host_network ||
   a.gpu || a.volume == "ebs") && design.nodes.pools.exists(p, p.kind == "fargate" &&
   (!has(a.runs_on) || p.name == a.runs_on)) && design.nodes.pools.all(p, p.kind == "fargate" ||
   (has(a.runs_on) && p.name != a.runs_on)))].map(apps, [apps.exists(a, a.daemonset) ? "DaemonSets" :
-  "", apps.exists(a, a.privileged) ? "privileged pods" : "", apps.exists(a, a.host_network) ? "host
-  networking" : "", apps.exists(a, a.gpu) ? "GPUs" : "", apps.exists(a, a.volume == "ebs") ? "EBS
-  volumes" : ""].filter(t, t != ""))[0]}.
+  "", apps.exists(a, has(a.privileged) && a.privileged) ? "privileged pods" : "", apps.exists(a,
+  has(a.host_network) && a.host_network) ? "host networking" : "", apps.exists(a, a.gpu) ? "GPUs" :
+  "", apps.exists(a, a.volume == "ebs") ? "EBS volumes" : ""].filter(t, t != ""))[0]}.
 why: >-
   Each Fargate pod runs in an isolated VM that AWS manages, with no access to the host. Fargate also
   supports only private subnets and IP targets.

@@ -7,14 +7,14 @@ since: 0.1.0
 when: >-
   design.workload.applications.exists(a, !a.requests || !a.memory_limit)
 message: >-
-  {named("Application", design.workload.applications.filter(a, !a.requests ||
+  {named("Application", design.workload.applications.filter(a, !a.requests || has(a.memory_limit) &&
   !a.memory_limit).map(a, a.name))} {plural(design.workload.applications.filter(a, !a.requests ||
-  !a.memory_limit).map(a, a.name), "lacks", "lack")} {design.workload.applications.filter(a,
-  !a.requests || !a.memory_limit).all(a, !a.requests && !a.memory_limit) ? "resource requests and a
-  memory limit" : design.workload.applications.filter(a, !a.requests || !a.memory_limit).all(a,
-  a.requests) ? "a memory limit" : design.workload.applications.filter(a, !a.requests ||
-  !a.memory_limit).all(a, a.memory_limit) ? "resource requests" : "resource requests or a memory
-  limit"}, and can exhaust the memory of a node.
+  has(a.memory_limit) && !a.memory_limit).map(a, a.name), "lacks", "lack")}
+  {[design.workload.applications.filter(a, !a.requests || has(a.memory_limit) &&
+  !a.memory_limit)].map(apps, apps.all(a, !has(a.memory_limit) || a.memory_limit) ? "resource
+  requests" : apps.all(a, a.requests) ? "a memory limit" : apps.all(a, !a.requests &&
+  has(a.memory_limit) && !a.memory_limit) ? "resource requests and a memory limit" : "resource
+  requests or a memory limit")[0]}, and can exhaust the memory of a node.
 why: >-
   The scheduler and autoscaler use requests, not actual usage. When a node runs out of memory, the
   kubelet and network agents can be killed too. This caused outages at NU.nl, Saltside and Blue

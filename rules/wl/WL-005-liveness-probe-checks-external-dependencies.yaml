@@ -8,8 +8,8 @@ when: >-
   design.workload.applications.exists(a, a.liveness_checks_dependencies)
 message: >-
   The liveness probe of {named("application", design.workload.applications.filter(a,
-  a.liveness_checks_dependencies).map(a, a.name))} checks other services, so all replicas restart
-  when a dependency is slow.
+  has(a.liveness_checks_dependencies) && a.liveness_checks_dependencies).map(a, a.name))} checks
+  other services, so all replicas restart when a dependency is slow.
 why: >-
   A failed liveness probe restarts the container. One slow database then restarts every service that
   checks it, and their startup load keeps it slow.

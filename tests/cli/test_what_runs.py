@@ -109,7 +109,7 @@ FINDINGS = {
 def test_the_proposal_shows_the_errors_of_check_and_what_objects_lack(tmp_path, case):
     objects, rule, subject = FINDINGS[case]
     result = propose(tmp_path, pods(3), *objects)
-    assert any(f"({rule}), because {subject}" in e for e in describe_open_needs(result.open_needs))
+    assert any(f"{rule}), because {subject}" in e for e in describe_open_needs(result.open_needs))
     design = paths.replace(result.recommended, {"name": "shop"})
     checked = api.check(api.load(design, manifests=[tmp_path / "objects.yaml"]))
     errors = {each.rule for each in checked.findings if each.severity == "error"}

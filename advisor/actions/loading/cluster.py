@@ -159,7 +159,11 @@ class Cluster:
             return None
         from advisor.plan.prerequisites import assess_scheduling
 
-        return assess_scheduling(self.design, self.context.catalog)
+        verdict = assess_scheduling(self.design, self.context.catalog)
+        if self.objects is None or not self.objects.has_workload:
+            return verdict
+        rejected = self.objects.checked.rejected_workloads
+        return verdict._replace(conditions=verdict.conditions._replace(rejected=rejected))
 
     @cached_property
     def evaluation(self) -> Evaluation:

@@ -28,8 +28,6 @@ from advisor.model.design_merge import merge_designs
 from advisor.model.folder_design import list_different_fields
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import EksAuthMode
-from advisor.plan.device_plugins import find_plugin, list_needed_plugins
-from advisor.plan.presence import Presence
 from advisor.store.output_folder import hash_content
 
 _generated_readings: dict[tuple[str, str], Design] = {}
@@ -89,20 +87,10 @@ def omit_handled_findings(imported: ImportResult, folder: FolderDesign) -> Impor
     return replace(imported, findings=kept)
 
 
-def add_exported_plugins(objects: AttachedObjects, folder: FolderDesign) -> AttachedObjects:
-    """Add the device plugins that the folder's script installs, which no reader sees."""
-    joined, design = objects.joined, folder.deployed
-    plugins = {
-        plugin.value
-        for pool in design.nodes.pools
-        for plugin in list_needed_plugins(pool, joined.catalog)
-        if find_plugin(plugin, pool, design) is Presence.INSTALLED
-    }
-    if not plugins:
-        return objects
-    declared = joined.declared.model_copy(update={"software": tuple(sorted(plugins))})
-    known = update_origin(joined.design, declared=declared)
-    return replace(objects, joined=JoinedCluster(known, joined.inventory, joined.catalog))
+def join_with_design(objects: AttachedObjects, design: Design) -> AttachedObjects:
+    """Return the objects of a folder with its design, which states what its scripts do."""
+    joined = objects.joined
+    return replace(objects, joined=JoinedCluster(design, joined.inventory, joined.catalog))
 
 
 def _add_creator_entry(read: Design) -> Declarations:

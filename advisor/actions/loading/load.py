@@ -320,8 +320,8 @@ def _complete_exported_cluster(
 ) -> Cluster:
     from advisor.actions.loading.exported_files import (
         FilesReading,
-        add_exported_plugins,
         complete_from_design,
+        join_with_design,
         omit_handled_findings,
     )
 
@@ -343,7 +343,8 @@ def _complete_exported_cluster(
             bare = replace(own, design=design, imported=None)
             stated = _add_region_and_objects(bare, manifests, for_sizing=for_sizing)
             imported = omit_handled_findings(cluster.imported or own.imported, folder)
-            attached = cluster.objects and add_exported_plugins(cluster.objects, folder)
+            before_pools = stated.objects.joined.design if stated.objects else stated.design
+            attached = cluster.objects and join_with_design(cluster.objects, before_pools)
             cluster = replace(cluster, design=stated.design, imported=imported, objects=attached)
     pending = tuple(folder.describe_pending_changes())
     noted = replace(cluster.input, warnings=(*cluster.warnings, *edits, *pending))

@@ -26,9 +26,9 @@ from advisor.formats.objects.inventory import Inventory, KubernetesObject, merge
 from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
 from advisor.formats.workloads import WorkloadTotals
 from advisor.formats.workloads.totals import compute_totals
+from advisor.in_cluster.checked_objects import CheckedObjects
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.design_fields import fill_design
-from advisor.in_cluster.findings import add_object_findings, find_problems
 from advisor.in_cluster.problems import Problem
 from advisor.in_cluster.software import LOAD_BALANCER_CONTROLLER
 from advisor.model.assumed_fields import knowledge
@@ -91,15 +91,22 @@ class AttachedObjects:
     joined: JoinedCluster
     sources: tuple[ObjectSource, ...]
     field_positions: Mapping[str, Position]
+    has_workload: bool
+    """Whether their pods have replaced those of the design."""
 
     @cached_property
-    def problems(self) -> list[Problem]:
+    def checked(self) -> CheckedObjects:
         """What the checks of the objects find."""
-        return find_problems(self.joined)
+        return CheckedObjects(self.joined, has_workload=self.has_workload)
+
+    @property
+    def problems(self) -> list[Problem]:
+        """The faults of the objects."""
+        return self.checked.problems
 
     def add_findings(self, evaluation: Evaluation, rules: RuleBook) -> Evaluation:
         """Return ``evaluation`` with the findings about the objects."""
-        return add_object_findings(evaluation, self.problems, self.field_positions, rules)
+        return self.checked.add_findings(evaluation, self.field_positions, rules)
 
     def omit_answered_findings(self, imported: ImportResult) -> ImportResult:
         """Drop the advice to set the controller's Region and VPC, if its release sets both."""
@@ -191,7 +198,9 @@ def attach_objects(
         )
     # A NodePool suggests Karpenter, but the checks must know whether anything installs it.
     joined = JoinedCluster(design, inventory, catalog)
-    objects = AttachedObjects(joined, tuple(sources), positions | pools.positions)
+    objects = AttachedObjects(
+        joined, tuple(sources), positions | pools.positions, bool(workload.workloads)
+    )
     return add_gaps(mark_volume_hosts(pools.design, catalog), gaps), objects
 
 

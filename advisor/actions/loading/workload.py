@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.formats import workloads
-from advisor.formats.objects.fields import MAX_REPLICAS
+from advisor.formats.objects.fields import MAX_REPLICAS, as_mapping
 from advisor.formats.workloads import WorkloadTotals
 from advisor.formats.workloads.merging import merge_shapes
 from advisor.model import paths
@@ -24,6 +24,9 @@ from advisor.scheduling import PodSet
 from advisor.scheduling.drain import find_permanent_block
 
 _UNANSWERED: Final = (None, False, (), "none")
+_GATEWAY_LABELS: Final = frozenset(
+    {"gateway.networking.k8s.io/gateway-name", "gateway.envoyproxy.io/owning-gateway-name"}
+)
 _MAX_APPLICATIONS: Final = 50
 """A design lists only the largest applications; the totals include all of them."""
 _MAX_VOLUMES_GIB: Final = 100_000_000
@@ -79,6 +82,7 @@ def workload_changes(
     if not is_imported(design):  # a cluster's files need not show all of its controllers
         for name in ("ingress_classes", "exposed_namespaces"):
             changes[name] = load.traffic.get(f"workload.{name}", [])
+        changes["load_balancer_services"] = _count_load_balancer_services(load)
     return {f"workload.{name}": value for name, value in changes.items()}
 
 
@@ -100,6 +104,22 @@ def list_manifest_answers(design: Design, load: WorkloadTotals) -> dict[str, Any
     return answers
 
 
+def _count_load_balancer_services(load: WorkloadTotals) -> int:
+    """A Service that a proxy generates for a Gateway is counted with the Gateways."""
+    if not load.read:
+        return 0
+    from advisor.in_cluster.load_balancers import CONTROLLERS  # totals need no checks
+
+    names = {
+        (service.namespace, service.name)
+        for service in load.inventory.of_kind("Service")
+        if service.get("spec", "type") == "LoadBalancer"
+        and service.get_text("spec", "loadBalancerClass") in ("", *CONTROLLERS)
+        and _GATEWAY_LABELS.isdisjoint(as_mapping(service.get("metadata", "labels")))
+    }
+    return len(names)
+
+
 def _list_kinds(load: WorkloadTotals) -> list[str]:
     return [kind.value for kind in read_kinds(each.shape for each in load.workloads)]
 
@@ -109,7 +129,10 @@ def _read_answers(load: WorkloadTotals) -> dict[str, Any]:
         return {}
     from advisor.in_cluster.operators import list_operator_answers  # totals need no checks
 
-    return {**load.traffic, **list_operator_answers(load.inventory)}
+    answers = {**load.traffic, **list_operator_answers(load.inventory)}
+    if services := _count_load_balancer_services(load):
+        answers["workload.load_balancer_services"] = services
+    return answers
 
 
 def workload_requirements(load: WorkloadTotals, catalog: Catalog) -> dict[str, Any]:
@@ -134,7 +157,7 @@ def list_shapes(
 ) -> tuple[PodShape, ...]:
     """Return the pod shapes of a workload, merged to as many as a design can hold."""
     if not for_sizing:
-        return merge_shapes([each.shape for each in load.workloads], _MAX_CHECKED_SHAPES)
+        return merge_shapes(list(map(_mark_missing_requests, load.workloads)), _MAX_CHECKED_SHAPES)
     shapes = [_assume_missing_requests(each, catalog) for each in load.workloads]
     limit = _MAX_SIZING_SHAPES
     while _count_values(merged := merge_shapes(shapes, limit)) > _MAX_SAVED_VALUES:
@@ -151,10 +174,16 @@ def _count_values(value: Any) -> int:
     return 1 + sum(map(_count_values, value)) if isinstance(value, tuple) else 1
 
 
+def _mark_missing_requests(workload: workloads.Application) -> PodShape:
+    if not workload.silent or workload.kind == "DaemonSet":
+        return workload.shape
+    return workload.shape.model_copy(update={"lacks_requests": True})
+
+
 def _assume_missing_requests(workload: workloads.Application, catalog: Catalog) -> PodShape:
     """Return the shape with at least the default request wherever a container sets none."""
-    shape, requests = workload.shape, workload.requests
-    if not workload.silent or shape.kind == "DaemonSet":
+    shape, requests = _mark_missing_requests(workload), workload.requests
+    if not shape.lacks_requests:
         return shape
     vcpus, memory_gib = get_default_pod_requests(catalog)
     cpu = round(vcpus * 1000) if requests.without_cpu else 0
@@ -214,6 +243,12 @@ def _design_applications(found: Sequence[workloads.Application]) -> Iterator[App
             volume=ApplicationVolume.EBS if each.shape.ebs_volumes else ApplicationVolume.NONE,
             replicated=_replicates_data(each),
             gpu=bool(each.shape.gpus),
+            # A design does not keep the pod specs, so these are unknown.
+            memory_limit=None,
+            liveness_checks_dependencies=None,
+            privileged=None,
+            host_network=None,
+            uses_aws_api=None,
         )
         if len(names) == _MAX_APPLICATIONS:
             return

@@ -47,18 +47,23 @@ _ALWAYS_GRANTED: Final = (
 """The add-ons for which kops writes IAM permissions whenever it installs them."""
 
 
-def resolve_kops_installation(draft: KopsExportContext) -> Installation:
-    """Return the add-ons. Those that kops does not manage need its webhook to use IRSA."""
-    design = draft.design
+def list_kops_addons(design: Design) -> frozenset[str]:
+    """Return the catalog names of the add-ons that kops installs if the design uses them."""
     optional = {
         "cert-manager": design.addons.cert_manager,
         "external-dns": uses_external_dns(design),
     }
+    return frozenset((*_ALWAYS_NATIVE, *(name for name, on in optional.items() if on)))
+
+
+def resolve_kops_installation(draft: KopsExportContext) -> Installation:
+    """Return the add-ons. Those that kops does not manage need its webhook to use IRSA."""
+    design = draft.design
     has_roles = uses_irsa(design) and design.addons.pod_identity_webhook
     target = Target(
         Distribution.KOPS,
         Credentials.IRSA if has_roles else Credentials.NODE,
-        native=frozenset((*_ALWAYS_NATIVE, *(name for name, on in optional.items() if on))),
+        native=list_kops_addons(design),
         interruption_queue=True,
         placeholder_pods=describe_placeholder_pods(draft, partial(_list_node_pool_names, design)),
     )

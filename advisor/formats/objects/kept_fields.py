@@ -12,6 +12,7 @@ from typing import Any, Final
 from advisor.formats.objects.fields import (
     UNKNOWN,
     Object,
+    as_known_text,
     as_mapping,
     as_text,
     get_list,
@@ -30,9 +31,11 @@ AUTO_MODE_GROUP: Final = "eks.amazonaws.com"
 WEBHOOK_KINDS: Final = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
 ROUTE_KINDS: Final = ("HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRoute")
 WORKLOAD_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod")
+APPARMOR_PREFIX: Final = "container.apparmor.security.beta.kubernetes.io/"
 
 _ANNOTATION: Final = LazyPattern(
-    r"(?:alb\.ingress|service\.beta|storageclass(?:\.beta)?|ingressclass|volume\.beta)"
+    r"(?:alb\.ingress|service\.beta|storageclass(?:\.beta)?|ingressclass|volume\.beta"
+    r"|container\.apparmor\.security\.beta)"
     r"\.kubernetes\.io/|(?:eks\.amazonaws\.com|karpenter\.sh)/|kubernetes\.io/ingress\.class$"
 )
 SECRET_ANNOTATION: Final = LazyPattern(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
@@ -41,7 +44,11 @@ _FLAG: Final = LazyPattern(
     r"--(?:cluster-name|default-target-type|default-load-balancer-scheme|ingress-class"
     r"|node-group-auto-discovery|nodes|cloud-provider|aws-vpc-id|aws-vpc-tags)(?:=|$)"
 )
-_POD_FIELDS: Final = ("serviceAccountName", "nodeSelector", "hostNetwork", "tolerations")
+_POD_FIELDS: Final = (
+    "serviceAccountName", "nodeSelector", "tolerations", "os",
+    "hostNetwork", "hostPID", "hostIPC", "hostUsers",
+)  # fmt: skip
+_PROBES: Final = ("livenessProbe", "readinessProbe", "startupProbe")
 _SECRET_PARAMETER: Final = LazyPattern(r"(?i)secret|password|token|userkey")
 
 
@@ -108,11 +115,10 @@ def _keep_workload(whole: Object) -> Object:
     job = get_mapping(spec, "jobTemplate", "spec") or spec
     template = whole if whole["kind"] == "Pod" else get_mapping(job, "template")
     pod = get_mapping(template, "spec")
-    volumes = (_pick(each, "persistentVolumeClaim") for each in get_mappings(pod, "volumes"))
-    kept = _pick(pod, *_POD_FIELDS) | {
-        "containers": list(map(_keep_container, get_mappings(pod, "containers"))),
-        "volumes": list(volumes),
-    }
+    kept = _pick(pod, *_POD_FIELDS) | _keep_security_context(pod)
+    kept["volumes"] = list(map(_keep_pod_volume, get_mappings(pod, "volumes")))
+    for key in ("initContainers", "containers"):
+        kept[key] = list(map(_keep_container, get_mappings(pod, key)))
     claims = [
         {"metadata": keep_metadata(each), "spec": each.get("spec")}
         for each in get_mappings(spec, "volumeClaimTemplates")
@@ -126,12 +132,40 @@ def _keep_workload(whole: Object) -> Object:
 
 def _keep_container(container: Object) -> Object:
     words = [as_text(each) for key in ("command", "args") for each in get_list(container, key)]
-    kept: Object = _pick(container, "name", "image", "ports")
-    return kept | {
-        "args": [each for each in words if _FLAG.match(each)],
-        "privileged": get_mapping(container, "securityContext").get("privileged"),
-        "preStop": _has_pre_stop_hook(container),
-    }
+    kept: Object = _pick(container, "name", "image", "ports") | _keep_security_context(container)
+    kept["args"] = [each for each in words if _FLAG.match(each)]
+    kept["preStop"] = _has_pre_stop_hook(container)
+    request = get_mapping(container, "readinessProbe", "httpGet")
+    if request and "?" not in as_text(request.get("path")):  # a query can hold a secret
+        kept["readinessProbe"] = _pick(request, "path", "port")
+    if _probes_other_host(container):
+        kept["probesOtherHost"] = True
+    return kept
+
+
+def _keep_pod_volume(volume: Object) -> Object:
+    """Keep a claim, and only the type of any other source."""
+    types = [key for key, source in volume.items() if key != "name" and source is not None]
+    return {key: volume[key] if key == "persistentVolumeClaim" else {} for key in types}
+
+
+def _keep_security_context(owner: Object) -> Object:
+    context = owner.get("securityContext")
+    if "windowsOptions" in as_mapping(context):  # it can hold a credential spec
+        options = _pick(as_mapping(context)["windowsOptions"], "hostProcess")
+        context = as_mapping(context) | {"windowsOptions": options}
+    return {"securityContext": context} if context else {}
+
+
+def _probes_other_host(container: Object) -> bool:
+    handlers = [container.get(key) for key in _PROBES]
+    handlers += get_mapping(container, "lifecycle").values()
+    actions = (get_mapping(each, key) for each in handlers for key in ("httpGet", "tcpSocket"))
+    return any(as_known_text(action.get("host")) for action in actions)
+
+
+def _keep_api_service(whole: Object) -> Object:
+    return {"spec": _pick(whole.get("spec"), "service")}
 
 
 def _has_pre_stop_hook(container: Object) -> bool | None:
@@ -162,10 +196,11 @@ _KEPT: Final[Mapping[tuple[str, str], Callable[[Object], Object]]] = {
     **{("apps", kind): _keep_workload for kind in ("DaemonSet", "Deployment", "StatefulSet")},
     **{("batch", kind): _keep_workload for kind in ("CronJob", "Job")},
     **{("admissionregistration.k8s.io", kind): _keep_webhooks for kind in WEBHOOK_KINDS},
+    ("apiregistration.k8s.io", "APIService"): _keep_api_service,
     ("autoscaling", "HorizontalPodAutoscaler"): _keep_autoscaler,
     ("keda.sh", "ScaledObject"): _keep_autoscaler,
     ("keda.sh", "ScaledJob"): _keep_nothing,
-    ("argoproj.io", "Rollout"): _keep_nothing,
+    ("argoproj.io", "Rollout"): _keep_workload,
     ("autoscaling.k8s.io", "VerticalPodAutoscaler"): _keep_nothing,
     **{("cert-manager.io", e): _keep_nothing for e in ("Certificate", "ClusterIssuer", "Issuer")},
     ("crd.k8s.amazonaws.com", "ENIConfig"): _keep_spec,
@@ -220,7 +255,7 @@ def keep_metadata(whole: Object) -> Object:
             for key, value in annotations.items()
             if _ANNOTATION.match(key) or is_non_string(value)
         }
-    kept: Object = _pick(metadata, "name", "namespace", "labels")
+    kept: Object = _pick(metadata, "name", "namespace", "labels", "uid")
     return kept | {"annotations": annotations}
 
 

@@ -113,6 +113,7 @@ def _merge(shapes: list[PodShape]) -> PodShape:
         peak_replicas=None if grows else min(MAX_REPLICAS, peak),
         cpu_millicores=average("cpu_millicores"),
         memory_mib=average("memory_mib"),
+        lacks_requests=any(shape.lacks_requests for shape in shapes),
         ephemeral_mib=average("ephemeral_mib"),
         **_get_hardware(first),
         volumes=first.volumes,

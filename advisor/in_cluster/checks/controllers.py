@@ -6,7 +6,13 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.formats.objects.fields import as_mapping, has_unknown, is_non_string, is_unknown
+from advisor.formats.objects.fields import (
+    as_mapping,
+    get_mapping,
+    has_unknown,
+    is_non_string,
+    is_unknown,
+)
 from advisor.formats.objects.inventory import KubernetesObject
 from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
 from advisor.in_cluster.cluster import JoinedCluster
@@ -134,9 +140,9 @@ def _check_fargate(cluster: JoinedCluster, workload: KubernetesObject) -> Iterat
     elif pod.get("hostNetwork") is True or any(port.get("hostPort") for port in ports):
         feature = "uses the host network or a host port"
     else:
-        feature = (
-            "has a privileged container" if any(e.get("privileged") for e in containers) else ""
-        )
+        contexts = (get_mapping(each, "securityContext") for each in containers)
+        is_privileged = any(each.get("privileged") is True for each in contexts)
+        feature = "has a privileged container" if is_privileged else ""
     if feature:
         fault = f"{feature}, which Fargate does not support, but its pods can run only on Fargate."
         remedy = "Run it on nodes, in a namespace that no Fargate profile selects."

@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.catalog import bundled
 from advisor.model.design import Design
+from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.pod_sets import compute_peak_requests
 from advisor.recommend.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
@@ -34,6 +35,8 @@ def choose_by_demand(design: Design) -> Choice:
     vcpus, threshold = design.workload.cpu_requests_vcpus, get_threshold("karpenter_from_vcpus")
     estimated = "an estimated " if has_estimated_vcpus(design, bundled()) else ""
     requests = f"The pods request {estimated}{vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
+    if any(shape.lacks_requests for shape in design.workload.shapes):
+        requests = f"With assumed values for missing requests, {lower_first_word(requests)}"
     reasons = {
         Demand.WITHOUT_EKS: "Without EKS, Cluster Autoscaler is the proven way to scale nodes.",
         Demand.STEADY: "Demand is steady, so Karpenter would have little to launch or remove.",

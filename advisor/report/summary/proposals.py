@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.actions.propose import ProposalResult, name_saved_proposal
+from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
 from advisor.recommend.budget_offers import Offer, Wish
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
@@ -82,6 +83,7 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
         join_sentences(
             f"Sized for {describe_requirements(requirements)}.",
             describe_request_estimates(found, result.estimated_pods),
+            _describe_stated_requests(result.workload),
             _describe_spare(shown) if shown else "",
         ),
         join_sentences(
@@ -100,6 +102,15 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
         + screen.wrap_each(warnings, Style.WARNING),
         _format_table(titled, shown or titled[0][1], screen) if titled else [],
         screen.format_notes(notes),
+    )
+
+
+def _describe_stated_requests(load: WorkloadTotals) -> str:
+    if not (load.read and (load.without_cpu or load.without_memory)):
+        return ""
+    vcpus, memory_gib = float(load.vcpus), round(float(load.memory_gib), 2)
+    return (
+        f"The manifests request {vcpus:,g} vCPU{'' if vcpus == 1 else 's'} and {memory_gib:,g} GiB."
     )
 
 

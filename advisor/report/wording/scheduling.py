@@ -10,7 +10,7 @@ from advisor.formats.workloads import WorkloadTotals
 from advisor.model.text import printable
 from advisor.plan.pending_reasons import explain_pending
 from advisor.plan.simulation import Method, Verdict
-from advisor.plan.verdict_conditions import Conditions
+from advisor.plan.verdict_conditions import Conditions, name_workloads
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.wording.open_needs import describe_open_needs
@@ -95,6 +95,8 @@ def _describe_conditions(conditions: Conditions, *, is_alone: bool) -> Iterator[
         yield f"{when}{nodes.amount} {verb} needed, and {nodes.obstacle}."
     for each in conditions.plugins:
         yield f"the {each.plugin.label} is needed for {each.users}, and {each.obstacle}."
+    if conditions.rejected:
+        yield f"the pods of {name_workloads(conditions.rejected)} are not admitted (WL-007)."
     if conditions.lacks_eni_configs:
         yield "the pods need an ENIConfig for custom networking, and the input shows none."
     if conditions.pending_at_peak:

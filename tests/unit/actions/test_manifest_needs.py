@@ -18,13 +18,13 @@ def list_needs(objects, changes=()):
     return {need.rule: need for need in needs}
 
 
-def test_other_warnings_are_left_to_check():
+def test_warnings_about_the_design_are_left_to_check():
     assert list_needs([pods()], {"load_balancing.readiness_gates": False}) == {}
 
 
 def test_an_error_is_shown_with_its_object():
-    (need,) = list_needs([*GROUP, SERVICE, pods(app="other", name="a", kind="Job")]).values()
-    assert (need.rule, need.need) == ("K8S-025", "a check without errors")
+    need = list_needs([*GROUP, SERVICE, pods(app="other", name="a", kind="Job")])["K8S-025"]
+    assert (need.need, need.workloads) == ("a check without errors", ("shop/admin",))
     assert need.cause.startswith('Ingress "shop/admin"')
     assert "other findings" not in need.remedy
 

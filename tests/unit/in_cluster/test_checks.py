@@ -20,6 +20,7 @@ from advisor.in_cluster.findings import find_problems, load_check_definitions
 
 DATA = yaml.load(Path(__file__).with_name("cases.yaml").read_text(), yaml.CSafeLoader)
 CHECKED_IN_TERRAFORM = {"K8S-028", "K8S-048", "K8S-061", "K8S-080", "K8S-087"}
+CHECKED_WITH_EXPORT = {"K8S-090", "K8S-091", "K8S-092"}
 
 
 @cache
@@ -69,7 +70,7 @@ def test_one_valid_security_group_term_satisfies_the_karpenter_crd():
 
 
 def test_every_check_has_a_case():
-    covered = {case[0] for case in DATA["cases"]} | CHECKED_IN_TERRAFORM
+    covered = {case[0] for case in DATA["cases"]} | CHECKED_IN_TERRAFORM | CHECKED_WITH_EXPORT
     assert set(load_check_definitions()) - covered == set()
 
 

@@ -110,3 +110,20 @@ def test_every_platform_is_proposed(tmp_path, seed):
     (note,) = list_manifest_changes(result.requirements, result.proposals)
     assert "ml/repo" in note
     assert "nodeTaintsPolicy: Honor" in note
+
+
+@pytest.mark.slow
+def test_anti_affinity_in_a_tight_node_pool_skips_no_platform(tmp_path):
+    """These pods fit on one node fewer while the sizer holds back its margin."""
+    deployments = []
+    for number, replicas in enumerate([1, 1, 1, 3, 2, 2, 1, 3]):
+        name = f"app-{number}"
+        term = {"topologyKey": "kubernetes.io/hostname"}
+        term["labelSelector"] = {"matchLabels": {"app": name}}
+        apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+        pod = {"containers": [{"name": name}], "affinity": apart if replicas > 1 else {}}
+        deployments.append(build_deployment(name, **pod))
+        deployments[-1]["spec"]["replicas"] = replicas
+    file = tmp_path / "pods.yaml"
+    file.write_text(yaml.safe_dump_all(deployments), encoding="utf-8")
+    assert api.propose(get_context(), manifests=[file]).proposals.notes == ()
