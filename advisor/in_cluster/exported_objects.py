@@ -44,7 +44,7 @@ def join_export(cluster: JoinedCluster) -> JoinedCluster:
     others = []
     for each in inventory.objects:
         if namesake := exported.get(_identify(each)):
-            objects.append(_apply_over(each, namesake))
+            objects.append(_apply_over(each, namesake, design))
         else:
             others.append(each)
     charts = {each.chart for each in inventory.releases if each.is_exported or not each.is_applied}
@@ -97,10 +97,14 @@ def _remove_comments(manifest: Manifest) -> Manifest:
     return {key: unwrap(value) for key, value in manifest.items()}
 
 
-def _apply_over(stated: KubernetesObject, exported: KubernetesObject) -> KubernetesObject:
+def _apply_over(
+    stated: KubernetesObject, exported: KubernetesObject, design: Design
+) -> KubernetesObject:
     """A Namespace that is applied later keeps the labels that it does not set itself."""
     body, labels = stated.body, stated.get("metadata", "labels")
-    if stated.kind == "Namespace" and not is_unknown(labels):
+    # A listing of the running cluster shows all labels.
+    is_listed = design.origin.exists and stated.get("metadata", "uid")
+    if stated.kind == "Namespace" and not (is_listed or is_unknown(labels)):
         merged = as_mapping(exported.get("metadata", "labels")) | as_mapping(labels)
         body = body | {"metadata": body["metadata"] | {"labels": merged}}
     return replace(stated, body=body, is_applied=True)

@@ -12,6 +12,7 @@ from advisor.formats.objects.inventory import KubernetesObject
 from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
 from advisor.in_cluster.checks.pod_standards import BASELINE, RESTRICTED, list_violations
 from advisor.in_cluster.cluster import JoinedCluster
+from advisor.in_cluster.exported_objects import IN_EXPORT
 from advisor.in_cluster.problems import Problem, quote, report
 from advisor.in_cluster.software import get_pod_spec, list_containers
 from advisor.plan.namespaces import ENFORCE_LABEL
@@ -24,6 +25,8 @@ _LATEST: Final = 1_000
 class _Policy(NamedTuple):
     level: str
     minor: int = _LATEST
+    is_only_for_new: bool = False
+    """Whether it is the export's level, which a namespace that already exists does not get."""
 
 
 def check_pod_security(cluster: JoinedCluster) -> Iterator[Problem]:
@@ -33,10 +36,11 @@ def check_pod_security(cluster: JoinedCluster) -> Iterator[Problem]:
         if policy is None or policy.level == _PRIVILEGED:
             continue
         template = as_mapping(workload.get("spec", "template"))
-        if violations := list_violations(template, *policy):
+        if violations := list_violations(template, policy.level, policy.minor):
             settings = ", ".join(dict.fromkeys(each.text for each in violations))
+            owner = "that the export sets on a new" if policy.is_only_for_new else "of the"
             fault = (
-                f"violates the {policy.level} Pod Security Standard of the namespace "
+                f"violates the {policy.level} Pod Security Standard {owner} namespace "
                 f"{quote(namespace)} ({settings}), so its pods are rejected."
             )
             remedy = _describe_remedy(list_violations(template, BASELINE, policy.minor) == [])
@@ -110,4 +114,5 @@ def _find_policy(cluster: JoinedCluster, name: str) -> _Policy | None:
         return None
     minor = cluster.version[1] if cluster.version else _LATEST
     pinned = re.fullmatch(r"v1\.([0-9]{1,3})", version)
-    return _Policy(level, min(minor, int(pinned[1])) if pinned else minor)
+    is_only_for_new = namespace.start == IN_EXPORT and name != "default"
+    return _Policy(level, min(minor, int(pinned[1])) if pinned else minor, is_only_for_new)

@@ -102,6 +102,22 @@ def test_pod_security_follows_the_labels_of_both(namespace, objects, changes, is
     assert checked.unchecked_workloads == []
 
 
+@pytest.mark.parametrize(
+    ("namespace", "owner"), [("default", "of the"), ("shop", "that the export sets on a new")]
+)
+def test_the_message_says_where_the_level_comes_from(namespace, owner):
+    (problem,) = find("WL-007", [build_workload(HOST_PATH, namespace)], BASELINE)
+    assert f'Standard {owner} namespace "{namespace}"' in problem.message
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_a_listed_namespace_of_the_running_cluster_has_only_its_labels(exists):
+    listed = build_namespace(None)
+    listed["metadata"]["uid"] = "1"
+    checked = check([build_workload(HOST_PATH), listed], BASELINE | {"origin.exists": exists})
+    assert bool(checked.rejected_workloads) is not exists
+
+
 OPERATED = build("monitoring.coreos.com/v1", "Prometheus", "k8s", replicas=2)
 UNKNOWN_CONTEXT = build_workload(build_template({"app": {"securityContext": UNKNOWN}}))
 
