@@ -12,6 +12,7 @@ from advisor.evaluate import evaluate
 from advisor.model.vocabulary import Tool, ZoneLossCapacity
 from advisor.rules import RuleBook
 from advisor.tui.widgets import recommendations
+from tests.support.manifest_folders import write_files
 from tests.support.open_needs import write_unmodeled_workload
 from tests.support.screen import screen_text, settled
 from tests.tui.conftest import TODAY
@@ -325,6 +326,20 @@ async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_pa
         assert screen.index("★ Recommended") < screen.index("▲ Not read")
         assert "(? shows all)" in screen
         await user.press("question_mark", then="RuntimeClass gvisor")
+
+
+@pytest.mark.slow
+async def test_kustomized_folder_shows_the_command_that_renders_it(app, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write_files(tmp_path, {"apps/prod/kustomization.yaml": {"resources": ["../base"]}})
+    async with app.run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.wait_for("★ Recommended")
+        await user.press("enter tab")
+        await user.type("apps/prod")
+        screen = await user.press("enter", then="Cannot read the pods", without="★ Recommended")
+        words = " ".join(screen.replace("│", " ").split())
+        assert "kubectl kustomize ./apps/prod > rendered.yaml" in words
 
 
 @pytest.mark.slow

@@ -178,6 +178,7 @@ class SuggestionPane(Vertical):
         self._suggestions = suggestions
         self.remove_class("-stale")
         self._shortfall.display = bool(notice)
+        self._shortfall.set_class(suggestions is None, "-alone")
         self._shortfall.update(notice)
         self._draw(0)
 
