@@ -107,7 +107,7 @@ ROUTE_PERMISSIONS = (
 )
 
 
-@pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
+@pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl", "go")
 @pytest.mark.parametrize("target", ["kops", "eksctl"])
 def test_the_listed_people_work_with_routes_under_pod_security(target: str, tmp_path: Path) -> None:
     """No access policy applies here, so the groups of an entry do all the work."""
@@ -155,7 +155,7 @@ def test_the_listed_people_work_with_routes_under_pod_security(target: str, tmp_
         assert "k8s-advisor" not in cluster.run_tool("kubectl", ["get", "rolebindings", "-A"])
 
 
-@pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
+@pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager", "kubectl", "go")
 def test_the_rbac_of_kops_grants_the_listed_permissions_and_no_more(tmp_path: Path) -> None:
     design = build_design("kops")
     with run_control_plane(controllers=["clusterrole-aggregation"], rbac=True) as api:

@@ -20,9 +20,9 @@ from tests.support import oracles
 from tests.support.addon_designs import fill_placeholders
 from tests.support.control_plane import ControlPlane, run_control_plane
 from tests.support.exported_folders import answer_preset, list_text
-from tests.support.go_oracles import download_release
 from tests.support.programs import require_program
 from tests.support.protected_designs import PROTECTIONS, choose_ingress
+from tests.support.script_cluster.upstream import Upstream
 
 pytestmark = pytest.mark.conformance
 
@@ -32,40 +32,9 @@ EVERYTHING = {
     "network.flow_logs": True,
     "observability.log_retention_days": 365,
 }
-CONTROLLER = "sigs.k8s.io/aws-load-balancer-controller/v3"
-CRD_FILES = (
-    "bases/elbv2.k8s.aws_ingressclassparams.yaml",
-    "gateway/gateway.k8s.aws_loadbalancerconfigurations.yaml",
-)
 INGRESSES = ("gateway-api-alb", "alb", "gateway-api-envoy", "skipper")
 KINDS = ("LoadBalancerConfiguration", "IngressClassParams", "Gateway", "Ingress", "Service")
 RESOURCES = "loadbalancerconfigurations,ingressclassparams,gateways,ingresses,services"
-GATEWAY_CRD = {
-    "apiVersion": "apiextensions.k8s.io/v1",
-    "kind": "CustomResourceDefinition",
-    "metadata": {
-        "name": "gateways.gateway.networking.k8s.io",
-        "annotations": {"api-approved.kubernetes.io": "unapproved, a stand-in without a schema"},
-    },
-    "spec": {
-        "group": "gateway.networking.k8s.io",
-        "scope": "Namespaced",
-        "names": {"kind": "Gateway", "plural": "gateways"},
-        "versions": [
-            {
-                "name": "v1",
-                "served": True,
-                "storage": True,
-                "schema": {
-                    "openAPIV3Schema": {
-                        "type": "object",
-                        "x-kubernetes-preserve-unknown-fields": True,
-                    }
-                },
-            }
-        ],
-    },
-}
 
 
 @pytest.mark.needs("go")
@@ -102,7 +71,7 @@ def test_cfn_lint_accepts_the_stacks(target: str, mode: str, names: list[str]) -
     assert {name: oracles.cfn_lint(texts[name]) for name in names} == {name: [] for name in names}
 
 
-# A real API server, with the CRDs of the pinned controller
+# A real API server, with the CRDs of the pinned controller and Gateway API
 
 
 def list_objects(ingress: str) -> list[dict[str, Any]]:
@@ -112,9 +81,8 @@ def list_objects(ingress: str) -> list[dict[str, Any]]:
     return fill_placeholders(found)
 
 
-def run_kubectl(server: ControlPlane, *arguments: str, objects: Any = None) -> str:
+def run_kubectl(server: ControlPlane, *arguments: str, text: str = "") -> str:
     command = [require_program("kubectl"), "--kubeconfig", str(server.kubeconfig), *arguments]
-    text = yaml.safe_dump_all(objects or ())
     variables = {"HOME": str(server.kubeconfig.parent)}
     done = subprocess.run(
         command, input=text, capture_output=True, text=True, env=variables, check=False
@@ -126,12 +94,12 @@ def run_kubectl(server: ControlPlane, *arguments: str, objects: Any = None) -> s
 @pytest.fixture(scope="module")
 def server() -> Iterator[ControlPlane]:
     design = answer_preset("eks-standard")
-    addon = resolve(design, bundled(), infer_target(design)).get("aws-load-balancer-controller")
-    source = download_release(f"{CONTROLLER}@v{addon.chart.version}") / "config/crd"
-    crds = [yaml.safe_load((source / name).read_text()) for name in CRD_FILES]
+    (url,) = resolve(design, bundled(), infer_target(design)).get("gateway-api-crds").urls
+    upstream = Upstream()
     with run_control_plane() as running:
         running.request("POST", "/api/v1/namespaces", {"metadata": {"name": "ingress"}})
-        run_kubectl(running, "create", "-f", "-", objects=[*crds, GATEWAY_CRD])
+        for crds in (upstream.read_controller_crds(), upstream.read_gateway_crds(url)):
+            run_kubectl(running, "create", "-f", "-", text=crds)
         run_kubectl(running, "wait", "--for=condition=Established", "crd", "--all")
         yield running
 
@@ -152,7 +120,7 @@ def apply_objects(server: ControlPlane) -> None:
         metadata = service["metadata"] | {"name": name, "labels": labels}
         objects["Service", name] = service | {"metadata": metadata}
     options = ("--server-side", "--force-conflicts", "--validate=strict")
-    run_kubectl(server, "apply", *options, "-f", "-", objects=objects.values())
+    run_kubectl(server, "apply", *options, "-f", "-", text=yaml.safe_dump_all(objects.values()))
 
 
 def list_protected(server: ControlPlane) -> set[str]:
@@ -223,7 +191,8 @@ def test_attributes_are_turned_off_on_the_load_balancers_of_the_namespace(server
     status = {"status": {"loadBalancer": {"ingress": [{"hostname": "nlb.test"}]}}}
     server.request("PATCH", "/api/v1/namespaces/ingress/services/skipper/status", status)
     gateway = "/apis/gateway.networking.k8s.io/v1/namespaces/ingress/gateways/gateway-api-alb"
-    server.request("PATCH", gateway, {"status": {"addresses": [{"value": "alb.test"}]}})
+    status = {"status": {"addresses": [{"type": "Hostname", "value": "alb.test"}]}}
+    server.request("PATCH", f"{gateway}/status", status)
     aws = """exec 3>&1; aws() {
       if [ "$2" = describe-load-balancers ]; then cut -d"'" -f2 <<<"$*"; else echo "${*:4}" >&3; fi
     }"""

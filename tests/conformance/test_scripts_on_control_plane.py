@@ -30,6 +30,7 @@ PROGRAMS = (
     "kube-controller-manager",
     "kubectl",
     "helm",
+    "go",
 )
 FLUENT_BIT = "kube-system/daemonsets/fluent-bit"
 

@@ -24,15 +24,15 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from tests.support.programs import require_program
 
 _TIMEOUT_SECONDS: Final = 300
+_MAX_IDLE_SECONDS: Final = 60
+"""The API server closes a connection that is idle for 90 seconds."""
 _DISABLED_ADMISSION_PLUGINS: Final = (
     # These wait for controllers that do not run here.
     "ServiceAccount",
     "StorageObjectInUseProtection",
     "TaintNodesByCondition",
-    # These would call the hosts that a manifest names.
-    "MutatingAdmissionWebhook",
-    "ValidatingAdmissionWebhook",
 )
+_WEBHOOK_PLUGINS: Final = ("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook")
 
 
 class ApiError(Exception):
@@ -45,6 +45,7 @@ class ControlPlane:
     def __init__(self, folder: Path, port: int, token: str) -> None:
         self.kubeconfig = folder / "kubeconfig"
         self._token = token
+        self._last_used = time.monotonic()
         self._connection = http.client.HTTPSConnection(
             "127.0.0.1",
             port,
@@ -58,11 +59,24 @@ class ControlPlane:
         """Return the JSON response. Raise ``ApiError`` for an error status not in ``allow``."""
         return json.loads(self.request_text(method, path, body, allow=allow))
 
+    def merge_lists(self, path: str, patch: object) -> None:
+        """Patch an object if it exists, and keep the other items of its lists."""
+        self.request_text("PATCH", path, patch, allow=[404], patch_type="strategic-merge-patch")
+
     def request_text(
-        self, method: str, path: str, body: object = None, *, allow: Collection[int] = ()
+        self,
+        method: str,
+        path: str,
+        body: object = None,
+        *,
+        allow: Collection[int] = (),
+        patch_type: str = "merge-patch",
     ) -> str:
         """Return the response body. Raise ``ApiError`` for an error status not in ``allow``."""
-        media_type = "merge-patch+json" if method == "PATCH" else "json"
+        media_type = f"{patch_type}+json" if method == "PATCH" else "json"
+        if time.monotonic() - self._last_used > _MAX_IDLE_SECONDS:
+            self.close()
+        self._last_used = time.monotonic()
         self._connection.request(
             method,
             path,
@@ -82,14 +96,21 @@ class ControlPlane:
 
 @contextmanager
 def run_control_plane(
-    *, scheduler: bool = False, controllers: Collection[str] = (), rbac: bool = False
+    *,
+    scheduler: bool = False,
+    controllers: Collection[str] = (),
+    rbac: bool = False,
+    webhooks: bool = False,
 ) -> Iterator[ControlPlane]:
-    """Start etcd and kube-apiserver, and on request kube-scheduler and the named controllers."""
+    """Start etcd and kube-apiserver, and on request kube-scheduler and the named controllers.
+
+    Webhooks call the hosts that a manifest names, so turn them on only in a network namespace.
+    """
     with ExitStack() as stack:
         folder = Path(stack.enter_context(TemporaryDirectory(prefix="control-plane-")))
         etcd_port, peer_port, api_port = _find_free_ports(3)
         token = secrets.token_hex(16)
-        _write_certificate(folder)
+        write_certificate(folder, [x509.IPAddress(ip_address("127.0.0.1"))])
         _write_configuration(folder, api_port, token)
 
         def start(name: str, *flags: str) -> subprocess.Popen[bytes]:
@@ -97,7 +118,8 @@ def run_control_plane(
 
         start("etcd", *_list_etcd_flags(etcd_port, peer_port))
         mode = f"--authorization-mode={'RBAC' if rbac else 'AlwaysAllow'}"
-        api_server = start("kube-apiserver", mode, *_list_api_server_flags(etcd_port, api_port))
+        flags = (mode, *_list_api_server_flags(etcd_port, api_port), *_list_plugin_flags(webhooks))
+        api_server = start("kube-apiserver", *flags)
         control_plane = stack.enter_context(closing(ControlPlane(folder, api_port, token)))
         _wait_until_ready(control_plane, api_server, folder / "kube-apiserver.log")
         if scheduler:
@@ -158,8 +180,13 @@ def _list_api_server_flags(etcd_port: int, port: int) -> list[str]:
         "--service-account-issuer=https://127.0.0.1",
         "--service-cluster-ip-range=10.96.0.0/16",
         "--enable-priority-and-fairness=false",
-        f"--disable-admission-plugins={','.join(_DISABLED_ADMISSION_PLUGINS)}",
     ]
+
+
+def _list_plugin_flags(webhooks: bool) -> list[str]:
+    disabled = [*_DISABLED_ADMISSION_PLUGINS, *(() if webhooks else _WEBHOOK_PLUGINS)]
+    # Without kube-proxy, a Service is reached only at the addresses of its pods.
+    return [f"--disable-admission-plugins={','.join(disabled)}", "--enable-aggregator-routing"]
 
 
 def _wait_until_ready(
@@ -189,9 +216,10 @@ def _find_free_ports(count: int) -> list[int]:
         return [server.getsockname()[1] for server in servers]
 
 
-def _write_certificate(folder: Path) -> None:
+def write_certificate(folder: Path, names: Collection[x509.GeneralName]) -> None:
+    """Write a self-signed ``tls.crt`` for these names, and its ``tls.key``."""
     key = ec.generate_private_key(ec.SECP256R1())
-    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "kube-apiserver")])
+    name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "test")])
     now = datetime.now(UTC)
     certificate = (
         x509.CertificateBuilder()
@@ -201,9 +229,7 @@ def _write_certificate(folder: Path) -> None:
         .serial_number(x509.random_serial_number())
         .not_valid_before(now - timedelta(days=1))
         .not_valid_after(now + timedelta(days=1))
-        .add_extension(
-            x509.SubjectAlternativeName([x509.IPAddress(ip_address("127.0.0.1"))]), critical=False
-        )
+        .add_extension(x509.SubjectAlternativeName(names), critical=False)
         .sign(key, hashes.SHA256())
     )
     (folder / "tls.crt").write_bytes(certificate.public_bytes(serialization.Encoding.PEM))

@@ -22,9 +22,14 @@ from tests.support.programs import require_program
 
 KUBEADM_VERSION: Final = "1.36.8"
 KOPS_MODFILES: Final = {"1.36": "go.mod", "1.37": "kops-1.37.mod"}
+LOAD_BALANCER_CONTROLLER: Final = "sigs.k8s.io/aws-load-balancer-controller/v3"
 
 _KOPS: Final = "k8s.io/kops"
-_EKSCTL_PROGRAM: Final = "github.com/weaveworks/eksctl/cmd/eksctl"
+_PROGRAMS: Final = {
+    "controller": LOAD_BALANCER_CONTROLLER,
+    "eksctl-cli": "github.com/weaveworks/eksctl/cmd/eksctl",
+}
+"""The oracles that are another project's program, without any code of ours."""
 _OPTIONAL_ORACLES: Final = {"eksctl-0.230": "github.com/weaveworks/eksctl", "kops-1.36": _KOPS}
 """The module of each oracle whose release some module proxies refuse. All others must build."""
 _REFUSAL: Final = re.compile(r"(\S+@v\S+): reading \S+: (?:403|404|410) ")
@@ -52,6 +57,7 @@ _BUILD_COMMANDS: Final = {
     "kubeadm": ("build",),
     "etcd": ("build",),
     "capa": ("build",),
+    "controller": ("build",),
     "eksctl-0.230": ("build",),
     "eksctl-0.215": ("build", "-modfile=eksctl-0.215.mod", "-tags=eksctl0215"),
     "eksctl-cli": ("build", "-modfile=eksctl-cli.mod"),
@@ -103,7 +109,7 @@ def find_refused_module(name: str) -> str | None:
     module, path = name.partition("-")[0], _OPTIONAL_ORACLES[name]
     if _call_go(module, *_LIST_PACKAGES, GOPROXY="off").returncode == 0:
         return None  # everything is in the module cache
-    version = _read_pinned_version(_MODULES / module / "go.mod", path)
+    version = read_pinned_version(f"{module}/go.mod", path)
     offered = _call_go(_NO_MODULE, "list", "-m", "-versions", "-retracted", path).stdout.split()[1:]
     if offered and version not in offered:
         return f"{path}@{version}"
@@ -111,8 +117,10 @@ def find_refused_module(name: str) -> str | None:
     return refusal[1] if refusal else None
 
 
-def _read_pinned_version(modfile: Path, path: str) -> str:
-    return re.findall(rf"(?m)^\t{re.escape(path)} (v\S+)", modfile.read_text("utf-8"))[0]
+def read_pinned_version(modfile: str, path: str) -> str:
+    """Return the version of a module that a modfile, such as ``capa/go.mod``, requires."""
+    text = (_MODULES / modfile).read_text("utf-8")
+    return re.findall(rf"(?m)^\t{re.escape(path)} (v\S+)", text)[0]
 
 
 def describe_refusal(name: str) -> str:
@@ -132,7 +140,7 @@ def select_eksctl_release() -> str:
 
 def locate_kops_source(release: str) -> Path:
     """Return the source directory of a kops release, whose channel files its AWS mock reads."""
-    version = _read_pinned_version(_MODULES / "kops" / KOPS_MODFILES[release], _KOPS)
+    version = read_pinned_version(f"kops/{KOPS_MODFILES[release]}", _KOPS)
     return download_release(f"{_KOPS}@{version}")
 
 
@@ -171,7 +179,7 @@ def build_oracle(name: str) -> Path:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if name == "kops-1.37":
             _copy_kops_without_spotinst()
-        package = _EKSCTL_PROGRAM if name == "eksctl-cli" else "."
+        package = _PROGRAMS.get(name, ".")
         run_go(name.partition("-")[0], *_BUILD_COMMANDS[name], *flags, "-o", str(binary), package)
     return binary
 
@@ -179,7 +187,7 @@ def build_oracle(name: str) -> Path:
 def build_default_oracles() -> None:
     """Build what ``make conformance`` uses, and warn of each oracle that is refused."""
     eksctl, kops = f"eksctl-{select_eksctl_release()}", f"kops-{select_kops_release()}"
-    for name in ("etcd", "kubeadm", "capa", eksctl, kops):
+    for name in ("etcd", "kubeadm", "capa", eksctl, kops, "controller"):
         build_oracle(name)
     consequences = {
         "eksctl-0.230": "eksctl 0.215 checks the exports instead.",

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 import subprocess
 import threading
 import time
@@ -27,8 +26,9 @@ from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.programs import require_program
 from tests.support.script_cluster import stand_ins
 from tests.support.script_cluster.controllers import Controllers
+from tests.support.script_cluster.upstream import CONTROLLER, Upstream
 
-_CONTROLLERS: Final = (
+KUBERNETES_CONTROLLERS: Final = (
     "daemonset", "deployment", "garbagecollector", "namespace", "persistentvolume-binder",
     "replicaset", "statefulset",
 )  # fmt: skip
@@ -38,23 +38,47 @@ _RECONCILE_SECONDS: Final = 0.5
 class ScriptCluster:
     """An export on disk, and the cluster that its target would have created."""
 
-    def __init__(self, root: Path, target: str, design: Design, api: ControlPlane) -> None:
+    def __init__(
+        self,
+        root: Path,
+        target: str,
+        design: Design,
+        api: ControlPlane,
+        upstream: Upstream | None = None,
+    ) -> None:
         self.api, self.folder = api, ExportedFolder(root, target, design)
-        self.controllers = Controllers(api, self._sync_application)
-        self._root, self._target = root, target
+        self._root, self._target, self._upstream = root, target, upstream or Upstream()
+        self.controllers = self._create_controllers()
         self._lock = threading.Lock()
         self._server = self._write_kubeconfig()
-        aws = self.folder.toolbox.aws
-        self.folder.toolbox.tools |= {
-            "aws": lambda call: aws(call).replace("https://API.test", self._server),
+        toolbox = self.folder.toolbox
+        toolbox.tools |= {
+            "aws": lambda call: toolbox.aws(call).replace("https://API.test", self._server),
             "helm": self._run_helm,
             "kubectl": self._run_kubectl,
             "sleep": self._sleep,
         }
         kops, auto_mode = target == "kops", uses_auto_mode(design)
         objects = stand_ins.list_native_objects(kops=kops, auto_mode=auto_mode)
-        text = stand_ins.join_documents([*_list_nodes(design), *objects])
+        text = stand_ins.join_documents([*self._list_nodes(design), *objects])
         self.run_tool("kubectl", ["create", "--validate=false", "-f", "-"], text)
+        if kops:
+            self.run_tool("kubectl", ["create", "-f", "-"], self._upstream.read_controller_crds())
+            self.run_tool("kubectl", ["wait", "--for=condition=Established", "crd", "--all"])
+            text = stand_ins.join_documents(self._list_kops_controller_objects())
+            self.run_tool("kubectl", ["create", "--namespace=kube-system", "-f", "-"], text)
+
+    def _create_controllers(self) -> Controllers:
+        return Controllers(self.api, self._sync_application)
+
+    def _list_nodes(self, design: Design) -> Iterator[dict[str, Any]]:
+        zones = cycle(design.placement.zones)
+        for pool in design.nodes.pools:
+            for number in range(max(pool.desired, 1)):
+                yield build_node(f"{pool.name}-{number}", next(zones), pool.instance_types[0])
+
+    def _list_kops_controller_objects(self) -> list[dict[str, Any]]:
+        return [stand_ins.build_workload("Deployment", CONTROLLER)]
 
     def export(self, design: Design) -> None:
         """Export a changed design into the same folder."""
@@ -120,32 +144,37 @@ class ScriptCluster:
     def _run_kubectl(self, call: Call) -> str:
         if "exec" in call.arguments:  # no container runs
             return ""
-        arguments = [
-            str(stand_ins.find_gateway_crds(self._root)) if word.startswith("https://") else word
-            for word in call.arguments
-        ]
-        return self.run_tool("kubectl", arguments, call.input)
+        *others, last = call.arguments
+        if last.startswith("https://"):
+            return self.run_tool("kubectl", [*others, "-"], self._upstream.read_gateway_crds(last))
+        return self.run_tool("kubectl", call.arguments, call.input)
 
     def _run_helm(self, call: Call) -> str:
         """Replace a chart's repository and version by a local chart."""
         arguments = list(call.arguments)
         if "--version" in arguments:
+            version = arguments[arguments.index("--version") + 1]
             for flag in {"--repo", "--version"}.intersection(arguments):
                 del arguments[arguments.index(flag) : arguments.index(flag) + 2]
             position = 1 if arguments[0] == "pull" else 3
             name = arguments[position].rpartition("/")[2]
-            arguments[position] = str(stand_ins.find_chart(name, self._root))
+            arguments[position] = str(self._find_chart(name, version))
             if "--untardir" in arguments:
-                shutil.copytree(arguments[position], Path(arguments[-1], name))
+                Path(arguments[-1], name).symlink_to(arguments[position])
                 return ""
             if arguments[0] == "pull":
                 arguments[0] = "package"
         return self.run_tool("helm", arguments, call.input)
 
+    def _find_chart(self, name: str, version: str) -> Path:
+        if name == CONTROLLER:
+            return self._upstream.locate_controller_chart(version)
+        return stand_ins.find_chart(name, self._root)
+
     def _sync_application(self, application: dict[str, Any]) -> None:
         """Like Argo CD, apply the rendered chart and leave no Helm release."""
         source, destination = application["spec"]["source"], application["spec"]["destination"]
-        chart, helm = stand_ins.find_chart(source["chart"], self._root), source["helm"]
+        chart, helm = self._find_chart(source["chart"], source["targetRevision"]), source["helm"]
         namespace = f"--namespace={destination['namespace']}"
         template = ["template", helm["releaseName"], str(chart), namespace, "--values=-"]
         text = self.run_tool("helm", template, json.dumps(helm.get("valuesObject", {})))
@@ -156,22 +185,19 @@ class ScriptCluster:
 @contextmanager
 def run_script_cluster(root: Path, target: str, design: Design) -> Iterator[ScriptCluster]:
     """Export ``design``, and start a control plane with its nodes and native add-ons."""
-    with run_control_plane(scheduler=True, controllers=_CONTROLLERS) as api:
+    with run_control_plane(scheduler=True, controllers=KUBERNETES_CONTROLLERS) as api:
         yield ScriptCluster(root, target, design, api)
 
 
-def _list_nodes(design: Design) -> Iterator[dict[str, Any]]:
+def build_node(name: str, zone: str, instance_type: str) -> dict[str, Any]:
+    """Return a Ready node."""
     resources = {"cpu": "8", "memory": "32Gi", "pods": "110"}
     status = {"allocatable": resources, "conditions": [{"type": "Ready", "status": "True"}]}
-    zones = cycle(design.placement.zones)
-    for pool in design.nodes.pools:
-        for number in range(max(pool.desired, 1)):
-            name = f"{pool.name}-{number}"
-            labels = {
-                "kubernetes.io/hostname": name,
-                "kubernetes.io/os": "linux",
-                "topology.kubernetes.io/zone": next(zones),
-                "node.kubernetes.io/instance-type": pool.instance_types[0],
-            }
-            metadata = {"name": name, "labels": labels}
-            yield {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status}
+    labels = {
+        "kubernetes.io/hostname": name,
+        "kubernetes.io/os": "linux",
+        "topology.kubernetes.io/zone": zone,
+        "node.kubernetes.io/instance-type": instance_type,
+    }
+    metadata = {"name": name, "labels": labels}
+    return {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status}

@@ -16,6 +16,7 @@ _ARGO_CD: Final = "argocd/statefulsets/argocd-application-controller"
 _GONE_OR_CHANGED: Final = (404, 409)
 _ADDRESS: Final = "balancer.test"
 _LONG_AGO: Final = "2026-01-01T00:00:00Z"
+READY: Final = {"type": "Ready", "status": "True", "lastTransitionTime": _LONG_AGO}
 
 
 class Controllers:
@@ -53,11 +54,12 @@ class Controllers:
         for path, pod in self._list("/api/v1", "pods", "?fieldSelector=spec.nodeName!="):
             if "deletionTimestamp" in pod["metadata"]:
                 self._api.request("DELETE", path, {"gracePeriodSeconds": 0}, allow=[404])
-            elif pod["status"]["phase"] == "Pending":
-                ready = {"type": "Ready", "status": "True", "lastTransitionTime": _LONG_AGO}
-                self._patch(
-                    f"{path}/status", {"status": {"phase": "Running", "conditions": [ready]}}
-                )
+            else:
+                self._run_pod(path, pod)
+
+    def _run_pod(self, path: str, pod: dict[str, Any]) -> None:
+        if pod["status"]["phase"] == "Pending":
+            self._patch(f"{path}/status", {"status": {"phase": "Running", "conditions": [READY]}})
 
     def _provision_volumes(self) -> None:
         for _, claim in self._list("/api/v1", "persistentvolumeclaims"):
@@ -75,11 +77,13 @@ class Controllers:
                 self._api.request("POST", "/api/v1/persistentvolumes", body, allow=[409])
 
     def _program_gateways(self) -> None:
-        programmed = {"type": "Programmed", "status": "True", "reason": "Programmed", "message": ""}
+        holds = {"status": "True", "message": "", "lastTransitionTime": _LONG_AGO}
+        conditions = [
+            {"type": name, "reason": name, **holds} for name in ("Accepted", "Programmed")
+        ]
         for path, gateway in self._list("/apis/gateway.networking.k8s.io/v1", "gateways"):
             gateway_class = gateway["spec"]["gatewayClassName"]
             if self.is_running(_GATEWAY_CONTROLLERS[gateway_class]):
-                conditions = [{**programmed, "lastTransitionTime": _LONG_AGO}]
                 status = {
                     "conditions": conditions,
                     "addresses": [{"type": "Hostname", "value": _ADDRESS}],

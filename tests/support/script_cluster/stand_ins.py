@@ -1,7 +1,7 @@
 """Small charts, CRDs and workloads that stand in for those of other projects.
 
 They have the names that the upstream ones have, and none of their content. ``UPSTREAM_CHARTS``
-names a folder whose charts, and whose ``gateway-api/`` folder of CRDs, are used instead.
+names a folder whose charts are used instead.
 """
 
 from __future__ import annotations
@@ -11,32 +11,18 @@ import os
 from pathlib import Path
 from typing import Any, Final
 
-_LOAD_BALANCER_CRDS: Final = (
-    "gateway.k8s.aws LoadBalancerConfiguration Namespaced v1 v1beta1",
-    "gateway.k8s.aws TargetGroupConfiguration Namespaced v1 v1beta1",
-    "elbv2.k8s.aws IngressClassParams Cluster v1beta1",
-)
 _KARPENTER_CRDS: Final = (
     "karpenter.sh NodePool Cluster v1",
     "karpenter.sh NodeClaim Cluster v1",
     "karpenter.k8s.aws EC2NodeClass Cluster v1",
 )
 _SNAPSHOT_CRD: Final = "snapshot.storage.k8s.io VolumeSnapshotClass Cluster v1"
-_GATEWAY_CRDS: Final = (
-    "gateway.networking.k8s.io GatewayClass Cluster v1",
-    "gateway.networking.k8s.io Gateway Namespaced v1",
-    "gateway.networking.k8s.io HTTPRoute Namespaced v1",
-)
 _CHARTS: Final = {
     "argo-cd": (
         ("Deployment argocd-repo-server", "StatefulSet argocd-application-controller"),
         ("argoproj.io Application Namespaced v1alpha1",),
     ),
     "aws-for-fluent-bit": (("DaemonSet fluent-bit",), ()),
-    "aws-load-balancer-controller": (
-        ("Deployment aws-load-balancer-controller",),
-        _LOAD_BALANCER_CRDS,
-    ),
     "cluster-autoscaler": (("Deployment cluster-autoscaler",), ()),
     "external-dns": (("Deployment external-dns",), ()),
     "gateway-crds-helm": ((), ("gateway.envoyproxy.io EnvoyProxy Namespaced v1alpha1",)),
@@ -58,9 +44,8 @@ _EKS_WORKLOADS: Final = (
     "cert-manager Deployment cert-manager-webhook",
 )
 _KOPS_DEPLOYMENTS: Final = (
-    *_IN_EVERY_CLUSTER, "aws-load-balancer-controller", "aws-node-termination-handler",
-    "cert-manager", "cert-manager-webhook", "cluster-autoscaler", "karpenter",
-    "pod-identity-webhook",
+    *_IN_EVERY_CLUSTER, "aws-node-termination-handler", "cert-manager", "cert-manager-webhook",
+    "cluster-autoscaler", "karpenter", "pod-identity-webhook",
 )  # fmt: skip
 _AUTO_MODE_CRDS: Final = (
     "eks.amazonaws.com NodeClass Cluster v1",
@@ -71,12 +56,15 @@ _AUTO_MODE_CRDS: Final = (
 
 def find_chart(name: str, folder: Path) -> Path:
     """Return a local chart, which is written to ``folder`` on first use."""
-    if upstream := _find_upstream(name):
-        return upstream
+    upstream = os.environ.get("UPSTREAM_CHARTS")
+    if upstream and Path(upstream, name).exists():
+        return Path(upstream, name)
+    if name == "traefik":
+        return Path(__file__).with_name(name)
     chart, (workloads, crds) = folder / name, _CHARTS[name]
     if chart.exists():
         return chart
-    objects = [_build_workload(*workload.split()) for workload in workloads]
+    objects = [build_workload(*workload.split()) for workload in workloads]
     for workload in objects:
         # Changed values change a field, as in a real chart, so that field managers can conflict.
         workload["metadata"]["annotations"] = {"values": "{{ toJson .Values | sha256sum }}"}
@@ -93,19 +81,12 @@ def find_chart(name: str, folder: Path) -> Path:
     return chart
 
 
-def find_gateway_crds(folder: Path) -> Path:
-    """Return a local path to use in place of the Gateway API release."""
-    file = folder / "gateway-api.yaml"
-    file.write_text(join_documents(list(map(_build_crd, _GATEWAY_CRDS))))
-    return _find_upstream("gateway-api") or file
-
-
 def list_native_objects(*, kops: bool, auto_mode: bool) -> list[dict[str, Any]]:
     """Return what kops or the EKS add-ons have installed before the script runs."""
     crds, workloads = [_SNAPSHOT_CRD, *(_AUTO_MODE_CRDS if auto_mode else ())], _EKS_WORKLOADS
     objects = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "cert-manager"}}]
     if kops:
-        crds += (*_LOAD_BALANCER_CRDS, *_KARPENTER_CRDS)
+        crds += _KARPENTER_CRDS
         workloads = (
             *(f"kube-system Deployment {name}" for name in _KOPS_DEPLOYMENTS),
             "kube-system DaemonSet aws-cloud-controller-manager",
@@ -122,7 +103,7 @@ def list_native_objects(*, kops: bool, auto_mode: bool) -> list[dict[str, Any]]:
             }
         )
     for namespace, kind, name in map(str.split, workloads):
-        objects.append(workload := _build_workload(kind, name))
+        objects.append(workload := build_workload(kind, name))
         workload["metadata"]["namespace"] = namespace
         if name == "cilium":  # as in kops, so that `kubectl rollout status` fails
             workload["spec"]["updateStrategy"] = {"type": "OnDelete"}
@@ -134,12 +115,8 @@ def join_documents(documents: list[dict[str, Any]]) -> str:
     return "\n---\n".join(map(json.dumps, documents)) + "\n"
 
 
-def _find_upstream(name: str) -> Path | None:
-    folder = os.environ.get("UPSTREAM_CHARTS")
-    return Path(folder, name) if folder and Path(folder, name).exists() else None
-
-
-def _build_workload(kind: str, name: str) -> dict[str, Any]:
+def build_workload(kind: str, name: str) -> dict[str, Any]:
+    """Return a workload whose pods run nothing."""
     labels = {"k8s-app": name}
     pod = {"containers": [{"name": "main", "image": "never-pulled.test/main"}]}
     spec = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}}}
@@ -148,14 +125,11 @@ def _build_workload(kind: str, name: str) -> dict[str, Any]:
 
 
 def _build_crd(description: str) -> dict[str, Any]:
-    group, kind, scope, *versions = description.split()
+    group, kind, scope, version = description.split()
     singular = kind.lower()
     irregular = {"envoyproxy": "envoyproxies", "ingressclassparams": singular}
     plural = irregular.get(singular, singular + ("es" if singular.endswith("s") else "s"))
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
-    served = {"served": True, "schema": schema}
-    if kind == "Gateway":
-        served["subresources"] = {"status": {}}
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
@@ -167,9 +141,6 @@ def _build_crd(description: str) -> dict[str, Any]:
             "group": group,
             "scope": scope,
             "names": {"kind": kind, "plural": plural},
-            "versions": [
-                {"name": version, "storage": version == versions[0], **served}
-                for version in versions
-            ],
+            "versions": [{"name": version, "storage": True, "served": True, "schema": schema}],
         },
     }
