@@ -6,13 +6,14 @@ but not applied and read back.
 
 from __future__ import annotations
 
+import json
 import logging
 import os
 import re
 import subprocess
 import sys
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
@@ -74,8 +75,15 @@ def _correct_moto() -> None:
     FakeAutoScalingGroup.update = update_group_and_keep_policy
 
 
-def serve_mock_aws(eks_in_region: Callable, settle: Callable[[], None] = lambda: None) -> None:
-    """Answer requests until the parent exits. ``settle`` runs after each one."""
+def serve_mock_aws(
+    eks_in_region: Callable,
+    settle: Callable[[], None] = lambda: None,
+    replies: Mapping[str, object] | None = None,
+) -> None:
+    """Answer requests until the parent exits. ``settle`` runs after each one.
+
+    ``replies`` has the JSON reply to each ``X-Amz-Target`` that moto does not implement.
+    """
     from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_backend_app
     from werkzeug.serving import make_server
     from werkzeug.wrappers import Request, Response
@@ -88,6 +96,9 @@ def serve_mock_aws(eks_in_region: Callable, settle: Callable[[], None] = lambda:
     def respond(request: Request) -> Response:
         if request.method == "CONNECT":
             return Response("Tests must not reach other hosts.", status=403)
+        target = request.headers.get("X-Amz-Target")
+        if replies and target in replies:
+            return Response(json.dumps(replies[target]), mimetype="application/x-amz-json-1.1")
         with lock:
             if scope := _EKS_CREDENTIAL_SCOPE.search(request.headers.get("Authorization", "")):
                 response = eks_in_region(scope["region"]).respond(request)

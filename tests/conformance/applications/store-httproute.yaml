@@ -1,0 +1,7 @@
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: store, namespace: shop}
+spec:
+  parentRefs: [{name: public, namespace: ingress, sectionName: https}]
+  hostnames: [store.apps.acme.test]
+  rules: [{backendRefs: [{name: store, port: 80}]}]
