@@ -18,6 +18,7 @@ HELM = 4.2.0
 OPENTOFU = 1.11.5
 AWS_PROVIDER = 6.46.0
 TERRAGRUNT = 1.0.6
+TRAEFIK = 3.7.1
 
 # Prefer the Go in .venv: kops 1.37 needs a newer version than most systems have.
 WITH_GO = PATH="$(CURDIR)/$(BIN):$$PATH"
@@ -28,7 +29,7 @@ REQUIRE_MICROMAMBA = command -v micromamba >/dev/null || { \
 
 .POSIX:
 .PHONY: help run test test-slow test-rest test-all coverage corpus lint docs site pictures bench clean
-.PHONY: oracles opentofu terragrunt kubernetes checkov aws-cli conformance conformance-full
+.PHONY: oracles opentofu terragrunt kubernetes traefik checkov aws-cli conformance conformance-full
 
 help:
 	@echo "make run               start the wizard; without a terminal, print results for $(DESIGN)"
@@ -45,6 +46,7 @@ help:
 	@echo "make opentofu          install OpenTofu and the AWS provider (1.5 GB; needs micromamba)"
 	@echo "make terragrunt        install Terragrunt, for conformance-full (needs micromamba)"
 	@echo "make kubernetes        install etcd, Helm and the Kubernetes binaries (needs micromamba)"
+	@echo "make traefik           install Traefik (needs micromamba)"
 	@echo "make checkov           install checkov"
 	@echo "make aws-cli           install the AWS CLI, for conformance-full"
 	@echo "make docs              regenerate the reference pages and the figures of the examples"
@@ -103,6 +105,8 @@ terragrunt: $(VENV)/.terragrunt-$(TERRAGRUNT)
 
 kubernetes: $(VENV)/.kubernetes-$(KUBERNETES)-$(ETCD)-$(HELM)
 
+traefik: $(VENV)/.traefik-$(TRAEFIK)
+
 checkov: $(VENV)/.checkov-$(CHECKOV)
 
 aws-cli: $(VENV)/.aws-cli-$(AWS_CLI)
@@ -111,7 +115,7 @@ aws-cli: $(VENV)/.aws-cli-$(AWS_CLI)
 conformance: $(VENV)/.installed-dev $(VENV)/.go-$(GO)
 	$(WITH_GO) $(PYTEST) -m conformance -n 2 --dist loadfile $(CONFORMANCE) $(PYTEST_ARGS)
 
-conformance-full: opentofu terragrunt kubernetes checkov aws-cli
+conformance-full: opentofu terragrunt kubernetes traefik checkov aws-cli
 	CONFORMANCE_FULL=1 $(MAKE) conformance
 
 docs: $(VENV)/.installed
@@ -198,6 +202,14 @@ $(VENV)/.kubernetes-$(KUBERNETES)-$(ETCD)-$(HELM): $(VENV)/.created
 	@micromamba create --quiet --yes --prefix "$$(cd $(VENV) && pwd)/kubernetes" --channel conda-forge \
 		kubernetes-server==$(KUBERNETES) kubernetes-client==$(KUBERNETES) etcd==$(ETCD) \
 		kubernetes-helm==$(HELM) >&2
+	@touch $@
+
+$(VENV)/.traefik-$(TRAEFIK): $(VENV)/.created
+	@$(REQUIRE_MICROMAMBA)
+	@echo "Installing Traefik $(TRAEFIK) into $(VENV)/traefik ..." >&2
+	@rm -rf $(VENV)/traefik $(VENV)/.traefik-*
+	@micromamba create --quiet --yes --prefix "$$(cd $(VENV) && pwd)/traefik" --channel conda-forge \
+		traefik==$(TRAEFIK) >&2
 	@touch $@
 
 $(VENV)/.go-$(GO): $(VENV)/.created

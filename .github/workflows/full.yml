@@ -40,5 +40,5 @@ jobs:
           sudo apt-get install -y -qq --no-install-recommends gettext-base iproute2 jq tmux zsh
           # Some tests run in a user namespace, which Ubuntu restricts by default.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make oracles opentofu kubernetes checkov
+      - run: make oracles opentofu kubernetes traefik checkov
       - run: make ${{ matrix.target }}
