@@ -112,6 +112,8 @@ def _get_default_type(cluster: JoinedCluster, balancer: LoadBalancer) -> str | N
     """Return the target type of an object that sets none, or None if it is unknown."""
     if balancer.controller is Controller.LEGACY:
         return "instance"
+    if balancer.controller is Controller.AUTO_MODE:
+        return "ip"  # Amazon EKS User Guide, auto-networking
     installation = cluster.installations.get(LOAD_BALANCER_CONTROLLER)
     if balancer.controller is not Controller.AWS_LBC or installation is None:
         return None

@@ -24,6 +24,7 @@ from advisor.formats.exporting.mesh_coverage import assess_istio_setting, assess
 from advisor.formats.exporting.user_access import build_manual_access_coverage
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.protections import list_encrypted_log_groups
 from advisor.model.vocabulary import (
     ConsolidationPolicy,
@@ -330,6 +331,8 @@ def _protection_coverage() -> CoverageTable:
                 "enable deletion protection on each ALB and NLB, and disable it before the teardown"
             ),
         ),
+        # They configure add-ons, which report them. Without those they have nothing to act on.
+        **dict.fromkeys(NEW_INGRESS_DEFAULTS, INFORMS),
         "load_balancing.waf": only_when(
             lambda mode: mode != WafMode.NONE,
             not_expressible("create a regional AWS WAF web ACL, and attach it to an ALB"),

@@ -25,8 +25,6 @@ from advisor.in_cluster.problems import Problem, annotation_path, quote, report
 from advisor.in_cluster.software import list_containers
 from advisor.in_cluster.target_types import find_target_type
 from advisor.in_cluster.targets import list_backends
-from advisor.model.design import is_imported
-from advisor.model.ingress_traffic import serves_class
 
 NODE_PORT_REMEDY: Final = (
     "Make the Service a NodePort. IP targets do not work, because the VPC has no route to the pods "
@@ -76,21 +74,11 @@ def _check_pre_stop_hooks(cluster: JoinedCluster) -> Iterator[Problem]:
 
 
 def _iter_services_with_ip_targets(cluster: JoinedCluster) -> Iterator[KubernetesObject]:
-    design = cluster.design
-    # An export makes the design's target type the default of the controller.
-    default = "" if is_imported(design) else design.load_balancing.target_type
     for balancer in list_load_balancers(cluster):
         for backend in list_backends(cluster, balancer) if balancer.source.is_exact else ():
-            if backend.service and (backend.target_type or default) == "ip":
-                yield backend.service
-    if (design.load_balancing.ingress, default) != ("alb", "ip"):
-        return
-    # The export brings the IngressClass, so the objects do not show its target type.
-    for ingress in cluster.list_exact("Ingress"):
-        name = get_ingress_class_name(ingress)
-        if name != "alb" and serves_class(design, name):
-            services = (cluster.find("Service", e[1], ingress) for e in iter_backends(ingress))
-            yield from filter(None, services)
+            service = backend.service
+            if service and find_target_type(cluster, balancer, service).value == "ip":
+                yield service
 
 
 def is_cluster_ip(service: KubernetesObject) -> bool:

@@ -78,7 +78,7 @@ def choose_load_balancer(design: Design) -> Iterator[Choice]:
 
 def prefers_alb(design: Design) -> bool:
     """Return whether the traffic calls for an ALB, whatever the CNI."""
-    return next(_choose_by_traffic(design)).value == _ALB
+    return bool(next(_choose_by_traffic(design)).value == _ALB)
 
 
 def _choose_by_pod_network(design: Design) -> Iterator[Choice]:

@@ -8,6 +8,7 @@ from advisor.formats.objects.fields import UNKNOWN
 from advisor.formats.workloads.totals import compute_totals
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.design_fields import fill_design
+from advisor.in_cluster.exported_objects import join_export
 from advisor.in_cluster.findings import find_problems
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
@@ -151,7 +152,7 @@ def test_objects_state_the_field_or_leave_it_unknown(field, case):
 
 
 def find(check, design, objects):
-    problems = find_problems(JoinedCluster(design, read_inventory(objects), bundled()))
+    problems = find_problems(join_export(JoinedCluster(design, read_inventory(objects), bundled())))
     return [each for each in problems if each.check == check]
 
 
