@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -119,6 +119,10 @@ class ControllerCluster(ScriptCluster):
         """Return the errors in the controller's log."""
         return self._controller.read_errors()
 
+    def close(self) -> None:
+        """Stop the controller."""
+        self._controller.stop()
+
     def _read_cluster_file(self) -> dict[str, Any]:
         return next(yaml.safe_load_all(self._cluster_file.read_text()))
 
@@ -192,5 +196,6 @@ def _start_cluster(root: Path, design: Design, ready: _Downloads) -> Iterator[Co
         run_control_plane(
             scheduler=True, controllers=_CONTROLLERS, rbac=True, webhooks=True
         ) as api,
+        closing(ControllerCluster(root, design, api, account, ready)) as cluster,
     ):
-        yield ControllerCluster(root, design, api, account, ready)
+        yield cluster
