@@ -14,7 +14,7 @@ from tests.support.controller_cluster.cluster import fill_in_placeholders, run_c
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("design", help="a preset, a saved design or a design file")
+    parser.add_argument("design", help="a preset or a design file")
     parser.add_argument("manifests", nargs="*", type=Path)
     parser.add_argument("--role", help="apply as this listed IAM role (default: as an admin)")
     parser.add_argument("--wait-for", nargs="+", default=[], metavar="NAMESPACE/SERVICE")
