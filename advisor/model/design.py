@@ -195,6 +195,17 @@ class Application(Section):
     empty, they are unknown."""
 
 
+class LoadBalancerServices(Section):
+    """The Services of type LoadBalancer, as read by --load. Each gets a load balancer."""
+
+    public: Count = 0
+    """Number of Services that ask for an internet-facing load balancer."""
+    internal: Count = 0
+    """Number of Services that ask for an internal load balancer."""
+    without_scheme: Count = 0
+    """Number of Services that get the controller's default scheme."""
+
+
 class Workload(Section):
     """The size of the workload: total resource requests, storage and monthly traffic."""
 
@@ -242,8 +253,7 @@ class Workload(Section):
     exposed_namespaces: tuple[NamespaceName, ...] = ()
     """Namespaces with Ingresses, routes or LoadBalancer Services, as read by --load. An export
     enables readiness gates in them."""
-    load_balancer_services: Count = 0
-    """Number of Services of type LoadBalancer, as read by --load. Each gets a load balancer."""
+    load_balancer_services: LoadBalancerServices = default_section(LoadBalancerServices)
     ingress_gb_month: Count = 100
     """Traffic from the internet to the load balancers, in GB per month."""
     egress_gb_month: Count = 300

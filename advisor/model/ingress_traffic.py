@@ -5,6 +5,7 @@ A design without these answers has only the load balancers of ``load_balancing``
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Final, NamedTuple
 
 from advisor.model.design import Design
@@ -15,6 +16,7 @@ from advisor.model.vocabulary import (
     LoadBalancerController,
     LoadBalancerKind,
     Scheme,
+    TargetType,
     Tls,
     TlsPolicy,
     Tool,
@@ -67,16 +69,27 @@ def list_load_balancer_groups(design: Design) -> list[LoadBalancerGroup]:
 
 def list_priced_groups(design: Design) -> list[LoadBalancerGroup]:
     """Return the same groups, with a load balancer for each of the workload's Services."""
-    groups, services = list_load_balancer_groups(design), design.workload.load_balancer_services
-    if not (groups and services):
+    groups, counts = list_load_balancer_groups(design), _count_services_by_scheme(design)
+    if not (groups and counts):
         return groups
-    first, balancing = groups[0], design.load_balancing
-    # The export creates no load balancer for these options, so the design counts Services anyway.
+    balancing = design.load_balancing
+    kind = LoadBalancerKind.NLB
+    others = [group for group in groups if group.name != LAYER_4_GROUP]
+    # The export creates no load balancer for these options, so the design's count means Services.
     if balancing.ingress in (IngressController.NONE, IngressController.INGRESS_NGINX):
-        missing = max(0, services - sum(group.quantity for group in groups))
-        return [first._replace(quantity=first.quantity + missing), *groups[1:]]
-    own = LoadBalancerGroup(LAYER_4_GROUP, LoadBalancerKind.NLB, balancing.scheme, services)
-    return [*(group for group in groups if group.name != LAYER_4_GROUP), own]
+        kind, unloaded = balancing.kind, balancing.count - counts.total()
+        others = [groups[0]._replace(quantity=unloaded)] if unloaded > 0 else []
+    own = (LoadBalancerGroup(f"services-loaded-{s}", kind, s, n) for s, n in counts.items())
+    return [*others, *own]
+
+
+def _count_services_by_scheme(design: Design) -> Counter[Scheme]:
+    services = design.workload.load_balancer_services
+    is_legacy = design.load_balancing.controller == LoadBalancerController.IN_TREE
+    is_public = is_legacy or "scheme" in list_public_defaults(design)
+    counts = Counter({Scheme.PUBLIC: services.public, Scheme.INTERNAL: services.internal})
+    counts[Scheme.PUBLIC if is_public else Scheme.INTERNAL] += services.without_scheme
+    return +counts
 
 
 def has_traffic_answers(design: Design) -> bool:
@@ -123,6 +136,14 @@ def accepts_old_tls(design: Design) -> bool:
         return False
     has_listeners = balancing.kind != LoadBalancerKind.NONE
     return has_listeners and balancing.ingress != IngressController.GATEWAY_API_ALB
+
+
+def needs_node_ports(design: Design) -> bool:
+    """Return whether an ALB routes to the applications through node ports."""
+    balancing = design.load_balancing
+    has_routes = balancing.ingress in (IngressController.ALB, IngressController.GATEWAY_API_ALB)
+    is_alb = has_routes and balancing.kind == LoadBalancerKind.ALB
+    return is_alb and balancing.target_type == TargetType.INSTANCE
 
 
 def get_ingress_class(design: Design) -> str:

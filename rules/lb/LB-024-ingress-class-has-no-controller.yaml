@@ -13,10 +13,8 @@ why: >-
   Kubernetes accepts an Ingress of any class. Without a controller for that class, the Ingress gets
   no address and no traffic. A Gateway does not serve Ingresses.
 remedy: >-
-  Choose the ingress controller of that class (design: `load_balancing.ingress`). Otherwise set
-  `spec.ingressClassName` to the exported class (`shared-alb`, `traefik` or `skipper`), or convert
-  the Ingresses to HTTPRoutes for a Gateway. Keep internal applications off an
-  internet-facing load balancer.
+  Give them the exported class, or choose their controller (design: `load_balancing.ingress`). A
+  Gateway needs HTTPRoutes instead. Keep internal applications off an internet-facing load balancer.
 decision: load_balancing.ingress
 sources:
   - ref: "aws-load-balancer-controller docs, guide/ingress/ingress_class"

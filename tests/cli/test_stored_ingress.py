@@ -75,13 +75,30 @@ def test_a_preset_keeps_the_defaults_of_its_earlier_folder(tmp_path):
     assert read_defaults(tmp_path / "cluster.design.yaml") == EARLIER
 
 
-def test_ending_the_public_default_needs_consent():
-    before = answer_preset("eks-standard", EARLIER)
-    after = paths.replace(before, {PUBLIC_BY_DEFAULT: False})
-    (loss,) = list_losses(before, after, bundled())
-    assert loss.needs_consent
-    assert "replaced with internal ones" in loss.message
-    assert not list_losses(after, before, bundled())
+INSTANCES = {"load_balancing.target_type": "instance"}
+PROXY = {"load_balancing.kind": "nlb", "load_balancing.ingress": "traefik"}
+
+
+@pytest.mark.parametrize(
+    ("stored", "fix", "disruption"),
+    [
+        ({}, {PUBLIC_BY_DEFAULT: False}, "replaced with internal ones"),
+        (ALB, {"load_balancing.tls_policy": "tls-1.2"}, "clients without TLS 1.2"),
+        ({}, {"load_balancing.tls_policy": "tls-1.2"}, None),
+        ({}, {"load_balancing.dns_txt_prefix": True}, "stops updating its existing records"),
+        ({"load_balancing.dns": "manual"}, {"load_balancing.dns_txt_prefix": True}, None),
+        (INSTANCES, {"load_balancing.target_type": "ip"}, "target groups of the ALB"),
+        (INSTANCES, PROXY, "replaces the ALB"),
+        (INSTANCES, {"load_balancing.backend_replicas": 9}, None),
+        ({}, PROXY, None),
+    ],
+)
+def test_a_fix_says_what_it_disrupts_and_needs_consent(stored, fix, disruption):
+    before = answer_preset("eks-standard", EARLIER | stored)
+    losses = list_losses(before, paths.replace(before, fix), bundled())
+    assert [(disruption in loss.message, loss.needs_consent) for loss in losses] == (
+        [(True, True)] if disruption else []
+    )
 
 
 @pytest.mark.slow

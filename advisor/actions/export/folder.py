@@ -179,7 +179,10 @@ def _plan_update(
 ) -> tuple[FolderUpdate, FolderWrite]:
     earlier = read_earlier_state(path, export.design, catalog, overwrite=overwrite)
     is_first = earlier.record is None and not is_earlier_output(path, EXPORT)
-    export, kept = keep_ingress_settings(export, earlier.record, catalog, place, path)
+    kept: tuple[str, ...] = ()
+    if not place.is_in(path):  # a change of the folder's own design is always meant
+        is_saved = place.file is not None
+        export, kept = keep_ingress_settings(export, earlier.record, catalog, is_saved=is_saved)
     earlier_reasons = _read_new_cluster_reasons(path)
     adapted, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
     if was_never_created(earlier, adapted.changes, catalog):

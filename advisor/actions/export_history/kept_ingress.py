@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 from typing import Final
 
-from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import CILIUM, has_vpc_pod_ips
@@ -34,15 +32,19 @@ _INGRESS: Final = ("load_balancing.kind", "load_balancing.ingress", "load_balanc
 
 
 def keep_ingress_settings(
-    export: Export, earlier: ExportRecord | None, catalog: Catalog, place: DesignPlace, folder: Path
+    export: Export, earlier: ExportRecord | None, catalog: Catalog, *, is_saved: bool
 ) -> tuple[Export, tuple[str, ...]]:
-    """Return ``export`` with the values of ``earlier`` that carry its traffic, and their fields."""
+    """Return ``export`` with the values of ``earlier`` that carry its traffic, and their fields.
+
+    Args:
+        is_saved: Whether the design has a file. Otherwise it is a preset, or was never saved.
+    """
     design = export.design
-    if earlier is None or design is None or not export.holds_design or place.is_in(folder):
+    if earlier is None or design is None or not export.holds_design:
         return export, ()
     if (earlier.target, earlier.design.name) != (export.target, design.name):
         return export, ()
-    is_preset = place.file is None and not has_derived_architecture(design)
+    is_preset = not is_saved and not has_derived_architecture(design)
     fields = [
         *_list_earlier_defaults(earlier.design, design, is_preset=is_preset),
         *_list_earlier_choices(earlier.design, design),

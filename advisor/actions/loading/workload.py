@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import Any, Final
@@ -27,6 +28,11 @@ _UNANSWERED: Final = (None, False, (), "none")
 _GATEWAY_LABELS: Final = frozenset(
     {"gateway.networking.k8s.io/gateway-name", "gateway.envoyproxy.io/owning-gateway-name"}
 )
+_FIELDS_BY_SCHEME: Final = {
+    "internet-facing": "public",
+    "internal": "internal",
+    "": "without_scheme",
+}
 _MAX_APPLICATIONS: Final = 50
 """A design lists only the largest applications; the totals include all of them."""
 _MAX_VOLUMES_GIB: Final = 100_000_000
@@ -104,20 +110,22 @@ def list_manifest_answers(design: Design, load: WorkloadTotals) -> dict[str, Any
     return answers
 
 
-def _count_load_balancer_services(load: WorkloadTotals) -> int:
-    """A Service that a proxy generates for a Gateway is counted with the Gateways."""
+def _count_load_balancer_services(load: WorkloadTotals) -> dict[str, int]:
+    """Count them by field. A Service that a proxy generates is counted with its Gateway."""
     if not load.read:
-        return 0
-    from advisor.in_cluster.load_balancers import CONTROLLERS  # totals need no checks
+        return {}
+    # Totals need no checks.
+    from advisor.formats.objects.load_balancer_scheme import decide_scheme
+    from advisor.in_cluster.load_balancers import CONTROLLERS
 
-    names = {
-        (service.namespace, service.name)
+    schemes = {
+        (service.namespace, service.name): decide_scheme(service, {}, default="").value
         for service in load.inventory.of_kind("Service")
         if service.get("spec", "type") == "LoadBalancer"
         and service.get_text("spec", "loadBalancerClass") in ("", *CONTROLLERS)
         and _GATEWAY_LABELS.isdisjoint(as_mapping(service.get("metadata", "labels")))
     }
-    return len(names)
+    return dict(Counter(_FIELDS_BY_SCHEME[scheme] for scheme in schemes.values()))
 
 
 def _list_kinds(load: WorkloadTotals) -> list[str]:
@@ -130,8 +138,8 @@ def _read_answers(load: WorkloadTotals) -> dict[str, Any]:
     from advisor.in_cluster.operators import list_operator_answers  # totals need no checks
 
     answers = {**load.traffic, **list_operator_answers(load.inventory)}
-    if services := _count_load_balancer_services(load):
-        answers["workload.load_balancer_services"] = services
+    for name, count in _count_load_balancer_services(load).items():
+        answers[f"workload.load_balancer_services.{name}"] = count
     return answers
 
 

@@ -8,9 +8,9 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.gaps import GapKind
-from advisor.model.ingress_traffic import accepts_old_tls, list_public_defaults
+from advisor.model.ingress_traffic import accepts_old_tls, list_public_defaults, needs_node_ports
 from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode, ServiceDns
 from advisor.plan.provisioning import nat_zones, vpc_exists
 
@@ -50,11 +50,11 @@ def find_lost_addresses(transition: Transition) -> Iterator[Loss]:
 def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
     """No file shows all objects that rely on a default of the ingress, nor all of its clients.
 
-    Only an earlier release created these values, so the design may well have been deployed.
+    Mostly earlier releases chose these values, so the design may well have been deployed.
     """
     before, after = transition.before, transition.after
-    if transition.irreversible_fields:
-        return
+    if transition.irreversible_fields or is_imported(before):
+        return  # an import only assumes these values
     was_public = "scheme" in list_public_defaults(before)
     if was_public and not after.load_balancing.public_by_default:
         yield Loss(
@@ -71,6 +71,12 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
             "clients without TLS 1.2 can no longer connect to the load balancers",
             "All clients support TLS 1.2.",
         )
+    if needs_node_ports(before) and not needs_node_ports(after) and new.kind == old.kind:
+        message = "the target groups of the ALB are replaced, and requests can fail meanwhile"
+        yield Loss(LossKind.ACCESS, "new target groups", message, "A short outage is acceptable.")
+    elif needs_node_ports(before) and new.kind == LoadBalancerKind.NLB:
+        message = "an NLB with another DNS name replaces the ALB, and ingress is interrupted"
+        yield Loss(LossKind.ACCESS, "replaces the ALB", message, "A short outage is acceptable.")
     has_records = old.dns == new.dns == ServiceDns.EXTERNAL_DNS
     if has_records and old.dns_txt_prefix != new.dns_txt_prefix:
         yield Loss(

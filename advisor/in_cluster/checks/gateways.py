@@ -64,6 +64,7 @@ def check_gateways(cluster: JoinedCluster) -> Iterator[Problem]:
             yield report(
                 "K8S-035", gateway_class, ("spec", "controllerName"), fault, remedy, is_proven=False
             )
+    yield from _check_gateway_classes(cluster)
     for route in cluster.list_exact(*ROUTE_KINDS):
         for i, parent in enumerate(get_mappings(route.spec, "parentRefs")):
             if target := find_parent_gateway(cluster, route, parent):
@@ -71,6 +72,26 @@ def check_gateways(cluster: JoinedCluster) -> Iterator[Problem]:
                 yield from _check_attachment(route, field, parent, target)
                 if target in balancers:
                     yield from _check_aws_route(cluster, route, field, balancers[target])
+
+
+def _check_gateway_classes(cluster: JoinedCluster) -> Iterator[Problem]:
+    """Only an export shows all classes. The controllers of Istio and Cilium create their own."""
+    if cluster.export is None:
+        return
+    exported = [each for each in cluster.list_all("Gateway") if each in cluster.export.objects]
+    classes = {each.get_text("spec", "gatewayClassName") for each in exported}
+    for gateway in cluster.list_exact("Gateway"):
+        name = gateway.get_text("spec", "gatewayClassName")
+        is_installed = name.startswith("istio") and cluster.has_software("istiod")
+        if name in classes or is_installed or is_unknown(name):
+            continue
+        if not cluster.may_have("GatewayClass", name):
+            fault = f"uses the class {quote(name)}, which the export does not install."
+            remedy = "Choose its controller (design: `load_balancing.ingress`)."
+            if exported:
+                remedy += f" Otherwise attach its routes to {exported[0].label}."
+            field = ("spec", "gatewayClassName")
+            yield report("K8S-022", gateway, field, fault, remedy, is_proven=False)
 
 
 def _check_attachment(

@@ -51,7 +51,7 @@ manual_steps:
       - field: workload.protocols
         text: >-
           Expose each TCP or UDP application as a Service of type LoadBalancer, and set its scheme.
-          Each needs an NLB, and the estimate includes one.
+          Each needs an NLB. The estimate includes those of the loaded Services, or else one.
       - $if design.workload.needs_client_ip:
           - field: workload.needs_client_ip
             text: >-

@@ -7,8 +7,12 @@ from advisor.actions.loading.workload import apply_workload, workload_requiremen
 from advisor.catalog import bundled
 from advisor.formats.workloads.merging import merge_shapes
 from advisor.formats.workloads.totals import compute_totals
+from advisor.in_cluster.cluster import JoinedCluster
+from advisor.in_cluster.exported_objects import join_export
+from advisor.in_cluster.load_balancers import list_load_balancers
 from advisor.model import paths
 from advisor.model.document import read_design, write_design
+from advisor.model.ingress_traffic import list_priced_groups
 from advisor.plan.ingress import plan_ingress_resources
 from advisor.plan.resources import ResourceKind
 from advisor.recommend.stages.node_platform import choose_by_demand
@@ -31,17 +35,17 @@ def test_services_that_get_an_aws_load_balancer_are_counted():
     generated["metadata"]["labels"] = {"gateway.envoyproxy.io/owning-gateway-name": "public"}
     counted = [nlb(), nlb(namespace="b"), nlb(name="c", loadBalancerClass="service.k8s.aws/nlb")]
     objects = [pods(), *counted, generated, nlb(name="d", loadBalancerClass="tailscale")]
-    assert load(objects).workload.load_balancer_services == 3
+    assert load(objects).workload.load_balancer_services.without_scheme == 3
     requirements = workload_requirements(compute_totals(collect(objects)), bundled())
-    assert requirements["traffic"]["workload.load_balancer_services"] == 3
+    assert requirements["traffic"]["workload.load_balancer_services.without_scheme"] == 3
 
 
 @pytest.mark.parametrize(
     ("services", "changes", "priced"),
     [
         (5, NO_INGRESS, [("nlb", 5)]),
-        (5, NO_INGRESS | {"workload.clients": "both"}, [("nlb", 4), ("nlb", 1)]),
-        (2, NO_INGRESS | {"load_balancing.count": 3}, [("nlb", 3)]),
+        (5, NO_INGRESS | {"workload.clients": "both"}, [("nlb", 5)]),
+        (2, NO_INGRESS | {"load_balancing.count": 3}, [("nlb", 1), ("nlb", 2)]),
         (0, ALB, [("alb", 1)]),
         (2, ALB, [("alb", 1), ("nlb", 2)]),
         (2, ALB | {"workload.protocols": ["http", "tcp"]}, [("alb", 1), ("nlb", 2)]),
@@ -54,6 +58,26 @@ def test_each_service_is_priced(services, changes, priced):
     )
     balancers = [each for each in resources if each.kind is ResourceKind.LOAD_BALANCER]
     assert [(each.size.kind, each.quantity) for each in balancers] == priced
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        ALB,
+        ALB | {"load_balancing.public_by_default": True},
+        ALB | {"load_balancing.public_by_default": True, "load_balancing.scheme": "internal"},
+        NO_INGRESS | {"load_balancing.controller": "in-tree", "platform.gitops": "none"},
+    ],
+    ids=str,
+)
+def test_the_estimate_and_the_checks_give_a_service_the_same_scheme(changes):
+    for annotations in ({}, {"internal": "true"}, {"scheme": "internet-facing"}):
+        objects = [pods(), nlb(more=annotations)]
+        design = load(objects, changes)
+        cluster = JoinedCluster(design, compute_totals(collect(objects)).inventory, bundled())
+        balancers = list_load_balancers(join_export(cluster))
+        (scheme,) = (each.scheme for each in balancers if each.source.kind == "Service")
+        assert (list_priced_groups(design)[-1].scheme == "public") is (scheme != "internal")
 
 
 def test_what_was_not_read_is_unknown_in_the_saved_design():

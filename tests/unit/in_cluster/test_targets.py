@@ -198,3 +198,23 @@ def test_exposed_namespaces_are_those_with_traffic_from_outside():
     ]
     names = compute_totals(collect(objects)).traffic["workload.exposed_namespaces"]
     assert names == ["backend", "bound", "default", "shop"]
+
+
+@pytest.mark.parametrize(
+    ("changes", "name", "count"),
+    [
+        ({}, "alb", 0),
+        ({}, "istio", 1),
+        ({}, UNKNOWN, 0),
+        ({"load_balancing.kind": "nlb", "load_balancing.ingress": "istio"}, "istio-waypoint", 0),
+    ],
+)
+def test_a_gateway_needs_a_class_that_the_export_installs(changes, name, count):
+    own = {
+        "apiVersion": "gateway.networking.k8s.io/v1",
+        "kind": "Gateway",
+        "metadata": {"name": "edge"},
+        "spec": {"gatewayClassName": name},
+    }
+    design = paths.replace(presets.load("eks-standard"), changes)
+    assert len(find("K8S-022", design, [own])) == count
