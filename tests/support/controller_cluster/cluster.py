@@ -30,6 +30,7 @@ from tests.support.controller_cluster.users import read_user
 from tests.support.exported_folders import ANSWERS, read_install_script
 from tests.support.go_oracles import build_oracle
 from tests.support.network_namespace import enter_in_network_namespace
+from tests.support.programs import require_user_namespaces
 from tests.support.script_cluster.cluster import KUBERNETES_CONTROLLERS, ScriptCluster, build_node
 from tests.support.script_cluster.stand_ins import build_workload, join_documents
 from tests.support.script_cluster.upstream import GATEWAY_API_URL, Upstream
@@ -178,6 +179,7 @@ def run_controller_cluster(root: Path, design: Design) -> Iterator[ControllerClu
 
     Only the methods of the result can be used.
     """
+    require_user_namespaces()  # before the build, which takes minutes
     target = design.provisioner.tool.value
     exported, upstream = export(target, design, bundled()), Upstream()
     upstream.read_controller_crds()
