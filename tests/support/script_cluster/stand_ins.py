@@ -16,6 +16,10 @@ _KARPENTER_CRDS: Final = (
     "karpenter.sh NodeClaim Cluster v1",
     "karpenter.k8s.aws EC2NodeClass Cluster v1",
 )
+_ENVOY_CRDS: Final = (
+    "gateway.envoyproxy.io EnvoyPatchPolicy Namespaced v1alpha1",
+    "gateway.envoyproxy.io EnvoyProxy Namespaced v1alpha1",
+)
 _SNAPSHOT_CRD: Final = "snapshot.storage.k8s.io VolumeSnapshotClass Cluster v1"
 _CHARTS: Final = {
     "argo-cd": (
@@ -25,7 +29,7 @@ _CHARTS: Final = {
     "aws-for-fluent-bit": (("DaemonSet fluent-bit",), ()),
     "cluster-autoscaler": (("Deployment cluster-autoscaler",), ()),
     "external-dns": (("Deployment external-dns",), ()),
-    "gateway-crds-helm": ((), ("gateway.envoyproxy.io EnvoyProxy Namespaced v1alpha1",)),
+    "gateway-crds-helm": ((), _ENVOY_CRDS),
     "gateway-helm": (("Deployment envoy-gateway",), ()),
     "karpenter": (("Deployment karpenter",), _KARPENTER_CRDS),
 }
@@ -127,7 +131,11 @@ def build_workload(kind: str, name: str) -> dict[str, Any]:
 def _build_crd(description: str) -> dict[str, Any]:
     group, kind, scope, version = description.split()
     singular = kind.lower()
-    irregular = {"envoyproxy": "envoyproxies", "ingressclassparams": singular}
+    irregular = {
+        "envoypatchpolicy": "envoypatchpolicies",
+        "envoyproxy": "envoyproxies",
+        "ingressclassparams": singular,
+    }
     plural = irregular.get(singular, singular + ("es" if singular.endswith("s") else "s"))
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
     return {
