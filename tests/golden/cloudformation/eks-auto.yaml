@@ -647,7 +647,7 @@ Resources:
         Ref: Cluster
       # Syncs Route 53 records for Services and Ingresses.
       AddonName: external-dns
-      ConfigurationValues: "{\"policy\":\"sync\",\"txtOwnerId\":\"eks-auto\"}"
+      ConfigurationValues: "{\"policy\":\"sync\",\"txtOwnerId\":\"eks-auto\",\"txtPrefix\":\"%{record_type}.\"}"
       ResolveConflicts: OVERWRITE
       PodIdentityAssociations:
         - ServiceAccount: external-dns

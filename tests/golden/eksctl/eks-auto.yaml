@@ -80,6 +80,7 @@ addons:
     configurationValues: |
       policy: sync
       txtOwnerId: eks-auto
+      txtPrefix: "%{record_type}."
 autoModeConfig:
   # EKS manages nodes, volumes and load balancers, for a fee on top of the instance price.
   enabled: true

@@ -60,10 +60,14 @@ resource "aws_iam_role_policy" "external_dns" {
 
 # Syncs Route 53 records for Services and Ingresses.
 resource "aws_eks_addon" "external_dns" {
-  cluster_name                = aws_eks_cluster.this.name
-  addon_name                  = "external-dns"
-  addon_version               = data.aws_eks_addon_version.this["external-dns"].version
-  configuration_values        = jsonencode({ policy = "sync", txtOwnerId = var.cluster_name })
+  cluster_name  = aws_eks_cluster.this.name
+  addon_name    = "external-dns"
+  addon_version = data.aws_eks_addon_version.this["external-dns"].version
+  configuration_values = jsonencode({
+    policy     = "sync"
+    txtOwnerId = var.cluster_name
+    txtPrefix  = "%%{record_type}."
+  })
   resolve_conflicts_on_create = "OVERWRITE"
   resolve_conflicts_on_update = "OVERWRITE"
 
