@@ -72,6 +72,10 @@ def surface() -> set[str]:
     """All lines of this state."""
     with TemporaryDirectory() as folder, away(Path(folder)):
         unpack(max(RELEASES), home=Path(folder), work=Path.cwd())
+        # An object that no check reads, so that results have a gap.
+        Path("widget.yaml").write_text(
+            "{apiVersion: acme.test/v1, kind: Widget, metadata: {name: a}}"
+        )
         return {
             *_commands(root, "k8s-advisor", click.Context(root)),
             *(f"exit code {code.value} {code.name}" for code in ExitCode),
