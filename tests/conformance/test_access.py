@@ -123,7 +123,7 @@ def test_the_listed_people_work_with_routes_under_pod_security(target: str, tmp_
         existing = api.request("POST", "/api/v1/namespaces", billing)
         run = cluster.run("addons/install.sh", "access", "namespaces", "gateway-api-crds")
         assert run.code == 0, run.output
-        assert "Namespace billing keeps its Pod Security label (none)" in run.output
+        assert "Namespace billing has no Pod Security label" in run.output
         assert "Namespace shop" not in run.output
         people.wait_until(True, DEVELOPERS, "get", f"httproutes.{GATEWAY_API}", "sandbox")
         people.wait_until(True, DEVELOPERS, "create", f"httproutes.{GATEWAY_API}", "sandbox")

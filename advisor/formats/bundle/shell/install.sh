@@ -261,16 +261,16 @@ metadata: {name: '$name', labels: {$labels}}"
   done
 }
 
-# check_namespace_levels LEVEL NAME...
+# check_namespace_levels LEVEL NAME...: a label is somebody's decision, even with a lower level.
 check_namespace_levels() {
   local name found label=pod-security.kubernetes.io/enforce
   for name in "${@:2}"; do
     found=$(kube get namespace "$name" -o "jsonpath={.metadata.labels.${label//./\\.}}")
-    [ "$found" = "$1" ] || [ "$found" = restricted ] ||
-      warn "Namespace $name keeps its Pod Security label (${found:-none}), and the design has $1." \
+    [ -n "$found" ] ||
+      warn "Namespace $name has no Pod Security label, and the design's level is $1." \
         "That level rejects new pods that violate it. This lists them, and sets the level" \
         "once you remove --dry-run:" \
-        "kubectl label --dry-run=server --overwrite namespace $name $label=$1"
+        "kubectl label --dry-run=server namespace $name $label=$1"
   done
 }
 

@@ -129,7 +129,7 @@ def test_any_step_may_be_the_first_to_need_a_namespace(
 
 
 @pytest.mark.slow(except_first=True)
-def test_a_namespace_with_a_lower_level_keeps_it_and_is_named(tmp_path: Path) -> None:
+def test_a_namespace_keeps_its_level_and_is_named_only_without_one(tmp_path: Path) -> None:
     levels = {"lower": "privileged", "same": "baseline", "higher": "restricted"}
     roles = [grant(DEVELOPERS, "edit", *levels, "unlabeled", "monitoring", "123")]
     design = build_design("eksctl", roles, {"observability.metrics": "prometheus"})
@@ -141,4 +141,4 @@ def test_a_namespace_with_a_lower_level_keeps_it_and_is_named(tmp_path: Path) ->
     assert run.code == 0, run.output
     assert kubectl.pod_security == levels | {"monitoring": "privileged", "123": "baseline"}
     warned = [line.split()[2] for line in run.output.splitlines() if line.startswith("warning")]
-    assert warned == ["lower", "unlabeled"]
+    assert warned == ["unlabeled"]
