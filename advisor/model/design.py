@@ -195,6 +195,12 @@ class Application(Section):
     empty, they are unknown."""
 
 
+UNREAD_SWITCHES: Final = (
+    "memory_limit", "liveness_checks_dependencies", "privileged", "host_network", "uses_aws_api",
+)  # fmt: skip
+"""The fields of an application that ``--load`` leaves unknown, as a design keeps no pod specs."""
+
+
 class LoadBalancerServices(Section):
     """The Services of type LoadBalancer, as read by --load. Each gets a load balancer."""
 

@@ -15,9 +15,9 @@ from advisor.formats.workloads import WorkloadTotals
 from advisor.formats.workloads.merging import merge_shapes
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
-from advisor.model.design import Application, Design, is_imported
+from advisor.model.design import UNREAD_SWITCHES, Application, Design, is_imported
 from advisor.model.shapes import PodShape
-from advisor.model.vocabulary import ApplicationVolume, Scheme
+from advisor.model.vocabulary import ApplicationVolume, LoadBalancerController, Scheme
 from advisor.model.workload_kinds import read_kinds
 from advisor.plan.applications import derive_application_name
 from advisor.plan.workloads import get_default_pod_requests
@@ -88,7 +88,7 @@ def workload_changes(
     if not is_imported(design):  # a cluster's files need not show all of its controllers
         for name in ("ingress_classes", "exposed_namespaces"):
             changes[name] = load.traffic.get(f"workload.{name}", [])
-        changes["load_balancer_services"] = _count_load_balancer_services(load)
+        changes["load_balancer_services"] = _count_load_balancer_services(load, design)
     return {f"workload.{name}": value for name, value in changes.items()}
 
 
@@ -101,7 +101,7 @@ def list_manifest_answers(design: Design, load: WorkloadTotals) -> dict[str, Any
         return {}
     answers = {
         path: value
-        for path, value in _read_answers(load).items()
+        for path, value in _read_answers(load, design).items()
         if paths.get(design, path) in _UNANSWERED and path not in design.origin.given
     }
     is_internal = design.load_balancing.scheme is Scheme.INTERNAL
@@ -110,7 +110,7 @@ def list_manifest_answers(design: Design, load: WorkloadTotals) -> dict[str, Any
     return answers
 
 
-def _count_load_balancer_services(load: WorkloadTotals) -> dict[str, int]:
+def _count_load_balancer_services(load: WorkloadTotals, design: Design | None) -> dict[str, int]:
     """Count them by field. A Service that a proxy generates is counted with its Gateway."""
     if not load.read:
         return {}
@@ -118,27 +118,31 @@ def _count_load_balancer_services(load: WorkloadTotals) -> dict[str, int]:
     from advisor.formats.objects.load_balancer_scheme import decide_scheme
     from advisor.in_cluster.load_balancers import CONTROLLERS
 
+    controller = design.load_balancing.controller if design else None  # none proposed is in-tree
+    is_legacy = controller is LoadBalancerController.IN_TREE
     schemes = {
-        (service.namespace, service.name): decide_scheme(service, {}, default="").value
+        (service.get_text("metadata", "namespace"), service.name): decide_scheme(
+            service, {}, default="", is_legacy=is_legacy
+        )
         for service in load.inventory.of_kind("Service")
         if service.get("spec", "type") == "LoadBalancer"
         and service.get_text("spec", "loadBalancerClass") in ("", *CONTROLLERS)
         and _GATEWAY_LABELS.isdisjoint(as_mapping(service.get("metadata", "labels")))
     }
-    return dict(Counter(_FIELDS_BY_SCHEME[scheme] for scheme in schemes.values()))
+    return dict(Counter(_FIELDS_BY_SCHEME[scheme.value] for scheme in schemes.values()))
 
 
 def _list_kinds(load: WorkloadTotals) -> list[str]:
     return [kind.value for kind in read_kinds(each.shape for each in load.workloads)]
 
 
-def _read_answers(load: WorkloadTotals) -> dict[str, Any]:
+def _read_answers(load: WorkloadTotals, design: Design | None = None) -> dict[str, Any]:
     if not load.read:
         return {}
     from advisor.in_cluster.operators import list_operator_answers  # totals need no checks
 
     answers = {**load.traffic, **list_operator_answers(load.inventory)}
-    for name, count in _count_load_balancer_services(load).items():
+    for name, count in _count_load_balancer_services(load, design).items():
         answers[f"workload.load_balancer_services.{name}"] = count
     return answers
 
@@ -240,7 +244,7 @@ def _design_applications(found: Sequence[workloads.Application]) -> Iterator[App
         if not name or name in names:
             continue
         names.add(name)
-        yield Application(
+        application = Application(
             name=name,
             replicas=each.replicas,
             zone_spread=each.zone_spread,
@@ -251,12 +255,7 @@ def _design_applications(found: Sequence[workloads.Application]) -> Iterator[App
             volume=ApplicationVolume.EBS if each.shape.ebs_volumes else ApplicationVolume.NONE,
             replicated=_replicates_data(each),
             gpu=bool(each.shape.gpus),
-            # A design does not keep the pod specs, so these are unknown.
-            memory_limit=None,
-            liveness_checks_dependencies=None,
-            privileged=None,
-            host_network=None,
-            uses_aws_api=None,
         )
+        yield application.model_copy(update=dict.fromkeys(UNREAD_SWITCHES))
         if len(names) == _MAX_APPLICATIONS:
             return

@@ -21,6 +21,7 @@ from advisor.formats.exporting.step_script import quote_script_path
 from advisor.formats.exporting.steps import summarize_steps
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.derived_fields import is_derived
+from advisor.model.design import UNREAD_SWITCHES, Application, Design
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.report.changes.node_pool_counts import omit_repeated_minimums
@@ -95,11 +96,20 @@ def list_changed_needs(update: FolderUpdate) -> list[FieldChange]:
     if before is None or after is None:
         return []
     return [
-        read_difference(before, after, path)
-        for path in list_different_fields(before, after)
-        if path.startswith(NOT_DEPLOYED)
-        and not (path.startswith(_DESCRIPTION) or is_derived(after, path))
+        change
+        for change in iter_undeployed_changes(before, after)
+        if not (change.path.startswith(_DESCRIPTION) or is_derived(after, change.path))
     ]
+
+
+def iter_undeployed_changes(before: Design, after: Design) -> Iterator[FieldChange]:
+    """Yield the changes that no file deploys. A default that became unknown was never a value."""
+    for path in list_different_fields(before, after):
+        if path.startswith(NOT_DEPLOYED):
+            change, field = read_difference(before, after, path), path.rpartition("].")[2]
+            is_unread = field in UNREAD_SWITCHES and change.new is None
+            if not (is_unread and change.old == Application.model_fields[field].default):
+                yield change
 
 
 def _describe_effects(changes: ExportChanges, effects: FileEffects) -> Iterator[str]:

@@ -12,8 +12,7 @@ from advisor.cost import Bill
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.dollars import format_dollar_change, subtract_rounded
-from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
-from advisor.report.changes.export_changes import list_changed_needs
+from advisor.report.changes.export_changes import iter_undeployed_changes, list_changed_needs
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen, Style
@@ -79,7 +78,7 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
     paths = [change.path for change in (*changes.fixed_fields, *fields)]
     paths += (change.path for change in list_changed_needs(update))
     # Descriptions and estimates change along with other settings, so they count only alone.
-    paths = paths or [p for p in list_different_fields(before, after) if p.startswith(NOT_DEPLOYED)]
+    paths = paths or [change.path for change in iter_undeployed_changes(before, after)]
     paths.sort(key=lambda path: path not in after.origin.given)  # the rest follows from those
     own_change = f"no setting, but this version of k8s-advisor writes {files} differently"
     if not names:

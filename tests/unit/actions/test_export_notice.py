@@ -19,6 +19,7 @@ from advisor.formats.exporting.result import Command, Export
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
 from advisor.model.derived_fields import record_estimates, record_given_fields, update_origin
+from advisor.model.design import UNREAD_SWITCHES
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import (
     NOT_DEPLOYED,
@@ -29,6 +30,7 @@ from advisor.recommend.answers import get_question
 from advisor.report.changes.export_changes import (
     describe_changed_files,
     describe_changes,
+    iter_undeployed_changes,
     list_apply_steps,
     list_changed_needs,
 )
@@ -96,6 +98,18 @@ def test_an_edit_of_any_need_is_described_with_both_values():
             assert change.old != change.new, each
         # Nothing is given, so the record covers every item and key of a field.
         assert not list_changed_needs(build_update(after, before)), path
+
+
+def test_a_default_that_loading_makes_unknown_is_no_change():
+    def build(**fields):
+        return paths.replace(BASE, {"workload.applications": [{"name": "web", **fields}]})
+
+    loaded = build(**dict.fromkeys(UNREAD_SWITCHES))
+    assert not list(iter_undeployed_changes(build(), loaded))
+    assert len(list(iter_undeployed_changes(loaded, build()))) == len(UNREAD_SWITCHES)
+    (change,) = iter_undeployed_changes(build(privileged=True), loaded)
+    assert change.describe() == "workload.applications[web].privileged: true -> not set"
+    assert list(iter_undeployed_changes(build(), build(privileged=True)))
 
 
 def test_an_added_application_is_one_line():

@@ -71,7 +71,8 @@ def test_each_service_is_priced(services, changes, priced):
     ids=str,
 )
 def test_the_estimate_and_the_checks_give_a_service_the_same_scheme(changes):
-    for annotations in ({}, {"internal": "true"}, {"scheme": "internet-facing"}):
+    schemes = ({"scheme": "internet-facing"}, {"scheme": "internal"})
+    for annotations in ({}, {"internal": "true"}, *schemes):
         objects = [pods(), nlb(more=annotations)]
         design = load(objects, changes)
         cluster = JoinedCluster(design, compute_totals(collect(objects)).inventory, bundled())
