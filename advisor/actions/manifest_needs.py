@@ -20,7 +20,9 @@ _POD_SECURITY: Final = "admission by Pod Security"
 _NEEDS_BY_RULE: Final = {
     "LB-024": "a controller for each ingress class",
     "WL-007": _POD_SECURITY,
+    "K8S-020": "a way from the load balancer to the pods",
     "K8S-031": "a scheme for each load balancer",
+    "K8S-036": "a Gateway for each route",
     "K8S-038": "rollouts without failed requests",
     "K8S-086": "the add-on that an object needs",
     "K8S-090": "one installation of each add-on",
@@ -52,8 +54,8 @@ def iter_manifest_needs(
         yield _describe_findings(findings, tuple(names))
     if checked.unchecked_workloads:
         unchecked = tuple(checked.unchecked_workloads)
-        cause = "the security settings of the pods were not read"
-        remedy = "Load the workloads that define them, or test a pod with kubectl --dry-run=server."
+        cause = "the security settings or the namespace of the pods are unknown"
+        remedy = "Load their rendered workloads, or test a pod with kubectl --dry-run=server."
         yield OpenNeed(OpenNeedKind.NOT_MODELED, _POD_SECURITY, unchecked, cause, remedy)
 
 
@@ -64,7 +66,7 @@ def _describe_findings(findings: Sequence[Finding], names: tuple[str, ...]) -> O
     more = " Run check with the same --load options for the other findings." if others else ""
     return OpenNeed(
         OpenNeedKind.UNMET,
-        _NEEDS_BY_RULE.get(first.rule, f"a check without {first.severity}s"),
+        _NEEDS_BY_RULE.get(first.rule, f'the check "{first.title}"'),
         names,
         message.removesuffix("."),
         first.remedy + more,

@@ -14,6 +14,7 @@ import yaml
 
 from advisor.actions.loading.workload_files import read_workload
 from advisor.errors import DocumentError
+from advisor.formats.objects.fields import UNKNOWN
 from advisor.formats.workloads import WorkloadTotals
 from tests.support.manifest_folders import draw_kustomized_folder, write_files
 from tests.support.manifests import deployment
@@ -53,7 +54,11 @@ def test_accepted_folders_have_the_rendered_pods(tmp_path: Path) -> None:
         if b"already registered id" in rendered.stderr:  # Kustomize rejects identical duplicates
             continue
         assert rendered.returncode == 0, rendered.stderr
-        assert describe_pods(ours) == describe_pods(read_applied(rendered.stdout)), f"seed {seed}"
+        applied = read_applied(rendered.stdout)
+        assert describe_pods(ours) == describe_pods(applied), f"seed {seed}"
+        known = Counter(e.namespace or "default" for e in ours.inventory.of_kind("Deployment"))
+        del known[UNKNOWN]
+        assert known <= Counter(each.namespace for each in applied.workloads), f"seed {seed}"
         compared += 1
     assert len(SEEDS) / 5 < compared < len(SEEDS) * 4 / 5
 

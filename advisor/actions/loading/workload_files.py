@@ -18,7 +18,7 @@ from advisor.formats.objects.repository_files import (
     TEMPLATE_REASON,
     InclusionGraph,
     ManifestFile,
-    mark_patched_objects,
+    apply_kustomizations,
     read_repository_files,
 )
 from advisor.formats.workloads.collector import ObjectCollector
@@ -126,10 +126,13 @@ def add_folder_files(collector: ObjectCollector, contents: Mapping[str, bytes]) 
             parts[name].append(describe_workload_part(parsed.body))
 
     files = read_repository_files(contents, read_pods)
-    patchers = InclusionGraph(files).index_patchers()
+    graph = InclusionGraph(files)
+    patchers = graph.index_patchers()
     for name, file in files.items():
         own = [files[each] for each in patchers.get(name, ())]
-        collector.inventory.add_inventory(mark_patched_objects(file, own))
+        collector.inventory.add_inventory(apply_kustomizations(file, own, is_loaded=True))
+        included = (path for each in file.kustomizations for path in each.included)
+        collector.inventory.is_partial |= not all(map(graph.resolve, included))
         _add_unread(collector, name, file)
     need = find_rendering_need(files, parts)
     if need.commands:

@@ -7,11 +7,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from advisor.formats.objects.fields import UNKNOWN
 from advisor.formats.objects.inventory import Inventory
+from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.gaps import Gap, GapKind
 
 LOAD_RENDERED: Final = "Add the rendered objects with --load."
+_LOAD_ONLY_RENDERED: Final = "Render the kustomization, and pass only its output to --load."
 _MAX_NAMED: Final = 5
 
 
@@ -25,6 +28,12 @@ def list_workload_gaps(workload: WorkloadTotals) -> list[Gap]:
         for similar in by_reason.values()
     ]
     gaps = [*workload.doubts, *merged[:_MAX_NAMED], *describe_patched(workload.inventory)]
+    pods = workload.inventory.of_kind(*WORKLOAD_KINDS, "Rollout")
+    if moved := list(dict.fromkeys(each.label for each in pods if each.namespace == UNKNOWN)):
+        subject = f"the namespace of {join_names(moved, 3)}"
+        reason = "a kustomization sets it"
+        remedy = f"{_LOAD_ONLY_RENDERED} An export then creates and labels the namespace."
+        gaps.append(Gap(GapKind.OBJECT, subject, reason, remedy))
     if hidden := [each.subject for each in merged[_MAX_NAMED:]]:
         gaps.append(Gap(GapKind.OBJECT, join_names(hidden), "they are invalid", omits_cost=True))
     if workload.unread:
@@ -39,8 +48,9 @@ def list_workload_gaps(workload: WorkloadTotals) -> list[Gap]:
 def describe_patched(inventory: Inventory) -> list[Gap]:
     """Return one gap for the objects that a kustomization may change, if there are any."""
     patched = list(dict.fromkeys(each.label for each in inventory.objects if each.is_patched))
+    subject = f"the patched fields of {join_names(patched, 3)}"
     reason = "Kustomize patches are not applied"
-    return [Gap(GapKind.OBJECT, join_names(patched, 3), reason, LOAD_RENDERED)] if patched else []
+    return [Gap(GapKind.OBJECT, subject, reason, _LOAD_ONLY_RENDERED)] if patched else []
 
 
 def join_names(names: Sequence[str], limit: int = _MAX_NAMED) -> str:

@@ -61,6 +61,7 @@ _TOOL_GROUP: Final = LazyPattern(
 )
 """The API groups of the files that configure a tool instead of running in a cluster."""
 _FLUX_KUSTOMIZATION: Final = ("kustomize.toolkit.fluxcd.io", "Kustomization")
+_NAMESPACE_KEYS: Final = ("namespace", "targetNamespace")
 _RENAMING_KEYS: Final = ("namespace", "namePrefix", "nameSuffix")
 
 PodReader = Callable[[ParsedObject, str], None]
@@ -76,7 +77,7 @@ class ManifestFile(NamedTuple):
     """The kind and name of each of its objects."""
     destinations: frozenset[str] = frozenset()
     """The clusters that its Argo CD Applications name."""
-    sets_namespace: bool = False
+    renames_objects: bool = False
 
 
 def read_repository_files(
@@ -113,12 +114,19 @@ class InclusionGraph:
 
     def index_patchers(self) -> dict[str, list[str]]:
         """Return, for each file, those that apply it with patches or in another namespace."""
-        index = defaultdict(list)
+        index: dict[str, list[str]] = defaultdict(list)
         for name, file in self._files.items():
-            if file.sets_namespace or _list_patched([file]) or _list_scaled([file]):
+            # A component changes the objects of the kustomization that uses it.
+            paths = (path for each in file.kustomizations for path in each.included)
+            components = [e for path in paths for e in self.resolve(path) if self.is_component(e)]
+            if patchers := [e for e in (name, *components) if _changes_objects(self._files[e])]:
                 for included in self.find_included([name]) - {name}:
-                    index[included].append(name)
+                    index[included] += patchers
         return index
+
+    def is_component(self, name: str) -> bool:
+        """Return whether a file is a Kustomize component."""
+        return any(e.options.get("kind") == "Component" for e in self._files[name].kustomizations)
 
     def resolve(self, target: str) -> list[str]:
         """Return the files that a path stands for; none if it was not read."""
@@ -240,8 +248,18 @@ def _read_kustomization_file(name: str, files: Mapping[str, bytes]) -> ManifestF
     return ManifestFile(
         Inventory(releases=tuple(releases)),
         (read_kustomization(name, whole, files),),
-        sets_namespace=any(map(whole.get, _RENAMING_KEYS)),
+        renames_objects=any(map(whole.get, _RENAMING_KEYS)),
     )
+
+
+def _changes_objects(file: ManifestFile) -> bool:
+    is_moving = file.renames_objects or _list_namespaces([file])
+    return bool(is_moving or _list_patched([file]) or _list_scaled([file]))
+
+
+def _list_namespaces(patchers: Sequence[ManifestFile]) -> set[str]:
+    options = (each.options for file in patchers for each in file.kustomizations)
+    return {as_text(each[key]) for each in options for key in _NAMESPACE_KEYS if each.get(key)}
 
 
 def _list_patched(patchers: Sequence[ManifestFile]) -> set[PatchTarget]:
@@ -263,29 +281,34 @@ def _is_targeted(kind: str, name: str, targets: set[PatchTarget]) -> bool:
     return any((k, n) in targets for k in (kind, ANY) for n in (name, ANY))
 
 
-def mark_patched_objects(file: ManifestFile, patchers: Sequence[ManifestFile]) -> Inventory:
-    """Return the objects of a file as they are written, and mark those that may be changed."""
-    targets = _list_patched(patchers) | _list_scaled(patchers)
-    objects = (
-        replace(each, is_patched=True) if _is_targeted(each.kind, each.name, targets) else each
-        for each in file.inventory.objects
-    )
-    return replace(file.inventory, objects=tuple(objects))
+def apply_kustomizations(
+    file: ManifestFile, patchers: Sequence[ManifestFile], *, is_loaded: bool = False
+) -> Inventory:
+    """Return the objects of a file, without what the kustomizations that apply it may change.
 
+    The user named a loaded file, so its patched or renamed objects are still checked as written.
+    """
+    patched, namespaces = _list_patched(patchers), _list_namespaces(patchers)
+    targets = patched | _list_scaled(patchers)
+    is_renamed = not is_loaded and any(each.renames_objects for each in patchers)
 
-def apply_kustomizations(file: ManifestFile, patchers: Sequence[ManifestFile]) -> Inventory:
-    """Return the objects of a file, without what the kustomizations that apply it may change."""
-    targets, is_moved = _list_patched(patchers), any(each.sets_namespace for each in patchers)
+    def is_moved(namespace: str) -> bool:
+        return is_renamed or bool(namespaces - {namespace or "default"})
 
     def adjust(one: KubernetesObject) -> KubernetesObject:
-        moved = replace(one, namespace=UNKNOWN) if is_moved else one
-        is_changed = _is_targeted(one.kind, one.name, targets)
-        return replace(moved, is_exact=False) if is_changed else moved
+        is_left_out = not is_loaded and _is_targeted(one.kind, one.name, patched)
+        return replace(
+            one,
+            namespace=UNKNOWN if is_moved(one.namespace) else one.namespace,
+            is_exact=one.is_exact and not is_left_out,
+            is_patched=_is_targeted(one.kind, one.name, targets),
+        )
 
-    inventory = mark_patched_objects(file, patchers)
-    releases = inventory.releases
-    if any(_is_targeted(*each, targets) for each in file.identities):
+    inventory = file.inventory
+    releases = tuple(
+        replace(each, namespace="") if is_moved(each.namespace) else each
+        for each in inventory.releases
+    )
+    if not is_loaded and any(_is_targeted(*each, patched) for each in file.identities):
         releases = tuple(map(forget_values, releases))
-    if is_moved:
-        releases = tuple(replace(each, namespace="") for each in releases)
     return replace(inventory, objects=tuple(map(adjust, inventory.objects)), releases=releases)

@@ -150,7 +150,7 @@ class _KustomizedFolder:
         """Return the kustomizations that no other includes, the shallowest first."""
         included = {child for children in self._children.values() for child in children}
         roots = [name for name in self._kustomizations if name not in included]
-        applications = [name for name in roots if not self._is_component(name)]
+        applications = [name for name in roots if not self._graph.is_component(name)]
         return sorted(applications or roots, key=lambda name: name.count("/"))
 
     def iter_changes(self, root: str) -> Iterator[str]:
@@ -160,7 +160,7 @@ class _KustomizedFolder:
         for name in used:
             yield from self._iter_additions(name)
             # A component changes the objects of the kustomization that uses it.
-            reached = self._build(root if self._is_component(name) else name).layers
+            reached = self._build(root if self._graph.is_component(name) else name).layers
             yield from _iter_edits(name, self._kustomizations[name], self._list_parts(reached))
         folders = tuple(posixpath.join(posixpath.dirname(name), "") for name in used)
         for name in self._parts:
@@ -194,7 +194,7 @@ class _KustomizedFolder:
                 if self._select_part_files(other) != own:
                     yield f"{other} and {root} include different workloads"
             layers = self._build(root).layers | layers
-        for name in filter(self._is_component, self._kustomizations):
+        for name in filter(self._graph.is_component, self._kustomizations):
             if name not in layers and self._select_part_files(name) - layers.keys():
                 yield f"no kustomization uses the component {_name_source(name)}"
         yield from self._iter_moves(dict.fromkeys(self._parts, ()) | layers)
@@ -209,13 +209,9 @@ class _KustomizedFolder:
                     continue
                 build.layers[name] = outer
                 children = self._children.get(name, [])
-                inner = (*outer, name, *filter(self._is_component, children))
+                inner = (*outer, name, *filter(self._graph.is_component, children))
                 pending += ((child, inner) for child in children)
         return self._builds[start]
-
-    def _is_component(self, name: str) -> bool:
-        kustomization = self._kustomizations.get(name)
-        return kustomization is not None and kustomization.options.get("kind") == "Component"
 
     def _select_part_files(self, start: str) -> set[str]:
         return self._build(start).layers.keys() & self._parts.keys()

@@ -42,7 +42,11 @@ _MAX_CLASSES: Final = 20
 
 
 class _Index:
-    """The loaded objects by kind and name."""
+    """The loaded objects by kind and name.
+
+    A check joins only what is certain to belong together. A design must also serve what probably
+    does, such as the Ingress of an overlay and the Service of its base.
+    """
 
     def __init__(self, objects: Sequence[KubernetesObject]) -> None:
         self._by_kind: dict[str, list[KubernetesObject]] = defaultdict(list)

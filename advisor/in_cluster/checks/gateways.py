@@ -26,6 +26,7 @@ from advisor.in_cluster.problems import Problem, quote, report
 from advisor.in_cluster.target_types import find_target_type, ignores_default_configuration
 from advisor.in_cluster.targets import iter_route_services
 
+_GROUP: Final = "gateway.networking.k8s.io"
 _PROTOCOLS: Final = {"alb": ("HTTP", "HTTPS"), "nlb": ("TCP", "UDP", "TLS", "TCP_UDP")}
 _ROUTES: Final = {"alb": ("HTTPRoute", "GRPCRoute"), "nlb": ("TCPRoute", "UDPRoute", "TLSRoute")}
 _DEFAULTS_TOO_NEW: Final = (
@@ -65,6 +66,7 @@ def check_gateways(cluster: JoinedCluster) -> Iterator[Problem]:
                 "K8S-035", gateway_class, ("spec", "controllerName"), fault, remedy, is_proven=False
             )
     yield from _check_gateway_classes(cluster)
+    yield from _check_missing_gateways(cluster)
     for route in cluster.list_exact(*ROUTE_KINDS):
         for i, parent in enumerate(get_mappings(route.spec, "parentRefs")):
             if target := find_parent_gateway(cluster, route, parent):
@@ -92,6 +94,49 @@ def _check_gateway_classes(cluster: JoinedCluster) -> Iterator[Problem]:
                 remedy += f" Otherwise attach its routes to {exported[0].label}."
             field = ("spec", "gatewayClassName")
             yield report("K8S-022", gateway, field, fault, remedy, is_proven=False)
+
+
+def _check_missing_gateways(cluster: JoinedCluster) -> Iterator[Problem]:
+    """Only an export shows all Gateways, and only if nothing in the input can add another."""
+    inventory = cluster.inventory
+    has_own_charts = not all(each.is_exported for each in inventory.releases)
+    if cluster.export is None or has_own_charts or inventory.unread or inventory.is_partial:
+        return
+    if cluster.get_known("platform.gitops") not in ("none", "team"):  # it applies a repository
+        return
+    exported = [each for each in cluster.list_all("Gateway") if each in cluster.export.objects]
+    if exported:
+        names = (f"`{{name: {each.name}, namespace: {each.namespace}}}`" for each in exported)
+        remedy = f"Name an exported Gateway in `parentRefs`: {' or '.join(names)}."
+    else:
+        remedy = (
+            "Choose an ingress option that takes routes, such as `load_balancing.ingress: "
+            "gateway-api-envoy` with `load_balancing.kind: nlb`."
+        )
+    remedy += " If you create the Gateway yourself, add it with --load."
+    for route in cluster.list_exact(*ROUTE_KINDS):
+        parents = [] if route.is_patched else get_mappings(route.spec, "parentRefs")
+        for i, parent in enumerate(parents):
+            if name := _name_missing_gateway(cluster, route, parent):
+                fault = f"attaches to Gateway {quote(name)}, which the export does not create."
+                field = ("spec", "parentRefs", i)
+                yield report("K8S-036", route, field, fault, remedy, is_proven=False)
+
+
+def _name_missing_gateway(cluster: JoinedCluster, route: KubernetesObject, parent: Object) -> str:
+    """Return the Gateway that ``parent`` names, if no object can be that one."""
+    name, namespace = as_text(parent.get("name")), as_text(parent.get("namespace"))
+    is_gateway = parent.get("kind", "Gateway") == "Gateway"
+    if has_unknown(parent) or not is_gateway or parent.get("group", _GROUP) != _GROUP:
+        return ""
+    # An object without a namespace can be applied in any.
+    namespace = namespace or ("" if is_unknown(route.namespace) else route.namespace)
+    for gateway in cluster.list_all("Gateway"):
+        is_open = not (namespace and gateway.namespace) or is_unknown(gateway.namespace)
+        may_be_there = is_open or gateway.namespace == namespace
+        if may_be_there and (gateway.name == name or is_unknown(gateway.name)):
+            return ""
+    return f"{namespace}/{name}" if namespace else name
 
 
 def _check_attachment(

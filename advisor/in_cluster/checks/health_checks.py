@@ -3,10 +3,19 @@
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from advisor.formats.objects.fields import as_known_text, as_text, get_mapping, get_mappings
+import yaml
+
+from advisor.formats.objects.fields import (
+    as_known_text,
+    as_text,
+    get_mapping,
+    get_mappings,
+    is_unknown,
+)
 from advisor.formats.objects.inventory import KubernetesObject
 from advisor.formats.objects.load_balancing import is_grpc_port
 from advisor.in_cluster.cluster import JoinedCluster
@@ -78,16 +87,24 @@ def _describe_remedy(
         if each is None or _sets_health_check(each):
             return ""
         configurations.append(each)
-    setting = f"healthCheckConfig: {{healthCheckPath: {json.dumps(path)}}}"
     if configurations and configurations[0].get("spec", "targetReference"):
+        setting = f"healthCheckConfig: {{healthCheckPath: {json.dumps(path)}}}"
         return f"Set `{setting}` in `spec.defaultConfiguration` of {configurations[0].label}."
     version = configurations[0].api_version if configurations else _OLDEST_CONFIGURATION_API
-    namespace = f", namespace: {service.namespace}" if service.namespace else ""
-    return (
-        f"Apply `{{apiVersion: {version}, kind: TargetGroupConfiguration, metadata: {{name: "
-        f"{service.name}{namespace}}}, spec: {{targetReference: {{name: {service.name}}}, "
-        f"defaultConfiguration: {{{setting}}}}}}}`."
-    )
+    metadata = {"name": service.name}
+    if service.namespace and not is_unknown(service.namespace):
+        metadata["namespace"] = service.namespace
+    manifest = {
+        "apiVersion": version,
+        "kind": "TargetGroupConfiguration",
+        "metadata": metadata,
+        "spec": {
+            "targetReference": {"name": service.name},
+            "defaultConfiguration": {"healthCheckConfig": {"healthCheckPath": path}},
+        },
+    }
+    line = yaml.safe_dump(manifest, default_flow_style=True, sort_keys=False, width=math.inf)
+    return f"Apply `{line.strip()}`."
 
 
 def _sets_health_check(configuration: KubernetesObject) -> bool:

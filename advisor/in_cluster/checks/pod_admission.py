@@ -18,6 +18,7 @@ from advisor.in_cluster.software import get_pod_spec, list_containers
 from advisor.plan.namespaces import ENFORCE_LABEL
 
 POD_SECURITY_RULE: Final = "WL-007"
+_KINDS: Final = (*WORKLOAD_KINDS, "Rollout")
 _PRIVILEGED: Final = "privileged"
 _LATEST: Final = 1_000
 
@@ -66,13 +67,15 @@ def list_unchecked_workloads(cluster: JoinedCluster) -> list[str]:
         for workload, namespace in _iter_workloads(cluster)
         if not _has_unknown_settings(workload)
     }
+    moved = {each.name for each in cluster.list_all(*_KINDS) if is_unknown(each.namespace)}
     unchecked = []
     for shape in cluster.design.workload.shapes:
         namespace, separator, name = shape.name.partition("/")
         policy = _find_policy(cluster, namespace) if separator else _Policy(_PRIVILEGED)
         # Merged workloads go by the name of the first.
-        is_read = f"{namespace}/{name.partition(' ')[0]}" in read
-        if policy is None or (policy.level != _PRIVILEGED and not is_read):
+        first = name.partition(" ")[0]
+        is_read = f"{namespace}/{first}" in read
+        if policy is None or (not is_read and (policy.level != _PRIVILEGED or first in moved)):
             unchecked.append(shape.name)
     return unchecked
 
@@ -89,9 +92,9 @@ def _iter_workloads(cluster: JoinedCluster) -> Iterator[tuple[KubernetesObject, 
     for shape in cluster.design.workload.shapes:
         namespace, _, name = shape.name.partition("/")
         loaded[name].add(namespace)
-    for workload in cluster.list_exact(*WORKLOAD_KINDS, "Rollout"):
+    for workload in cluster.list_exact(*_KINDS):
         namespaces = {workload.namespace} if workload.namespace else loaded[workload.name]
-        if len(namespaces) == 1 and list_containers(workload):
+        if len(namespaces) == 1 and list_containers(workload) and not workload.is_patched:
             yield workload, next(iter(namespaces))
 
 
@@ -104,6 +107,8 @@ def _find_policy(cluster: JoinedCluster, name: str) -> _Policy | None:
             is_unknown(name) or cluster.may_have("Namespace", name)
         )
         return _Policy(_PRIVILEGED) if is_unlabeled else None
+    if namespace.is_patched:
+        return None
     labels = namespace.get("metadata", "labels")
     level, version = (
         as_text(as_mapping(labels).get(key)) for key in (ENFORCE_LABEL, f"{ENFORCE_LABEL}-version")

@@ -3,10 +3,12 @@
 from advisor import api, presets
 from advisor.actions.manifest_needs import iter_manifest_needs
 from advisor.formats.workloads.totals import compute_totals
+from advisor.in_cluster.findings import load_check_definitions
 from advisor.model import paths
 from advisor.recommend.context import DerivationContext
 from tests.cli.test_what_runs import GROUP
 from tests.support.node_pools import collect
+from tests.unit.in_cluster.test_exported_objects import INGRESS, route
 from tests.unit.in_cluster.test_targets import SERVICE, nlb, pods
 
 
@@ -24,7 +26,8 @@ def test_warnings_about_the_design_are_left_to_check():
 
 def test_an_error_is_shown_with_its_object():
     need = list_needs([*GROUP, SERVICE, pods(app="other", name="a", kind="Job")])["K8S-025"]
-    assert (need.need, need.workloads) == ("a check without errors", ("shop/admin",))
+    title = load_check_definitions()["K8S-025"]["title"]
+    assert (need.need, need.workloads) == (f'the check "{title}"', ("shop/admin",))
     assert need.cause.startswith('Ingress "shop/admin"')
     assert "other findings" not in need.remedy
 
@@ -33,3 +36,9 @@ def test_findings_of_one_check_are_shown_once():
     needs = list_needs([nlb(), pods(), pods(name="b")], {"workload.ingress_classes": ["kong"]})
     assert needs["LB-024"].cause.startswith("your Ingresses")
     assert needs["K8S-038"].remedy.endswith("for the other findings.")
+
+
+def test_a_route_that_nothing_serves_is_a_need():
+    need = list_needs([route(), SERVICE, pods()], INGRESS | {"platform.gitops": "team"})["K8S-036"]
+    assert (need.need, need.workloads) == ("a Gateway for each route", ("shop/web",))
+    assert "`load_balancing.ingress: gateway-api-envoy`" in need.remedy

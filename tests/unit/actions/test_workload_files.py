@@ -7,14 +7,18 @@ from pathlib import Path
 import pytest
 import yaml
 
-from advisor import api
+from advisor import api, presets
 from advisor.actions.loading.manifest_search import search_manifests
 from advisor.actions.loading.manifests import read_manifests
+from advisor.actions.loading.workload import apply_workload
 from advisor.actions.loading.workload_files import read_workload
 from advisor.actions.loading.workload_gaps import list_workload_gaps
 from advisor.catalog import bundled
 from advisor.errors import DocumentError
+from advisor.in_cluster.checked_objects import CheckedObjects
+from advisor.in_cluster.cluster import JoinedCluster
 from advisor.inputs import manifest_files
+from advisor.model import paths
 from tests.support.manifest_folders import (
     autoscaler,
     avoid,
@@ -27,6 +31,7 @@ from tests.support.manifest_folders import (
     write_files,
 )
 from tests.support.manifests import budget, container, deployment, resource
+from tests.support.pod_security import build_namespace
 from tests.support.tables import named_cases
 
 WEB = deployment("web", 2)
@@ -390,7 +395,7 @@ def test_patched_object_is_named_and_its_patch_is_no_object():
     (service,) = read(files).inventory.of_kind("Service")
     assert (service.start.file, service.is_exact) == ("app/base/service.yaml", True)
     (gap,) = describe_gaps()
-    assert gap.startswith('Not read: Service "web", because Kustomize patches are not applied.')
+    assert gap.startswith('Not read: the patched fields of Service "web", because Kustomize')
 
 
 @pytest.mark.parametrize("text", [BROKEN, BROKEN.replace("\t", "  \x01")])
@@ -424,8 +429,84 @@ def test_check_of_a_folder_names_scaled_objects_and_still_checks_them():
     cluster = api.load("app")
     assert [each.is_exact for each in cluster.inventory.of_kind("Deployment")] == [True]
     assert [gap.subject for gap in cluster.gaps if "Kustomize" in gap.reason] == [
-        'Deployment "web"'
+        'the patched fields of Deployment "web"'
     ]
+
+
+def check_objects(level="baseline"):
+    workload = read_manifests(["app"]).workload
+    changes = {"security.pod_security": level, "platform.gitops": "none"}
+    design = paths.replace(presets.load("eks-standard"), changes)
+    design = apply_workload(design, workload, bundled())
+    return CheckedObjects(JoinedCluster(design, workload.inventory, bundled()), has_workload=True)
+
+
+AGENT = deployment("web", 2, hostNetwork=True)
+MOVED = {"namespace": "shop"}
+
+
+@pytest.mark.parametrize("level", ["none", "baseline"])
+@named_cases(
+    "files, name",
+    {
+        "an overlay": (overlay(MOVED), "default/web"),
+        "one of two overlays": (overlay(MOVED) | overlay({}, "dev"), "default/web"),
+        "a component": (
+            overlay({"components": ["../move"]})
+            | {"app/move/kustomization.yaml": COMPONENT | MOVED},
+            "default/web",
+        ),
+        "Flux": (BASE | flux(targetNamespace="shop"), "default/web"),
+        "host access": (application("a", MOVED, web=AGENT), "default/web"),
+        "another namespace": (application("a", MOVED, web=in_namespace("a", AGENT)), "a/web"),
+    },
+)
+def test_moved_pods_are_sized_as_written_and_get_no_verdict(files, name, level):
+    assert [(e.shape.name, e.replicas) for e in read(files).workloads] == [(name, 2)]
+    (gap,) = describe_gaps()
+    assert gap.startswith('Not read: the namespace of Deployment "web", because a kustomization')
+    checked = check_objects(level)
+    assert (checked.rejected_workloads, checked.unchecked_workloads) == ((), [name])
+
+
+@pytest.mark.parametrize(
+    ("options", "agent", "name"),
+    [
+        (MOVED, in_namespace("shop", AGENT), "shop/web"),
+        ({"namespace": "default", "namePrefix": "a-"}, AGENT, "web"),
+    ],
+)
+def test_pods_that_stay_in_their_namespace_keep_their_verdict(options, agent, name):
+    read(application("a", options, web=agent))
+    checked = check_objects()
+    assert (checked.rejected_workloads, checked.unchecked_workloads) == ((name,), [])
+    assert describe_gaps() == []
+
+
+@pytest.mark.parametrize("pods", [WEB, AGENT])
+@pytest.mark.parametrize("kind", ["Deployment", "Namespace"])
+def test_a_patch_leaves_pod_security_unknown(kind, pods):
+    options = inline([{"op": "remove", "path": "/metadata/labels"}], kind=kind)
+    read(application("a", options, web=in_namespace("shop", pods), ns=build_namespace("baseline")))
+    checked = check_objects()
+    assert (checked.rejected_workloads, checked.unchecked_workloads) == ((), ["shop/web"])
+
+
+@named_cases(
+    "options, is_reported",
+    {
+        "all is read": ({}, True),
+        "a remote base": ({"bases": ["https://example.com/a"]}, False),
+        "a chart": ({"helmCharts": [{"name": "traefik"}]}, False),
+        "a patch": (inline([{"op": "remove", "path": "/spec"}], kind="HTTPRoute"), False),
+    },
+)
+def test_a_gateway_is_missing_only_if_nothing_can_add_it(options, is_reported):
+    route = resource("HTTPRoute", "web", "gateway.networking.k8s.io", parentRefs=[{"name": "own"}])
+    write_files(Path(), application("a", options, web=WEB, route=route))
+    assert any(each.check == "K8S-036" for each in check_objects().problems) is is_reported
+    write_files(Path(), {"app/cluster.yaml": EKSCTL})
+    assert "K8S-036" not in {each.rule for each in api.load("app").evaluation.findings.fired}
 
 
 def draw_folder(seed):

@@ -292,3 +292,47 @@ def test_a_proposal_its_design_and_its_export_have_the_same_problems(
         needs = iter_manifest_needs(stored.design_evaluation, stored.manifests.workload, derivation)
         named = {(need.rule, name) for need in needs for name in need.workloads}
         assert named == {(each.check, each.name) for each in stored.objects.problems if each.name}
+
+
+WITHOUT_GITOPS = GATEWAY | {"platform.gitops": "none"}
+
+
+def route_to(own_namespace="shop", **parent):
+    return build(GATEWAY_API, "HTTPRoute", namespace=own_namespace, parentRefs=[parent])
+
+
+@pytest.mark.parametrize(
+    ("parent", "missing"),
+    [
+        ({"name": "other", "namespace": "ingress"}, "ingress/other"),
+        ({"name": "public", "namespace": "edge"}, "edge/public"),
+        ({"name": "public"}, "shop/public"),
+        ({"name": "other", "own_namespace": None}, "other"),
+    ],
+)
+def test_a_route_to_a_missing_gateway_is_told_the_exported_one(parent, missing):
+    (problem,) = find("K8S-036", [route_to(**parent)], WITHOUT_GITOPS)
+    assert f'Gateway "{missing}", which the export does not create' in problem.message
+    assert "`{name: public, namespace: ingress}`" in problem.remedy
+    assert not problem.is_proven
+    assert not find("K8S-036", [route_to(**parent)], GATEWAY | {"platform.gitops": "flux"})
+
+
+@pytest.mark.parametrize(
+    "objects",
+    [
+        [route()],
+        [route_to(name="public", own_namespace=None)],
+        [route_to(name="public", own_namespace="${NAMESPACE}")],
+        [route_to(name="${GATEWAY}")],
+        [route_to(name="web", kind="Service")],
+        [route_to(name="mesh", group="networking.istio.io")],
+        [route_to(name="own"), build(GATEWAY_API, "Gateway", "own")],
+        [route_to(name="own"), build(GATEWAY_API, "Gateway", "own", None)],
+        [route_to(name="own"), build(GATEWAY_API, "Gateway", "own", "${NAMESPACE}")],
+        [route_to(name="own"), build(GATEWAY_API, "Gateway", "${GATEWAY}")],
+        [route_to(name="own"), build("argoproj.io/v1alpha1", "Application")],
+    ],
+)
+def test_a_gateway_that_may_exist_is_not_called_missing(objects):
+    assert find("K8S-036", objects, WITHOUT_GITOPS) == []
