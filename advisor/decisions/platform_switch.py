@@ -19,8 +19,10 @@ from advisor.decisions.dependent_changes import (
 )
 from advisor.decisions.placeholders import is_example_bucket
 from advisor.decisions.region_changes import find_unused_zone
+from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     ApiDns,
@@ -45,6 +47,7 @@ def build_switch_to_eks_patch(design: Design) -> Patch:
     if not design.control_plane.managed:
         cni = Cni.AMAZON_VPC
     patch: Patch = {
+        **_reset_ingress_defaults(design, managed=True),
         "goals.needs_control_plane_access": False,
         "provisioner.tool": tool,
         "control_plane.spot": False,
@@ -83,6 +86,13 @@ def build_switch_to_eks_patch(design: Design) -> Patch:
     return patch
 
 
+def _reset_ingress_defaults(design: Design, *, managed: bool) -> Patch:
+    """Another type of control plane is a new cluster, whose traffic needs no earlier default."""
+    if design.control_plane.managed == managed:
+        return {}
+    return {p: value for p, value in NEW_INGRESS_DEFAULTS.items() if paths.get(design, p) != value}
+
+
 def _build_node_lifecycle_patch(design: Design, tool: Tool) -> Patch:
     """EKS drains and upgrades only managed node groups, which cannot mix Spot and On-Demand."""
     pools, engine = design.nodes.pools, design.autoscaling.engine
@@ -115,6 +125,7 @@ def build_switch_to_self_managed_patch(design: Design) -> Patch:
     if engine == NodeAutoscaler.AUTO_MODE:
         engine = NodeAutoscaler.CLUSTER_AUTOSCALER
     patch: Patch = {
+        **_reset_ingress_defaults(design, managed=False),
         "provisioner.tool": tool,
         "control_plane.tier": "standard",
         "control_plane.support_type": "standard",

@@ -8,7 +8,9 @@ from __future__ import annotations
 from collections import Counter
 from typing import Final, NamedTuple
 
+from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import (
     Clients,
@@ -101,6 +103,13 @@ def has_traffic_answers(design: Design) -> bool:
 def has_both_schemes(design: Design) -> bool:
     """Return whether an internal load balancer runs beside the internet-facing ones."""
     return design.workload.clients == Clients.BOTH and design.load_balancing.scheme == Scheme.PUBLIC
+
+
+def copy_ingress_defaults(source: Design, design: Design) -> Design:
+    """Return ``design`` with the values that ``source`` has for ``NEW_INGRESS_DEFAULTS``."""
+    values = {path: paths.get(source, path) for path in NEW_INGRESS_DEFAULTS}
+    is_same = all(paths.get(design, path) == value for path, value in values.items())
+    return design if is_same else paths.replace(design, values)
 
 
 def has_default_alb_class(design: Design) -> bool:

@@ -15,8 +15,16 @@ from advisor.model.ingress_traffic import (
     list_public_defaults,
     list_unserved_classes,
 )
+from advisor.model.protections import wants_waf
 from advisor.model.unseen_resources import is_load_balancer_unseen
-from advisor.model.vocabulary import LoadBalancerKind, Scheme, ServiceDns, Tls
+from advisor.model.vocabulary import (
+    Cni,
+    IngressController,
+    LoadBalancerKind,
+    Scheme,
+    ServiceDns,
+    Tls,
+)
 from advisor.plan.failover import checks_health_over_https, count_health_checks
 from advisor.plan.provisioning import is_isolated_vpc
 from advisor.plan.resources import (
@@ -114,5 +122,14 @@ def build_ingress_facts(design: Design, _: Catalog) -> dict[str, object]:
         "unserved_ingress_classes": list_unserved_classes(design),
         "accepts_old_tls": accepts_old_tls(design),
         "ingress_class": get_ingress_class(design),
+        "proxy_in_place_of_alb": _choose_proxy_in_place_of_alb(design),
         "public_by_default": list_public_defaults(design),
     }
+
+
+def _choose_proxy_in_place_of_alb(design: Design) -> str:
+    """An ALB stays where it can target the pods, or has a web ACL, which an NLB cannot have."""
+    if design.network.cni in (Cni.AMAZON_VPC, Cni.CILIUM_ENI) or wants_waf(design):
+        return ""
+    takes_ingresses = design.load_balancing.ingress == IngressController.ALB
+    return IngressController.TRAEFIK if takes_ingresses else IngressController.GATEWAY_API_ENVOY

@@ -24,12 +24,14 @@ from advisor.model.derived_fields import (
     SPOT_SHARE,
     format_group_path,
     has_derived_architecture,
+    is_derived,
     is_field,
     list_given_fields,
     record_estimates,
     record_given_fields,
 )
 from advisor.model.design import Design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler, Tool
@@ -49,8 +51,9 @@ from advisor.recommend.starting_design import build_starting_design
 def record_answer_in_design(before: Design, after: Design, answer: Answer) -> Design:
     """Return ``after`` with the answer as given, and with what the answer changed as derived."""
     if not has_derived_architecture(before):
+        defaults = [path for path in NEW_INGRESS_DEFAULTS if is_derived(before, path)]
         estimates = [path for path in list_estimates(before) if path != answer.decision.path]
-        return record_estimates(after, estimates)
+        return record_estimates(after, [*estimates, *defaults])
     fields = _list_fields_with_answer(before, answer)
     if answer.decision.id not in MOVING_QUESTIONS:
         fields -= _list_overridden_fields(before, after, fields, answer)

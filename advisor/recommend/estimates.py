@@ -10,6 +10,7 @@ from advisor.catalog import Catalog
 from advisor.model import paths
 from advisor.model.derived_fields import is_derived, record_estimates
 from advisor.model.design import Design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.shapes import has_only_totals
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.usage import USAGE_FIELDS, scale_default_usage
@@ -82,7 +83,8 @@ def mark_default_estimates(preset: Design, catalog: Catalog) -> Design:
     same = [path for path in ESTIMATES if paths.get(preset, path) == paths.get(estimated, path)]
     # A preset with other figures stays as it is until an answer changes their basis.
     requests = [] if preset.workload.shapes else [CPU_REQUESTS, MEMORY_REQUESTS]
-    return record_estimates(preset, dict.fromkeys([*requests, *same]))
+    # The record also lets an earlier folder tell the preset's ingress defaults from a fix.
+    return record_estimates(preset, dict.fromkeys([*requests, *same, *NEW_INGRESS_DEFAULTS]))
 
 
 def get_estimate_basis(design: Design) -> tuple[object, ...]:

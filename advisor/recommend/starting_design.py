@@ -19,7 +19,7 @@ from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS, has_derived_architecture
 from advisor.model.design import Design
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from advisor.model.node_zones import count_zones, find_only_node_zone
 from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
 from advisor.model.vocabulary import Environment, Tool
@@ -118,11 +118,11 @@ def _keep_example_bucket(design: Design, stored: Design) -> Design:
 
 
 def _keep_ingress_defaults(design: Design, stored: Design) -> Design:
-    """A design that is derived again keeps the defaults that it was created with."""
-    if not has_derived_architecture(stored):
-        return design
-    own = {path: paths.get(stored, path) for path in NEW_INGRESS_DEFAULTS}
-    return design if own == NEW_INGRESS_DEFAULTS else paths.replace(design, own)
+    """A design that is derived again keeps its defaults, unless it becomes another cluster."""
+    is_same_cluster = design.control_plane.managed == stored.control_plane.managed
+    if is_same_cluster and has_derived_architecture(stored):
+        return copy_ingress_defaults(stored, design)
+    return design
 
 
 def _asks_for_one_zone(given: Given) -> bool:

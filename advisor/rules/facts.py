@@ -179,6 +179,7 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "load_balancing.controller",
     "plan.accepts_old_tls": "load_balancing.tls load_balancing.tls_policy",
     "plan.ingress_class": "load_balancing.ingress",
+    "plan.proxy_in_place_of_alb": "network.cni load_balancing.ingress",
     "plan.public_by_default": "load_balancing.public_by_default",
     "plan.failover_switch": _FAILOVER,
     "plan.failover_obstacle": _FAILOVER,

@@ -255,6 +255,7 @@ PLAN_FACTS = _declare_facts(
     ("unserved_ingress_classes[]", _STRING, ""),
     ("accepts_old_tls", _BOOL, "whether the load balancers accept TLS 1.0 and 1.1"),
     ("ingress_class", _STRING, "the IngressClass that the export installs; empty without one"),
+    ("proxy_in_place_of_alb", _STRING, "the ingress option for an overlay network without a WAF"),
     ("public_by_default", _LIST, "the defaults that are internet-facing: scheme, class"),
     ("public_by_default[]", _STRING, ""),
     ("workloads_with_several_pdbs", _LIST, "up to 10 workloads with several PDBs, with the PDBs"),

@@ -14,10 +14,11 @@ why: >-
   a database Service without annotations is open to the internet, and an unplanned ALB has neither
   the web ACL nor access logs.
 remedy: >-
-  Set the scheme on each object that must stay public, and then turn the default off (design:
-  `load_balancing.public_by_default: false`). The controller replaces the ALB of an Ingress or
-  Gateway without a scheme with an internal one. An existing NLB stays public until its Service is
-  annotated `internal`, which replaces it. New Ingresses must name their class.
+  Set the scheme and the class on each object that must stay public, and then turn the default off
+  (design: `load_balancing.public_by_default: false`). New Ingresses must then name their class.
+  Where the default scheme was public, the controller replaces the ALB of an Ingress or Gateway
+  without a scheme with an internal one. An existing NLB stays public until its Service is annotated
+  `internal`, which replaces it.
 fix:
   load_balancing.public_by_default: false
 sources:

@@ -16,15 +16,15 @@ remedy: >-
   If pods have VPC addresses, use IP targets (design: `load_balancing.target_type: ip`), which
   replaces the target groups. On an overlay network, use an NLB with a proxy (design:
   `load_balancing.ingress: gateway-api-envoy`), which replaces the load balancer and its DNS name.
-  Otherwise make every Service a NodePort, and waive this rule.
+  An NLB cannot have a web ACL. To keep the ALB, make every Service a NodePort, and waive this rule.
 fix:
-  load_balancing.target_type: >-
-    {= design.network.cni in ["amazonvpc", "cilium-eni"] ? "ip" : "instance"}
-  load_balancing.readiness_gates: '{= design.network.cni in ["amazonvpc", "cilium-eni"]}'
-  load_balancing.kind: '{= design.network.cni in ["amazonvpc", "cilium-eni"] ? "alb" : "nlb"}'
+  load_balancing.target_type: '{= design.network.cni in ["amazonvpc", "cilium-eni"] ? "ip" : "instance"}'
+  load_balancing.readiness_gates: '{= design.network.cni in ["amazonvpc", "cilium-eni"] || design.load_balancing.readiness_gates}'
+  load_balancing.kind: '{= plan.proxy_in_place_of_alb == "" ? "alb" : "nlb"}'
   load_balancing.ingress: >-
-    {= design.network.cni in ["amazonvpc", "cilium-eni"] ? design.load_balancing.ingress :
-    design.load_balancing.ingress == "alb" ? "traefik" : "gateway-api-envoy"}
+    {= plan.proxy_in_place_of_alb == "" ? design.load_balancing.ingress : plan.proxy_in_place_of_alb}
+  load_balancing.tls_policy: >-
+    {= plan.proxy_in_place_of_alb == "" ? design.load_balancing.tls_policy : "tls-1.2"}
 sources:
   - ref: "aws-load-balancer-controller, pkg/gateway/model/model_build_target_group.go"
     url: https://github.com/kubernetes-sigs/aws-load-balancer-controller

@@ -9,13 +9,15 @@ import yaml
 
 from advisor import presets
 from advisor.actions.export.folder import update_export_directory
+from advisor.actions.finding_fix import find_fix
 from advisor.catalog import bundled
 from advisor.changes.guards import list_losses
 from advisor.formats import writing
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.document import read_design
+from advisor.model.document import read_design, write_design
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from tests.support.diagrams import evaluate_design, load_rules
 from tests.support.exported_folders import answer_preset, list_text, read_values
 
 CONTROLLER, SCHEME = "aws-load-balancer-controller", "defaultLoadBalancerScheme"
@@ -75,8 +77,74 @@ def test_a_preset_keeps_the_defaults_of_its_earlier_folder(tmp_path):
     assert read_defaults(tmp_path / "cluster.design.yaml") == EARLIER
 
 
+def test_a_saved_copy_of_a_preset_keeps_them_too_unless_it_was_fixed(run, home, tmp_path):
+    def save_copy():
+        assert (
+            run("ask", "eks-standard", "--name", "a", "--answer", "pods=90", "--no-input").code == 0
+        )
+
+    file, folder_file = home / "designs/a.yaml", tmp_path / "out/cluster.design.yaml"
+    save_copy()
+    remove_new_defaults(file)
+    stored = file.read_text()
+    run("export", "eksctl", "a", "-o", "out/")
+    file.unlink()
+    save_copy()
+    assert "The folder keeps" in run("export", "eksctl", "a", "-o", "out/").err
+    assert read_defaults(folder_file) == EARLIER
+
+    file.write_text(stored)
+    assert run("fix", "a", "--rule", "LB-025").code == 0
+    assert run("export", "eksctl", "a", "-o", "out/").code == 0
+    assert read_defaults(folder_file) == EARLIER | {PUBLIC_BY_DEFAULT: False}
+
+
+def test_an_import_keeps_the_defaults_of_its_design_and_of_its_folder(run, home, tmp_path):
+    def read_scheme(folder):
+        values = tmp_path / folder / f"addons/values/{CONTROLLER}.yaml"
+        return yaml.safe_load(values.read_text()).get(SCHEME)
+
+    text = export("eksctl", "eks-standard").text
+    (tmp_path / "own.yaml").write_text(text)
+    run("import", "own.yaml", "--name", "stored")
+    file = home / "designs/stored.yaml"
+    file.write_text(write_design(paths.replace(read_design(file.read_text(), "design"), EARLIER)))
+    run("export", "eksctl", "stored", "-o", "old/")
+    assert read_scheme("old") == "internet-facing"
+
+    assert "The folder keeps" in run("export", "eksctl", "own.yaml", "-o", "old/").err
+    run("export", "eksctl", "own.yaml", "-o", "new/")
+    assert (read_scheme("old"), read_scheme("new")) == ("internet-facing", None)
+
+
+@pytest.mark.parametrize(("tool", "is_kept"), [("kops", True), ("eksctl", False)])
+def test_another_cluster_does_not_inherit_the_defaults(run, home, tool, is_kept):
+    run("ask", "ha-kops", "--name", "a", "--recommended", "--answer", "tool=kops")
+    file = home / "designs/a.yaml"
+    remove_new_defaults(file)
+    assert run("ask", "a", "--answer", f"tool={tool}", "--recommended").code == 0
+    assert read_defaults(file) == (EARLIER if is_kept else NEW_INGRESS_DEFAULTS)
+
+
+@pytest.mark.parametrize(
+    ("ingress", "waf", "proxy"),
+    [("alb", "none", "traefik"), ("gateway-api-alb", "none", "gateway-api-envoy"),
+     ("gateway-api-alb", "block", None)],
+)  # fmt: skip
+def test_a_proxy_in_place_of_the_alb_loses_neither_tls_nor_the_waf(ingress, waf, proxy):
+    balancing = {"kind": "alb", "ingress": ingress, "waf": waf}
+    changes = {f"load_balancing.{name}": value for name, value in balancing.items()}
+    design = paths.replace(presets.load("ha-kops"), EARLIER | changes)
+    fixed = paths.replace(design, find_fix(evaluate_design(design), load_rules(), "LB-027").values)
+    new = fixed.load_balancing
+    expected = ("nlb", proxy, "tls-1.2") if proxy else ("alb", ingress, "default")
+    assert (new.kind, new.ingress, new.tls_policy) == expected
+
+
 INSTANCES = {"load_balancing.target_type": "instance"}
 PROXY = {"load_balancing.kind": "nlb", "load_balancing.ingress": "traefik"}
+CLASSIC = PROXY | {"load_balancing.kind": "clb"}
+KOPS = {"provisioner.tool": "kops"}
 
 
 @pytest.mark.parametrize(
@@ -89,8 +157,14 @@ PROXY = {"load_balancing.kind": "nlb", "load_balancing.ingress": "traefik"}
         ({"load_balancing.dns": "manual"}, {"load_balancing.dns_txt_prefix": True}, None),
         (INSTANCES, {"load_balancing.target_type": "ip"}, "target groups of the ALB"),
         (INSTANCES, PROXY, "replaces the ALB"),
+        (INSTANCES | ALB, PROXY, "until each Ingress names the class traefik"),
+        (ALB | KOPS, {PUBLIC_BY_DEFAULT: False}, "without a class"),
         (INSTANCES, {"load_balancing.backend_replicas": 9}, None),
         ({}, PROXY, None),
+        (CLASSIC | KOPS, PROXY, "replaced with an internet-facing one"),
+        (CLASSIC | KOPS, PROXY | {"load_balancing.scheme": "internal"}, None),
+        (CLASSIC | KOPS, {"load_balancing.backend_replicas": 9}, None),
+        (CLASSIC, PROXY, None),
     ],
 )
 def test_a_fix_says_what_it_disrupts_and_needs_consent(stored, fix, disruption):
@@ -125,6 +199,8 @@ def test_a_stored_design_keeps_its_defaults_until_they_are_fixed(run, home, tmp_
     assert "The folder keeps" in run("export", "eksctl", "a-recommended", "-o", "a/").err
     assert read_defaults(folder_file) == EARLIER
 
+    hint = run("fix", "a/", "--rule", "LB-025")
+    assert "cluster.design.yaml --rule LB-025" in " ".join((hint.out + hint.err).split())
     fixed = run("fix", str(folder_file), "--rule", "LB-025")
     assert "replaced with internal ones" in " ".join((fixed.out + fixed.err).split())
     assert run("export", "eksctl", "a", "-o", "a/").code == 0

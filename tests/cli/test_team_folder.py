@@ -152,7 +152,9 @@ def test_one_answer_changes_only_the_lines_that_depend_on_it(team, target):
     for name, data in read_folder().items():
         if not name.endswith(RECORD):
             expected = before[name].replace(b"apps.acme.test", b"store.acme.test")
-            assert data.split() == expected.split(), name
+            # The digest of the ALB's settings includes the domain of its certificate.
+            digest = re.compile(rb"(?<=k8s-advisor/configuration: )\w+")
+            assert digest.sub(b"", data).split() == digest.sub(b"", expected).split(), name
 
 
 def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):

@@ -19,6 +19,7 @@ from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.formats.yaml.splice import NotMergedError, apply_edits_to_text
 from advisor.model.design import Design
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from advisor.store.files import compute_digest
 
 if TYPE_CHECKING:
@@ -73,7 +74,8 @@ class OriginalFile:
 
     def matches(self, design: Design) -> bool:
         """Return whether the unedited file already describes ``design``."""
-        return self._before.model_copy(update={"origin": design.origin}) == design
+        before = copy_ingress_defaults(design, self._before)  # no cluster file states them
+        return before.model_copy(update={"origin": design.origin}) == design
 
     @property
     def is_exportable(self) -> bool:

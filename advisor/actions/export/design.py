@@ -84,6 +84,8 @@ class ExportResult:
         tools = {refusal.tool for finding in self.refused for refusal in finding.refused_by}
         if tools & {_AWS, self.export.target}:
             return f"{self.export.target} or AWS would reject this design"
+        if tools == {"aws-load-balancer-controller"}:
+            return "The AWS Load Balancer Controller cannot build this design"
         return "A cluster with this design cannot start"
 
     @property

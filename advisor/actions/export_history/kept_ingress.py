@@ -40,7 +40,7 @@ def keep_ingress_settings(
         is_saved: Whether the design has a file. Otherwise it is a preset, or was never saved.
     """
     design = export.design
-    if earlier is None or design is None or not export.holds_design:
+    if earlier is None or design is None:
         return export, ()
     if (earlier.target, earlier.design.name) != (export.target, design.name):
         return export, ()
@@ -55,7 +55,13 @@ def keep_ingress_settings(
     if has_derived_architecture(design):
         kept = record_given_fields(kept, list_given_fields(design).union(fields))
     again = writing.export(export.target, kept, catalog)
-    return replace(again, holds_design=True), tuple(fields)
+    if export.holds_design:
+        return replace(again, holds_design=True), tuple(fields)
+    # The main file is an edit of the user's own, and only the add-ons have these settings.
+    addons = {
+        name: getattr(again, name) for name in ("render_deployment", "plan_change", "regions")
+    }
+    return replace(export, design=again.design, **addons), tuple(fields)
 
 
 def _list_earlier_defaults(earlier: Design, design: Design, *, is_preset: bool) -> list[str]:

@@ -295,19 +295,25 @@ def _adapt_remedies(repairs: RepairOutcome, adapted: Evaluation) -> RepairOutcom
     return repairs._replace(left=tuple(left))
 
 
+def _explain_manifest_finding(finding: Finding, cluster: Cluster) -> str:
+    if (exported := cluster.input.exported) and exported.design_data:
+        command = f"k8s-advisor fix {quote_shell_word(format_path(exported.design_file))}"
+        return (
+            f"it follows from the folder's design. Run {command} --rule {finding.rule}, then export"
+        )
+    return "the finding concerns Kubernetes manifests, which fix does not edit"
+
+
 def _add_manifest_findings(
     repairs: RepairOutcome, findings: Sequence[Finding], cluster: Cluster
 ) -> RepairOutcome:
     """List findings about NodePools or other manifests. A fix of the same rule is a first step."""
     rules = {finding.rule for finding in findings}
     partial = tuple(fix for fix in repairs.made if fix.finding.rule in rules)
-    reason = "the finding concerns Kubernetes manifests, which fix does not edit"
-    if (exported := cluster.input.exported) and exported.design_data:
-        file = quote_shell_word(format_path(exported.design_file))
-        reason = f"it follows from the folder's design. Run k8s-advisor fix {file}, then export"
+    left = (UnfixedFinding(each, _explain_manifest_finding(each, cluster)) for each in findings)
     return RepairOutcome(
         tuple(fix for fix in repairs.made if fix not in partial),
-        (*repairs.left, *(UnfixedFinding(finding, reason) for finding in findings)),
+        (*repairs.left, *left),
         (*repairs.first_steps, *partial),
     )
 

@@ -8,14 +8,44 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
+from advisor.model import paths
+from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, is_imported
 from advisor.model.gaps import GapKind
-from advisor.model.ingress_traffic import accepts_old_tls, list_public_defaults, needs_node_ports
-from advisor.model.vocabulary import ApiLoadBalancer, LoadBalancerKind, NatMode, ServiceDns
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.ingress_traffic import (
+    accepts_old_tls,
+    get_ingress_class,
+    list_public_defaults,
+    needs_node_ports,
+)
+from advisor.model.vocabulary import (
+    ApiLoadBalancer,
+    LoadBalancerController,
+    LoadBalancerKind,
+    NatMode,
+    Scheme,
+    ServiceDns,
+    Tool,
+)
 from advisor.plan.provisioning import nat_zones, vpc_exists
 
 _OWN_NAT: Final = (NatMode.PER_ZONE, NatMode.SINGLE, NatMode.REGIONAL)
 _INSTANCE_ADDRESS: Final = re.compile(r"(?:^|\.)aws_instance\.")
+_LOST_PUBLIC_DEFAULTS: Final = {
+    "scheme": Loss(
+        LossKind.ACCESS,
+        "replaces public ALBs",
+        "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
+        "Each object that must stay public sets its scheme.",
+    ),
+    "class": Loss(
+        LossKind.ACCESS,
+        "no default class",
+        "an Ingress that is created without a class is no longer served",
+        "Each Ingress names its class.",
+    ),
+}
 
 
 def find_lost_addresses(transition: Transition) -> Iterator[Loss]:
@@ -53,32 +83,34 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
     Mostly earlier releases chose these values, so the design may well have been deployed.
     """
     before, after = transition.before, transition.after
-    if transition.irreversible_fields or is_imported(before):
-        return  # an import only assumes these values
-    was_public = "scheme" in list_public_defaults(before)
-    if was_public and not after.load_balancing.public_by_default:
-        yield Loss(
-            LossKind.ACCESS,
-            "replaces public ALBs",
-            "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
-            "Each object that must stay public sets its scheme.",
-        )
+    if transition.irreversible_fields:
+        return
     old, new = before.load_balancing, after.load_balancing
-    if accepts_old_tls(before) and new.tls_policy != old.tls_policy:
+    # An import only assumes a value, which is no change.
+    changed = {
+        path.rpartition(".")[2]
+        for path in NEW_INGRESS_DEFAULTS
+        if paths.get(before, path) != paths.get(after, path) and not is_stand_in(after, path)
+    }
+    for default in list_public_defaults(before) if "public_by_default" in changed else ():
+        yield _LOST_PUBLIC_DEFAULTS[default]
+    if accepts_old_tls(before) and "tls_policy" in changed:
         yield Loss(
             LossKind.ACCESS,
             "ends TLS 1.0",
             "clients without TLS 1.2 can no longer connect to the load balancers",
             "All clients support TLS 1.2.",
         )
-    if needs_node_ports(before) and not needs_node_ports(after) and new.kind == old.kind:
-        message = "the target groups of the ALB are replaced, and requests can fail meanwhile"
-        yield Loss(LossKind.ACCESS, "new target groups", message, "A short outage is acceptable.")
-    elif needs_node_ports(before) and new.kind == LoadBalancerKind.NLB:
-        message = "an NLB with another DNS name replaces the ALB, and ingress is interrupted"
-        yield Loss(LossKind.ACCESS, "replaces the ALB", message, "A short outage is acceptable.")
-    has_records = old.dns == new.dns == ServiceDns.EXTERNAL_DNS
-    if has_records and old.dns_txt_prefix != new.dns_txt_prefix:
+    if _gets_internal_nlb(before) and not _gets_internal_nlb(after) and new.scheme == Scheme.PUBLIC:
+        yield Loss(
+            LossKind.ACCESS,
+            "makes ingress public",
+            "the internal NLB that the controller created is replaced with an internet-facing one",
+            "The applications may be public.",
+        )
+    if needs_node_ports(before) and not is_imported(before):
+        yield from _find_replaced_targets(before, after)
+    if old.dns == new.dns == ServiceDns.EXTERNAL_DNS and "dns_txt_prefix" in changed:
         yield Loss(
             LossKind.ACCESS,
             "orphans DNS records",
@@ -86,6 +118,27 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
             "names",
             "You have copied each ownership record to its new name.",
         )
+
+
+def _gets_internal_nlb(design: Design) -> bool:
+    """The controller that kops installs claims a Service that was meant for a Classic one."""
+    balancing = design.load_balancing
+    is_classic = balancing.kind == LoadBalancerKind.CLB
+    has_webhook = balancing.controller == LoadBalancerController.AWS_LBC
+    is_exported = design.provisioner.tool == Tool.KOPS and not is_imported(design)
+    return is_classic and has_webhook and is_exported
+
+
+def _find_replaced_targets(before: Design, after: Design) -> Iterator[Loss]:
+    kind, condition = after.load_balancing.kind, "A short outage is acceptable."
+    if kind == LoadBalancerKind.ALB and not needs_node_ports(after):
+        message = "the target groups of the ALB are replaced, and requests can fail meanwhile"
+        yield Loss(LossKind.ACCESS, "new target groups", message, condition)
+    elif kind == LoadBalancerKind.NLB:
+        message = "an NLB with another DNS name replaces the ALB, and ingress is interrupted"
+        if get_ingress_class(before) and (name := get_ingress_class(after)):
+            message += f" until each Ingress names the class {name}"
+        yield Loss(LossKind.ACCESS, "replaces the ALB", message, condition)
 
 
 def _removes_nat_gateway(before: Design, after: Design) -> bool:

@@ -20,6 +20,7 @@ from advisor.model.assumed_fields import is_assumed, remove_answered_fields
 from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.design import Design
 from advisor.model.gaps import GapKind
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 
 ABSENT: Final = object()
@@ -70,7 +71,8 @@ def rebase_edits(stored: Design, current: ImportResult, text: str) -> RebasedDes
     Raises:
         NotMergedError: An edit does not fit today's reading.
     """
-    stored_values, current_values = dump_values(stored), dump_values(current.design)
+    stored_values = dump_values(stored)
+    current_values = dump_values(copy_ingress_defaults(stored, current.design))
     if (baseline := read_baseline(stored)) is not None:
         merged = _merge_values(dump_values(baseline), stored_values, current_values, "")
     else:

@@ -193,9 +193,9 @@ def describe_newer_choice(changes: Sequence[Departure], total: str, reference: s
     """Name what today's rules would choose for a stored design, and the command that takes it."""
     listed = "; ".join(f"{c.decision.title}: {c.recommendation.label}" for c in changes)
     return (
-        f"The design keeps the nodes that an earlier version chose. A new one would get {listed}, "
-        f"for {total}. To replace the nodes, run: k8s-advisor ask {shlex.quote(reference)} "
-        "--recommended"
+        f"The design keeps what an earlier version chose. A new one would get {listed}, "
+        f"for {total}. That can replace the nodes or the load balancers of a running cluster. To "
+        f"take it, run: k8s-advisor ask {shlex.quote(reference)} --recommended"
     )
 
 
