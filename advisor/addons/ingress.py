@@ -245,7 +245,7 @@ class IngressFacts:
             return self.tls == Tls.CERT_MANAGER
         if self.ingress == IngressController.SKIPPER:
             return bool(self.tls_policy)
-        return self.tls != Tls.NONE and self.ingress != IngressController.NONE
+        return self.tls != Tls.NONE
 
     @property
     def domain(self) -> str:

@@ -160,7 +160,7 @@ class Cluster:
         from advisor.plan.prerequisites import assess_scheduling
 
         verdict = assess_scheduling(self.design, self.context.catalog)
-        if self.objects is None or not self.objects.has_workload:
+        if self.objects is None:
             return verdict
         rejected = self.objects.checked.rejected_workloads
         return verdict._replace(conditions=verdict.conditions._replace(rejected=rejected))

@@ -15,6 +15,7 @@ from advisor.actions.loading.workload_files import read_workload
 from advisor.actions.loading.workload_gaps import list_workload_gaps
 from advisor.catalog import bundled
 from advisor.errors import DocumentError
+from advisor.formats.objects.kustomizations import quote_folder
 from advisor.in_cluster.checked_objects import CheckedObjects
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.inputs import manifest_files
@@ -118,6 +119,11 @@ HARMLESS = {
     ),
     "a JSON patch of the image": overlay(
         operation(op="add", path="/spec/template/spec/containers/0/image")
+    ),
+    "a patch of an init container's image": application(
+        "a",
+        inline(patch("web", template={"spec": {"initContainers": [{"name": "a", "image": "b"}]}})),
+        web=deployment("web", 2, initContainers=[container() | {"name": "a"}]),
     ),
     "a patch of a Service": overlay(inline(patch("web", "Service", type="NodePort"))),
     "a replaced argument": overlay(replace_field("spec.template.spec.containers.0.args")),
@@ -292,6 +298,11 @@ def test_kustomization_that_can_change_pods_is_rejected(files, reason):
             ["."],
             "kubectl kustomize . --enable-helm",
         ),
+        "a chart under the oldest key": (
+            {"app/kustomization.yaml": {"helmChartInflationGenerator": [{"chartName": "a"}]}},
+            [],
+            "kubectl kustomize ./app --enable-helm",
+        ),
         "Flux": (
             BASE | flux(**inline(patch("web", replicas=3))),
             [],
@@ -320,6 +331,13 @@ def test_kustomization_that_can_change_pods_is_rejected(files, reason):
 )
 def test_error_ends_with_the_command_that_renders(files, names, command):
     assert reject(files, *names).hint.endswith(f"{command} > rendered.yaml")
+
+
+@pytest.mark.parametrize(
+    ("folder", "word"), [("", "."), ("-a", "./-a"), ("../a", "../a"), ("/a", "/a")]
+)
+def test_no_folder_is_taken_for_an_option_or_a_repository(folder, word):
+    assert quote_folder(folder) == word
 
 
 def test_overlay_and_base_can_be_named_separately():

@@ -234,13 +234,18 @@ def test_a_conflict_with_an_exported_object_is_reported_at_that_of_the_user():
     assert [each.name for each in find("K8S-006", [storage_class])] == ["own"]
 
 
-@pytest.mark.slow
 def test_check_does_not_say_that_rejected_pods_run(tmp_path):
     file = tmp_path / "app.yaml"
     file.write_text(yaml.safe_dump(build_workload(HOST_PATH)))
     verdict = api.load(build_design(BASELINE), get_context(), manifests=[file]).scheduling
     assert describe_verdict(verdict).endswith("the pods of shop/web are not admitted (WL-007).")
     assert "Pod Security" in verdict.conditions.assumptions[0]
+
+
+def test_stored_pods_without_their_objects_are_not_called_rejected():
+    workload = compute_totals(collect([build_workload(HOST_PATH)]))
+    stored = apply_workload(build_design(BASELINE), workload, bundled())
+    assert api.load(stored, get_context()).scheduling.conditions.rejected == ()
 
 
 _OPTIONAL_OBJECTS = (

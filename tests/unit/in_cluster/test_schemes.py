@@ -14,6 +14,7 @@ from advisor.formats.workloads.traffic import read_traffic
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.findings import find_problems
 from advisor.in_cluster.load_balancers import list_load_balancers
+from advisor.in_cluster.targets import read_cross_zone
 from advisor.model import paths
 
 PUBLIC, INTERNAL = "internet-facing", "internal"
@@ -145,3 +146,18 @@ def test_proposals_and_checks_read_the_same_scheme():
         ):
             traffic = read_traffic(join(objects).inventory.objects)
             assert traffic["workload.clients"] == clients[read_scheme(objects)]
+
+
+def test_only_the_class_of_the_controller_makes_an_ingress_without_a_scheme_internal():
+    def read_clients(class_name):
+        objects = join([build_ingress(class_name=class_name)]).inventory.objects
+        return read_traffic(objects).get("workload.clients")
+
+    assert (read_clients("alb"), read_clients("traefik")) == ("internal", None)
+
+
+def test_a_configuration_that_was_not_loaded_leaves_the_settings_unknown():
+    gateway, gateway_class, *_ = build_gateway()
+    gateway_class["spec"]["controllerName"] = "gateway.k8s.aws/nlb"
+    (balancer,) = list_load_balancers(join([gateway, gateway_class]))
+    assert (balancer.scheme, read_cross_zone(balancer)) == ("", None)

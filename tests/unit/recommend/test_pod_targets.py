@@ -11,7 +11,7 @@ from advisor.formats import writing
 from advisor.model import paths
 from advisor.model.derived_fields import record_given_fields, update_origin
 from advisor.model.design import Design
-from advisor.plan.facts import max_pods_of_type
+from advisor.plan.facts import choose_max_pods, max_pods_of_type
 from advisor.recommend.answers import get_question
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
@@ -82,11 +82,13 @@ def test_a_running_cluster_keeps_its_alb_on_an_overlay():
 
 
 def test_the_alb_option_says_that_an_overlay_needs_node_ports():
-    def read_drawback(answers):
-        rows = options(get_question("load-balancer"), derive(ON_KOPS | answers).design, CATALOG)
+    def read_drawback(answers, **origin):
+        design = update_origin(derive(ON_KOPS | answers).design, **origin)
+        rows = options(get_question("load-balancer"), design, CATALOG)
         return next(option.written.drawback for option in rows if option.value == "alb")
 
     assert read_drawback({CNI: "cilium"}) == "Services need node ports"
+    assert read_drawback({KIND: "nlb"}, held=(CNI,)) == "Services need node ports"
     assert read_drawback({KIND: "nlb"}) == "No TCP, UDP or static IPs"
 
 
@@ -101,6 +103,12 @@ def test_kops_schedules_no_more_pods_than_cilium_has_addresses_for(changes, limi
     assert {each.get("kubelet", {}).get("maxPods") for each in workers} == {limit}
     large = CATALOG.require_instance_type("m6i.large")
     assert max_pods_of_type(design.nodes.pools[0], large, design) == (limit or 110)
+
+
+def test_an_import_keeps_the_pod_limit_of_its_files():
+    design = kops({CNI: "cilium-eni", "origin.tool": "kops"})
+    large = CATALOG.require_instance_type("m6i.large")
+    assert choose_max_pods(design.nodes.pools[0], [large], design) is None
 
 
 def test_the_dns_cache_stays_reachable_in_eni_mode():
@@ -128,3 +136,14 @@ def test_a_new_proposal_keeps_the_cni_and_the_alb_of_its_earlier_folder(tmp_path
         assert describe(update.export.design) == NODE_PORTS
         assert not update.new_cluster_reasons
     assert export_to_folder(derive(ON_KOPS | {CNI: "cilium-eni"}).design).new_cluster_reasons
+
+
+def test_a_cni_that_the_folder_was_given_is_not_taken_for_an_earlier_default(tmp_path):
+    def export_to_folder(answers):
+        design = paths.replace(derive(ON_KOPS | answers).design, ANSWERS)
+        exported = replace(writing.export("kops", design, CATALOG), holds_design=True)
+        return update_export_directory(exported, tmp_path, CATALOG)
+
+    export_to_folder({CNI: "calico"})
+    update = export_to_folder({})
+    assert (update.kept_fields, describe(update.export.design)) == ((), DIRECT)
