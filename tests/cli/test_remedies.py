@@ -66,7 +66,7 @@ spec:
 ONLY_IN_DESIGNS = {
     *("AZ-008", "AZ-012", "AZ-016", "CP-016", "CP-017", "ETCD-020", "GOAL-005", "MESH-004"),
     *("MESH-006", "NET-034", "NODE-027", "NODE-140", "STO-014", "UPG-017", "WL-006", "WL-008"),
-    *("IAM-072", "IAM-073"),
+    *("IAM-072", "IAM-073", "LB-029"),
 }
 """Rules about goals, or about contradictions that only a design can state."""
 

@@ -80,7 +80,7 @@ def test_a_waiver_does_not_allow_the_export():
     }
     result = export("terraform", paths.replace(presets.load("eks-standard"), READ_VPC | waiver))
     assert list_refused(result) == {"NET-046"}
-    assert result.refusal == "A cluster with this design cannot start"
+    assert result.refusal == "The AWS Load Balancer Controller cannot build this design"
 
 
 @pytest.mark.parametrize("origin", [{}, {"origin.tool": "kops"}], ids=["designed", "imported"])
