@@ -169,9 +169,9 @@ class IngressFacts:
         return ingress_traffic.has_both_schemes(self._design)
 
     @property
-    def has_default_alb_class(self) -> bool:
-        """Whether the shared ALB serves the Ingresses that name no class."""
-        return ingress_traffic.has_default_alb_class(self._design)
+    def has_default_class(self) -> bool:
+        """Whether the exported class serves the Ingresses that name none."""
+        return ingress_traffic.serves_class(self._design, ingress_traffic.DEFAULT_CLASS)
 
     @property
     def ingress_class(self) -> str:

@@ -112,6 +112,20 @@ def copy_ingress_defaults(source: Design, design: Design) -> Design:
     return design if is_same else paths.replace(design, values)
 
 
+def retire_unused_defaults(before: Design, after: Design) -> Design:
+    """Return ``after`` without the unsafe defaults that only the edit would put into effect.
+
+    A stored design keeps them for the traffic that relies on them, and ``before`` had none.
+    """
+    old, changes = before.load_balancing, dict[str, object]()
+    if old.public_by_default and list_public_defaults(after) and not list_public_defaults(before):
+        changes["load_balancing.public_by_default"] = False
+    gains_old_tls = accepts_old_tls(after) and not accepts_old_tls(before)
+    if old.tls_policy == TlsPolicy.DEFAULT and gains_old_tls:
+        changes["load_balancing.tls_policy"] = TlsPolicy.TLS_1_2
+    return paths.replace(after, changes) if changes else after
+
+
 def has_default_alb_class(design: Design) -> bool:
     """Return whether the class of the shared ALB serves the Ingresses that name no class.
 
@@ -194,6 +208,8 @@ def serves_class(design: Design, name: str) -> bool:
     if name == DEFAULT_CLASS:
         if balancing.ingress == IngressController.ALB:
             return has_default_alb_class(design)
+        if balancing.ingress == IngressController.TRAEFIK and has_both_schemes(design):
+            return balancing.public_by_default  # the only exported proxy faces the internet
         return balancing.ingress in CONTROLLERS_BY_CLASS.values()
     if name == "alb":  # the controller brings this class, and Auto Mode does not
         return balancing.controller == LoadBalancerController.AWS_LBC

@@ -11,6 +11,7 @@ from advisor.model.ingress_traffic import (
     LoadBalancerGroup,
     accepts_old_tls,
     get_ingress_class,
+    has_both_schemes,
     list_priced_groups,
     list_public_defaults,
     list_unserved_classes,
@@ -121,6 +122,7 @@ def build_ingress_facts(design: Design, _: Catalog) -> dict[str, object]:
     return {
         "unserved_ingress_classes": list_unserved_classes(design),
         "accepts_old_tls": accepts_old_tls(design),
+        "has_both_schemes": has_both_schemes(design),
         "ingress_class": get_ingress_class(design),
         "proxy_in_place_of_alb": _choose_proxy_in_place_of_alb(design),
         "public_by_default": list_public_defaults(design),

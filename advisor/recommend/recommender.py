@@ -24,6 +24,7 @@ from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import has_derived_architecture, is_field
 from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.model.frameworks import FRAMEWORKS_FIELD
+from advisor.model.ingress_traffic import retire_unused_defaults
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend import node_options
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
@@ -133,6 +134,7 @@ class Recommender:
         if decision.path in COMPANY_FIELDS:  # nothing follows from it, so the nodes stay
             return apply_changes(design, {decision.path: value})
         after = self._derive_with_answer(design, Answer(decision, value, pool))
+        after = retire_unused_defaults(design, after)
         if cluster_exists(design):
             return keep_control_plane_zones(design, after, design.provisioner.tool)
         return after
@@ -163,9 +165,11 @@ class Recommender:
         """Return ``design`` with a fix or a saving, and with the nodes that an answer would get."""
         if has_derived_architecture(design):
             held = self._hold_stored_nodes(design)
-            return derive_after_changes(held, changes, self.derivation_context)
-        edited = apply_changes(design, changes)
-        return follow_changes(design, edited, self._catalog, self._context.kept_groups)
+            after = derive_after_changes(held, changes, self.derivation_context)
+        else:
+            edited = apply_changes(design, changes)
+            after = follow_changes(design, edited, self._catalog, self._context.kept_groups)
+        return retire_unused_defaults(design, after)
 
     def _hold_stored_nodes(self, design: Design, answer: Answer | None = None) -> Design:
         """Every option of a question starts from the same design, so the result is kept."""

@@ -178,6 +178,7 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "plan.unserved_ingress_classes": "workload.ingress_classes load_balancing.ingress "
     "load_balancing.controller",
     "plan.accepts_old_tls": "load_balancing.tls load_balancing.tls_policy",
+    "plan.has_both_schemes": "workload.clients load_balancing.scheme",
     "plan.ingress_class": "load_balancing.ingress",
     "plan.proxy_in_place_of_alb": "network.cni load_balancing.ingress",
     "plan.public_by_default": "load_balancing.public_by_default",

@@ -254,6 +254,7 @@ PLAN_FACTS = _declare_facts(
     ("unserved_ingress_classes", _LIST, "ingress classes in use that no controller serves"),
     ("unserved_ingress_classes[]", _STRING, ""),
     ("accepts_old_tls", _BOOL, "whether the load balancers accept TLS 1.0 and 1.1"),
+    ("has_both_schemes", _BOOL, "whether clients need a public and an internal load balancer"),
     ("ingress_class", _STRING, "the IngressClass that the export installs; empty without one"),
     ("proxy_in_place_of_alb", _STRING, "the ingress option for an overlay network without a WAF"),
     ("public_by_default", _LIST, "the defaults that are internet-facing: scheme, class"),

@@ -95,7 +95,9 @@ after:
                   args:
                     - skipper
                     - -address=:9998
+                    # Either listener would take port 9911 from the other container.
                     - -support-listener=
+                    - -metrics-listener=
                     - '-inline-routes=* -> redirectTo(308, "https:") -> <shunt>'
                   readinessProbe:
                     tcpSocket: {port: 9998}

@@ -23,6 +23,11 @@ values:
     annotations:
       $for scheme in [cluster.scheme]:
         $include load-balancer-annotations:
+  # An Ingress without a class may be internal, and this proxy faces the internet.
+  $if !cluster.has_default_class:
+    ingressClass: {isDefaultClass: false}
+    providers:
+      kubernetesIngress: {ingressClass: traefik}
   # The load balancer terminates TLS and forwards plain HTTP.
   $if cluster.tls == "acm":
     ports:

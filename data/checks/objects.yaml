@@ -192,7 +192,7 @@ checks:
   K8S-039:
     title: Class makes a load balancer internet-facing that asks to be internal
     severity: error
-    why: The scheme of an IngressClassParams overrides the annotation, and that of a GatewayClass overrides the Gateway's. The controller reports no conflict, and the application is reachable from the internet.
+    why: The scheme of an IngressClassParams overrides the annotation, and that of a GatewayClass overrides the Gateway's. A proxy does not read the annotation. No controller reports the conflict, and the application is reachable from the internet.
     sources: [alb]
   K8S-040:
     title: API server rejects this NodePool or node class

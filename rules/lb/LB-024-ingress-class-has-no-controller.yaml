@@ -7,8 +7,11 @@ since: 0.1.0
 when: size(plan.unserved_ingress_classes) > 0
 message: >-
   Your Ingresses use {named("IngressClass", plan.unserved_ingress_classes.map(c, c == "" ?
-  "(default)" : c))}, which nothing in the design serves.{plan.ingress_class == "" ? "" : " They need
-  `ingressClassName: " + plan.ingress_class + "`."}
+  "(default)" : c))}, which nothing in the design serves.{plan.ingress_class == "" ? "" :
+  (plan.has_both_schemes ? " The public ones" : " They") + " need `ingressClassName: " +
+  plan.ingress_class + "`."}{!plan.has_both_schemes || plan.ingress_class == "" ? "" :
+  " The internal ones need " + (plan.ingress_class == "shared-alb" ? "`internal-alb`." :
+  "a second proxy with an internal load balancer.")}
 why: >-
   Kubernetes accepts an Ingress of any class. Without a controller for that class, the Ingress gets
   no address and no traffic. A Gateway does not serve Ingresses.

@@ -90,7 +90,9 @@ def test_a_saved_copy_of_a_preset_keeps_them_too_unless_it_was_fixed(run, home, 
     run("export", "eksctl", "a", "-o", "out/")
     file.unlink()
     save_copy()
-    assert "The folder keeps" in run("export", "eksctl", "a", "-o", "out/").err
+    notice = run("export", "eksctl", "a", "-o", "out/").err
+    assert "The folder keeps" in notice
+    assert "stay internet-facing by default" in notice
     assert read_defaults(folder_file) == EARLIER
 
     file.write_text(stored)
@@ -173,6 +175,69 @@ def test_a_fix_says_what_it_disrupts_and_needs_consent(stored, fix, disruption):
     assert [(disruption in loss.message, loss.needs_consent) for loss in losses] == (
         [(True, True)] if disruption else []
     )
+
+
+INTERNAL = {"load_balancing.scheme": "internal"}
+TLS_POLICY = "load_balancing.tls_policy"
+
+
+@pytest.mark.parametrize(
+    ("stored", "answer", "retired"),
+    [
+        (INTERNAL, "load_balancing.scheme=public", {PUBLIC_BY_DEFAULT: False}),
+        ({}, "load_balancing.ingress=alb", {TLS_POLICY: "tls-1.2"}),
+        (ALB, "load_balancing.ingress=traefik", {}),
+    ],
+)
+def test_an_answer_puts_no_unused_default_into_effect(run, tmp_path, stored, answer, retired):
+    file = tmp_path / "a.yaml"
+    file.write_text(write_design(answer_preset("eks-standard", EARLIER | stored)))
+    assert run("ask", "a.yaml", "--answer", answer, "--no-input").code == 0
+    assert read_defaults(file) == EARLIER | retired
+
+
+def test_an_internal_folder_gives_no_public_default_to_a_public_design(tmp_path):
+    for changes in (EARLIER | INTERNAL, {}):
+        exported = replace(export("eksctl", "eks-standard", changes), holds_design=True)
+        update_export_directory(exported, tmp_path, bundled())
+    assert read_defaults(tmp_path / "cluster.design.yaml") == EARLIER | {PUBLIC_BY_DEFAULT: False}
+
+
+@pytest.mark.parametrize(
+    ("stored", "edit", "expected"),
+    [
+        (INTERNAL, {"load_balancing.scheme": "public"}, ["sets no scheme"]),
+        ({}, ALB, ["without a class", "TLS 1.0"]),
+        (ALB, {"load_balancing.backend_replicas": 9}, []),
+    ],
+)
+def test_a_running_cluster_is_told_of_each_default_that_takes_effect(stored, edit, expected):
+    before = answer_preset("eks-standard", EARLIER | stored)
+    losses = list_losses(before, paths.replace(before, edit), bundled(), running=True)
+    assert len(losses) == len(expected)
+    for phrase in expected:
+        assert any(phrase in loss.message and loss.needs_consent for loss in losses)
+
+
+BOTH = {"workload.clients": "both", "workload.ingress_classes": [""]}
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_restricted"), [({}, False), (BOTH, True), (BOTH | EARLIER, False)]
+)
+def test_beside_internal_clients_a_new_traefik_serves_only_its_class(changes, is_restricted):
+    values = read_values(export("kops", "ha-kops", PROXY | changes), "traefik")
+    settings = (values.get("ingressClass"), values["providers"].get("kubernetesIngress"))
+    restricted = ({"isDefaultClass": False}, {"ingressClass": "traefik"})
+    assert settings == (restricted if is_restricted else (None, None))
+
+
+@pytest.mark.parametrize(("changes", "internal"), [(ALB, "`internal-alb`"), (PROXY, "a second")])
+def test_internal_ingresses_are_not_sent_to_the_public_class(changes, internal):
+    findings = evaluate_design(answer_preset("eks-standard", changes | BOTH)).findings
+    (message,) = (each.message for each in findings.fired if each.rule == "LB-024")
+    assert "The public ones need" in message
+    assert f"The internal ones need {internal}" in message
 
 
 @pytest.mark.slow

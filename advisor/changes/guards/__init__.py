@@ -36,6 +36,7 @@ _GUARDS_OF_RUNNING_CLUSTERS: Final[tuple[Guard, ...]] = (
     rollout.find_timeouts,
     billing.find_unused_reservations,
     network.find_lost_addresses,
+    network.find_new_exposure,
     network.find_lost_ssh_access,
     network.find_redirected_api_clients,
 )

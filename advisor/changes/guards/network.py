@@ -14,10 +14,12 @@ from advisor.model.design import Design, is_imported
 from advisor.model.gaps import GapKind
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.ingress_traffic import (
+    DEFAULT_CLASS,
     accepts_old_tls,
     get_ingress_class,
     list_public_defaults,
     needs_node_ports,
+    serves_class,
 )
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
@@ -32,19 +34,9 @@ from advisor.plan.provisioning import nat_zones, vpc_exists
 
 _OWN_NAT: Final = (NatMode.PER_ZONE, NatMode.SINGLE, NatMode.REGIONAL)
 _INSTANCE_ADDRESS: Final = re.compile(r"(?:^|\.)aws_instance\.")
-_LOST_PUBLIC_DEFAULTS: Final = {
-    "scheme": Loss(
-        LossKind.ACCESS,
-        "replaces public ALBs",
-        "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
-        "Each object that must stay public sets its scheme.",
-    ),
-    "class": Loss(
-        LossKind.ACCESS,
-        "no default class",
-        "an Ingress that is created without a class is no longer served",
-        "Each Ingress names its class.",
-    ),
+_EFFECTS_OF_PUBLIC_DEFAULTS: Final = {
+    "scheme": "a Service or Ingress that sets no scheme gets an internet-facing load balancer",
+    "class": "an Ingress without a class joins the internet-facing ALB",
 }
 
 
@@ -92,8 +84,8 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
         for path in NEW_INGRESS_DEFAULTS
         if paths.get(before, path) != paths.get(after, path) and not is_stand_in(after, path)
     }
-    for default in list_public_defaults(before) if "public_by_default" in changed else ():
-        yield _LOST_PUBLIC_DEFAULTS[default]
+    if "public_by_default" in changed:
+        yield from _find_lost_public_defaults(before, after)
     if accepts_old_tls(before) and "tls_policy" in changed:
         yield Loss(
             LossKind.ACCESS,
@@ -118,6 +110,38 @@ def find_interrupted_clients(transition: Transition) -> Iterator[Loss]:
             "names",
             "You have copied each ownership record to its new name.",
         )
+
+
+def _find_lost_public_defaults(before: Design, after: Design) -> Iterator[Loss]:
+    if "scheme" in list_public_defaults(before):
+        yield Loss(
+            LossKind.ACCESS,
+            "replaces public ALBs",
+            "the ALBs of Ingresses and Gateways that set no scheme are replaced with internal ones",
+            "Each object that must stay public sets its scheme.",
+        )
+    if serves_class(before, DEFAULT_CLASS) and not serves_class(after, DEFAULT_CLASS):
+        yield Loss(
+            LossKind.ACCESS,
+            "no default class",
+            "an Ingress that is created without a class is no longer served",
+            "Each Ingress names its class.",
+        )
+
+
+def find_new_exposure(transition: Transition) -> Iterator[Loss]:
+    """An edit of a design's file can put a default of an earlier release into effect."""
+    before, after = transition.before, transition.after
+    if transition.irreversible_fields or is_imported(after):
+        return
+    for default in list_public_defaults(after):
+        if default not in list_public_defaults(before):
+            message = f"{_EFFECTS_OF_PUBLIC_DEFAULTS[default]} (LB-025)"
+            condition = f"Each internal object sets its {default}."
+            yield Loss(LossKind.ACCESS, f"public default {default}", message, condition)
+    if accepts_old_tls(after) and not accepts_old_tls(before):
+        message = "the listeners start to accept TLS 1.0 and 1.1 (LB-026)"
+        yield Loss(LossKind.ACCESS, "accepts TLS 1.0", message, "No policy forbids those versions.")
 
 
 def _gets_internal_nlb(design: Design) -> bool:

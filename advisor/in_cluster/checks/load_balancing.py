@@ -23,7 +23,7 @@ from advisor.formats.objects.load_balancing import (
 )
 from advisor.in_cluster.checks.annotations import check_annotations, read_listeners, split_list
 from advisor.in_cluster.checks.backends import check_alb_backends
-from advisor.in_cluster.checks.schemes import check_scheme
+from advisor.in_cluster.checks.schemes import check_proxy_schemes, check_scheme
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import (
     Controller,
@@ -51,6 +51,7 @@ _ONLY_READ_BY_CONTROLLER: Final = ("nlb-target-type", "scheme", "name", "attribu
 def check_load_balancing(cluster: JoinedCluster) -> Iterator[Problem]:
     """Yield the problems of the objects that ask for load balancers."""
     balancers = [each for each in list_load_balancers(cluster) if each.source.is_exact]
+    yield from check_proxy_schemes(cluster, balancers)
     for balancer in balancers:
         yield from _check_controller(cluster, balancer)
         yield from check_scheme(cluster, balancer)

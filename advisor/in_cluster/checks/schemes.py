@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Final
 
+from advisor.formats.objects.inventory import KubernetesObject
 from advisor.formats.objects.load_balancer_scheme import (
     INTERNAL,
     INTERNET_FACING,
     SchemeSource,
+    find_ingress_class,
     read_requested_scheme,
 )
-from advisor.formats.objects.load_balancing import get_ingress_class_name
+from advisor.formats.objects.load_balancing import INGRESS_PREFIX, get_ingress_class_name
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import Controller, LoadBalancer
 from advisor.in_cluster.problems import Problem, annotation_path, quote, report
+
+_PROXIES: Final = ("skipper", "traefik")
+"""Each is the name of an IngressClass, and of its chart or Service."""
 
 
 def check_scheme(cluster: JoinedCluster, balancer: LoadBalancer) -> Iterator[Problem]:
@@ -26,6 +32,42 @@ def check_scheme(cluster: JoinedCluster, balancer: LoadBalancer) -> Iterator[Pro
         yield from _check_gateway_scheme(cluster, balancer)
     elif balancer.source.kind == "Ingress":
         yield from _check_ingress_scheme(balancer)
+
+
+def check_proxy_schemes(
+    cluster: JoinedCluster, balancers: Sequence[LoadBalancer]
+) -> Iterator[Problem]:
+    """Yield each Ingress that asks to be internal, but is served by an internet-facing proxy."""
+    for proxy in _PROXIES:
+        schemes = {
+            each.scheme
+            for each in balancers
+            if each.source.kind == "Service" and proxy in (each.source.chart, each.source.name)
+        }
+        if schemes != {INTERNET_FACING}:
+            continue
+        for ingress in cluster.list_all("Ingress"):
+            is_internal = ingress.is_exact and read_requested_scheme(ingress) == INTERNAL
+            if is_internal and _find_class_name(cluster, ingress) == proxy:
+                fault = (
+                    f"asks for an internal load balancer, but the proxy {quote(proxy)} ignores "
+                    "that annotation and is internet-facing."
+                )
+                remedy = "Set `spec.ingressClassName` to a class whose load balancer is internal."
+                field = annotation_path(f"{INGRESS_PREFIX}scheme")
+                yield report("K8S-039", ingress, field, fault, remedy)
+
+
+def _find_class_name(cluster: JoinedCluster, ingress: KubernetesObject) -> str:
+    """Traefik's chart is not rendered. It makes its class the default unless told otherwise."""
+    if name := get_ingress_class_name(ingress):
+        return name
+    if default := find_ingress_class(cluster, ingress):
+        return default.name
+    release = cluster.inventory.find_release("traefik")
+    if release and release.values.get("ingressClass.isDefaultClass", True) is True:
+        return "traefik"
+    return ""
 
 
 def _check_default_scheme(balancer: LoadBalancer) -> Iterator[Problem]:

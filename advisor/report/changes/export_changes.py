@@ -23,6 +23,7 @@ from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
+from advisor.model.ingress_traffic import list_public_defaults
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.report.changes.node_pool_counts import omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
@@ -52,8 +53,11 @@ def describe_changes(
         kept = join_names(list(map(name_field, update.kept_fields)), _MAX_FIELDS)
         yield (
             f"The folder keeps its values of {kept}, because today's defaults would interrupt "
-            "traffic. Run k8s-advisor check on the folder for the risks and their fixes."
+            "traffic. Only the folder's design has them, so run k8s-advisor check on the folder "
+            "for the risks and their fixes."
         )
+        if update.export.design and list_public_defaults(update.export.design):
+            yield "Load balancers stay internet-facing by default (LB-025)."
     changes = update.changes
     if changes is None or update.is_first:
         if not update.is_first:

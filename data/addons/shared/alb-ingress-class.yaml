@@ -21,7 +21,7 @@ after:
     kind: IngressClass
     metadata:
       name: "{{ alb.class }}"
-      $if cluster.has_default_alb_class:
+      $if cluster.has_default_class:
         annotations: {ingressclass.kubernetes.io/is-default-class: "true"}
     spec:
       controller: '{{ cluster.auto_mode ? "eks.amazonaws.com/alb" : "ingress.k8s.aws/alb" }}'

@@ -72,7 +72,8 @@ manual_steps:
         text: >-
           Nothing serves the Ingresses {{ name == "" ? "without a class" : "of the class " + name }}.
           {{ cluster.ingress_class == "" ? "Convert them to routes, as in the example" :
-          "Set ingressClassName: " + cluster.ingress_class + " on them" }}. Keep internal
+          "Set ingressClassName: " + cluster.ingress_class +
+          (cluster.has_both_schemes ? " only on the public ones" : " on them") }}. Keep internal
           applications off an internet-facing load balancer.
   - $if "alb" in design.workload.ingress_classes && !("alb" in cluster.unserved_ingress_classes):
       - field: workload.ingress_classes

@@ -341,3 +341,26 @@ def test_a_route_to_a_missing_gateway_is_told_the_exported_one(parent, missing):
 )
 def test_a_gateway_that_may_exist_is_not_called_missing(objects):
     assert find("K8S-036", objects, WITHOUT_GITOPS) == []
+
+
+@pytest.mark.parametrize(
+    ("proxy", "ingress_class", "settings", "is_exposed"),
+    [
+        ("traefik", "traefik", {}, True),
+        ("traefik", None, {}, False),
+        ("traefik", None, {"public_by_default": True}, True),
+        ("traefik", "alb", {}, False),
+        ("traefik", "traefik", {"scheme": "internal"}, False),
+        ("skipper", None, {}, True),
+    ],
+)
+def test_a_public_proxy_ignores_an_internal_annotation(proxy, ingress_class, settings, is_exposed):
+    settings = {"kind": "nlb", "ingress": proxy} | settings
+    changes = {f"load_balancing.{name}": value for name, value in settings.items()}
+    changes["workload.clients"] = "both"
+    objects = [
+        ingress(ingress_class, "admin", scheme="internal"),
+        ingress(ingress_class, "web", scheme="internet-facing"),
+    ]
+    names = [each.name.rpartition("/")[2] for each in find("K8S-039", objects, changes)]
+    assert names == (["admin"] if is_exposed else [])
