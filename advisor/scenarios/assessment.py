@@ -189,7 +189,10 @@ def _reschedule_pods(
             nodes.update(f"node:{name}/{zone}/{n}" for n in range(loss.left[zone] + 1, count + 1))
         if loss.can_launch and not normal_only:
             limits[name] = loss.group.count_reachable(failure.zones) - loss.healthy
-    can_grow = any(loss.can_launch for loss in losses)
+    can_grow = any(
+        loss.can_launch and loss.group.count_reachable(failure.zones) > loss.healthy
+        for loss in losses
+    )
     peak = None if normal_only and can_grow else workers.settled_at_peak
     pods = reschedule(peak or workers.settled, NodeLoss(failure.zones, frozenset(nodes)), limits)
     return pods._replace(at_peak=peak is not None)

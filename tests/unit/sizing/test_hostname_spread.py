@@ -9,6 +9,7 @@ import yaml
 
 from advisor import api
 from advisor.catalog import bundled
+from advisor.model import paths
 from advisor.model.shapes import PodShape
 from advisor.plan.simulation import simulate_design
 from advisor.recommend.requirements import list_requirements
@@ -64,6 +65,14 @@ def test_the_azs_that_remain_get_a_node_for_each_replica(fields, nodes, effort):
 def test_the_sizer_and_the_scenario_agree(nodes, fits):
     design = build_design(REPO, nodes=nodes)
     assert simulate_design(design, bundled(), size="min", lose_zone=True).fits is fits
+    assert evaluate_scenarios(design, bundled())[ScenarioId.ZONE].met is fits
+
+
+@pytest.mark.parametrize(("peak_replicas", "fits"), [(6, True), (7, False)])
+def test_they_agree_on_the_peak_of_a_group_at_its_maximum(peak_replicas, fits):
+    shape = {"name": "shop/a", "replicas": 6, "peak_replicas": peak_replicas, "one_per_node": True}
+    design = paths.replace(build_design(shape, nodes=9), {"nodes.pools[0].max": 9})
+    assert simulate_design(design, bundled(), size="max", peak=True, lose_zone=True).fits is fits
     assert evaluate_scenarios(design, bundled())[ScenarioId.ZONE].met is fits
 
 
