@@ -11,7 +11,13 @@ from advisor.decisions.eviction_wording import describe_spot_interruption
 from advisor.decisions.geographies import describe_backup_location
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.text import printable
-from advisor.model.vocabulary import Architecture, Environment, InstanceStore, OperatingSystem
+from advisor.model.vocabulary import (
+    Architecture,
+    Environment,
+    InstanceStore,
+    OperatingSystem,
+    PoolKind,
+)
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.plan.required_sizes import must_keep_spare_nodes
 from advisor.plan.simulation import Method, list_size_checks
@@ -155,10 +161,12 @@ def list_manifest_changes(wishes: DesignRequirements, found: Proposals) -> list[
     stateful = [s.name for s in wishes.shapes if s.stateful and not s.local_volumes]
     has_spot = any(uses_spot(other.design) for other in found.fitting)
     if stateful and wishes.spot and not has_spot and not _has_own_nodes(wishes, shown):
-        notes.append(
-            f"No Spot nodes, because stateful pods could run on them: {_join_some(stateful)}. To "
-            "allow Spot, give these the node selector eks.amazonaws.com/capacityType: ON_DEMAND."
-        )
+        note = f"No Spot nodes, because stateful pods could run on them: {_join_some(stateful)}."
+        # Other nodes lack this label, so the pods would stay Pending.
+        if any(pool.kind is PoolKind.MANAGED_NODE_GROUP for pool in shown.design.nodes.pools):
+            selector = "eks.amazonaws.com/capacityType: ON_DEMAND"
+            note += f" To allow Spot, give these the node selector {selector}."
+        notes.append(note)
     return [*notes, *_iter_spread_notes(shown), *_iter_node_group_notes(wishes, shown)]
 
 
