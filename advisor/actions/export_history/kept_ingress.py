@@ -20,6 +20,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.ingress_traffic import retire_unused_defaults
 from advisor.model.vocabulary import LoadBalancerKind
 from advisor.recommend.stages.ingress import prefers_alb
 
@@ -49,14 +50,18 @@ def keep_ingress_settings(
         *_list_earlier_defaults(earlier.design, design, is_preset=is_preset),
         *_list_earlier_choices(earlier.design, design),
     ]
+    kept = paths.replace(design, {path: paths.get_plain(earlier.design, path) for path in fields})
+    safer = retire_unused_defaults(earlier.design, kept)
+    fields = [path for path in fields if paths.get(safer, path) != paths.get(design, path)]
     if not fields:
         return export, ()
-    kept = paths.replace(design, {path: paths.get_plain(earlier.design, path) for path in fields})
+    kept = paths.replace(design, {path: paths.get_plain(kept, path) for path in fields})
     if has_derived_architecture(design):
         kept = record_given_fields(kept, list_given_fields(design).union(fields))
     again = writing.export(export.target, kept, catalog)
     if export.holds_design:
-        return replace(again, holds_design=True), tuple(fields)
+        again = replace(again, holds_design=True)
+        return again, tuple(fields)
     # The main file is an edit of the user's own, and only the add-ons have these settings.
     addons = {
         name: getattr(again, name) for name in ("render_deployment", "plan_change", "regions")
