@@ -6,15 +6,26 @@ import gc
 import os
 import signal
 import tempfile
+from functools import partial
 from pathlib import Path
 
 import pytest
+import yaml
 from hypothesis import HealthCheck, settings
 
+from advisor.actions.dates import TODAY_VARIABLE
 from tests.support.compiled_rules import share_compiled_rules
+from tests.support.dates import TODAY
 from tests.support.programs import require_program
 
-pytest_plugins = ["tests.support.failure_names", "tests.support.selection"]
+pytest_plugins = [
+    "tests.support.cpu_times",
+    "tests.support.failure_names",
+    "tests.support.selection",
+]
+
+# Set on import, so that it also holds during collection, in shared fixtures and in subprocesses.
+os.environ[TODAY_VARIABLE] = TODAY.isoformat()
 
 # A deadline measures how busy the machine is, not the code; speed has its own benchmarks.
 _ANY_SPEED = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -32,6 +43,10 @@ pytest.MonkeyPatch().setattr(
 )
 
 share_compiled_rules()
+# Tests read exports with these, and libyaml is ten times as fast. The source names its loaders.
+if yaml.__with_libyaml__:
+    yaml.safe_load = partial(yaml.load, Loader=yaml.CSafeLoader)
+    yaml.safe_load_all = partial(yaml.load_all, Loader=yaml.CSafeLoader)
 # At the default thresholds, garbage collection takes a sixth of the time to collect the tests.
 gc.set_threshold(200_000, 20, 100)
 
@@ -86,7 +101,7 @@ def private_home(homes: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """An empty home, and none of the variables that change what the program does or prints."""
     # pytest's mktemp lists the whole folder on each call, which takes 25 s over all tests.
     home = Path(tempfile.mkdtemp(prefix="home", dir=homes))
-    for name in list(os.environ):
+    for name in os.environ.keys() - {TODAY_VARIABLE}:
         if name.startswith(("K8S_ADVISOR_", "XDG_", "AWS_", "TEXTUAL")) or name in _TERMINAL:
             monkeypatch.delenv(name)
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")

@@ -26,6 +26,7 @@ from typing import NamedTuple
 from unittest import mock
 
 from advisor.__main__ import main as run_advisor
+from advisor.actions.dates import TODAY_VARIABLE
 from advisor.catalog import bundled
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -147,8 +148,8 @@ def _enter_empty_home() -> Iterator[None]:
         tempfile.TemporaryDirectory() as folder,
         chdir(folder),
         mock.patch.dict(os.environ, {"HOME": home, "PATH": os.defpath}, clear=True),
-        mock.patch("advisor.actions.dates.read_today", return_value=bundled().as_of),
     ):
+        os.environ[TODAY_VARIABLE] = bundled().as_of.isoformat()
         yield
 
 

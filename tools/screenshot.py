@@ -20,11 +20,11 @@ import subprocess
 import tempfile
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 from functools import partial
 from pathlib import Path
 
 from advisor import api
+from advisor.catalog import bundled
 from advisor.inputs import InputOptions
 from advisor.report.architecture import build_architecture, render_diagram
 from advisor.report.record import RecordContext, build_decision_record, html
@@ -38,7 +38,7 @@ from advisor.tui.theme import DARK
 from advisor.tui.widgets.question_pane import QuestionPane
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
-TODAY = date(2026, 12, 18)
+TODAY = bundled().as_of
 FONT = "DejaVu Sans Mono"
 PIXELS_PER_COLUMN = 12
 _TIMEOUT_SECONDS = 120

@@ -89,8 +89,8 @@ managedNodeGroups:
 @pytest.mark.slow
 def test_a_version_is_raised_only_when_its_rule_is_named(run: Run, tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text(EKSCTL.replace("1.36", "1.31"))
-    assert run("advise", "old.yaml", "--at", "2026-12-18").out == ""
-    done = run("advise", "old.yaml", "--rule", "UPG-001", "--at", "2026-12-18")
+    assert run("advise", "old.yaml").out == ""
+    done = run("advise", "old.yaml", "--rule", "UPG-001")
     assert changed(done.out) == ['-  version: "1.31"', '+  version: "1.32"']
 
 
@@ -206,9 +206,7 @@ def test_logs_that_are_kept_are_kept(run: Run, tmp_path: Path) -> None:
 def test_json_stays_json(run: Run, tmp_path: Path) -> None:
     tree = yaml.safe_load(EKSCTL.replace("1.36", "1.31"))
     (tmp_path / "old.json").write_text(json.dumps(tree, indent=2))
-    assert (
-        run("advise", "old.json", "--rule", "UPG-001", "--in-place", "--at", "2026-12-18").code == 0
-    )
+    assert run("advise", "old.json", "--rule", "UPG-001", "--in-place").code == 0
     tree["metadata"]["version"] = "1.32"
     assert (tmp_path / "old.json").read_text() == json.dumps(tree, indent=2)
 
@@ -292,7 +290,7 @@ def test_what_a_live_cluster_cannot_do_in_one_step_is_said(run: Run, tmp_path: P
         "managedNodeGroups:\n  - {name: workers, instanceType: m5.large, desiredCapacity: 3}\n",
         encoding="utf-8",
     )
-    done = run("advise", str(old), "--at", "2026-12-18")
+    done = run("advise", str(old))
     assert (done.code, done.out) == (ExitCode.FINDINGS, "")
     assert "plan it with k8s-advisor upgrade" in " ".join(done.err.split())
 
@@ -455,13 +453,13 @@ def _kops(tmp_path: Path, *changes: tuple[str, str]) -> None:
 @pytest.mark.slow
 def test_kubernetes_goes_one_minor_or_is_left_to_upgrade(run: Run, tmp_path: Path) -> None:
     _kops(tmp_path, ('kubernetesVersion: "1.36.8"', 'kubernetesVersion: "1.30.8"'))
-    done = run("advise", "web.yaml", "--rule", "UPG-005", "--at", "2026-12-18")
+    done = run("advise", "web.yaml", "--rule", "UPG-005")
     assert changed(done.out) == [
         '-  kubernetesVersion: "1.30.8"',
         '+  kubernetesVersion: "1.31.14"',
     ]
     _kops(tmp_path, ('kubernetesVersion: "1.36.8"', 'kubernetesVersion: "1.28.8"'))
-    done = run("advise", "web.yaml", "--at", "2026-12-18")
+    done = run("advise", "web.yaml")
     assert (done.code, done.out) == (ExitCode.FINDINGS, "")
     assert "plan it with k8s-advisor upgrade" in " ".join(done.err.split())
 
@@ -514,7 +512,7 @@ def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
 ) -> None:
     for old in list(old_manifests())[first::20]:
         (tmp_path / "old.yaml").write_text(old.text)
-        done = run("advise", "old.yaml", "--at", "2026-12-18")
+        done = run("advise", "old.yaml")
         lines = changed(done.out)
         if old.minor < 30:
             assert done.code == ExitCode.FINDINGS, old.name

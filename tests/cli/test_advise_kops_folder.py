@@ -9,7 +9,6 @@ from tests.support.harmful_changes import KOPS
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 TEXT = KOPS["cluster.yaml"].replace('r6id.2xlarge, maxPrice: "1"', "r5.2xlarge")
 CLUSTER, CONTROL_PLANE, NODES = TEXT.split("---\n")
 
@@ -29,7 +28,7 @@ def test_each_edit_goes_to_the_file_of_its_document(run, options):
     groups = f"---\n# The instance groups\n{CONTROL_PLANE}---\n{NODES}"
     write_folder({"cluster.yaml": CLUSTER, "groups.yaml": groups})
     Path("one.yaml").write_text(TEXT)
-    codes = [run("advise", name, *options, "--in-place", *AT).code for name in ("kops", "one.yaml")]
+    codes = [run("advise", name, *options, "--in-place").code for name in ("kops", "one.yaml")]
     assert codes[0] == codes[1]
     assert Path("one.yaml").read_text() != TEXT
     assert read_documents("kops/cluster.yaml", "kops/groups.yaml") == read_documents("one.yaml")
@@ -39,7 +38,7 @@ def test_each_edit_goes_to_the_file_of_its_document(run, options):
 def test_a_misspelled_key_is_corrected_in_its_own_file(run):
     misspelled = NODES.replace("machineType", "machinetype")
     write_folder({"a.yaml": CLUSTER, "b.yaml": CONTROL_PLANE, "c.yaml": misspelled})
-    run("advise", "kops", "--warnings", "--in-place", *AT)
+    run("advise", "kops", "--warnings", "--in-place")
     assert read_documents("kops/c.yaml")[0]["spec"]["machineType"] == "r5.2xlarge"
 
 
@@ -49,7 +48,7 @@ def test_another_cluster_in_the_same_files_is_kept(run):
     groups = "---\n".join((*other[1:], CONTROL_PLANE, NODES))
     write_folder({"clusters.yaml": clusters, "groups.yaml": groups})
     options = ("--cluster", "shop.example.com", "--saving", "instance-type:nodes", "--in-place")
-    assert run("advise", "kops", *options, *AT).code == 0
+    assert run("advise", "kops", *options).code == 0
     assert Path("kops/clusters.yaml").read_text() == clusters
     edited = groups.replace(NODES, NODES.replace("r5.2xlarge", "r6a.2xlarge"))
     assert Path("kops/groups.yaml").read_text() == edited
@@ -57,7 +56,7 @@ def test_another_cluster_in_the_same_files_is_kept(run):
 
 def test_encryption_is_enabled_only_by_name_because_it_needs_a_secret(run):
     Path("one.yaml").write_text(TEXT)
-    unnamed, named = (run("fix", "one.yaml", *rule, *AT) for rule in ((), ("--rule", "SEC-001")))
+    unnamed, named = (run("fix", "one.yaml", *rule) for rule in ((), ("--rule", "SEC-001")))
     assert "encryptionConfig" not in unnamed.out
     assert "encryptionconfig secret exists" in " ".join(unnamed.err.split())
     assert "+  encryptionConfig: true" in named.out
@@ -73,7 +72,7 @@ def test_a_saved_import_is_written_back_to_the_file_of_each_document(run, is_loc
     design["nodes"]["pools"][0]["max"] = 77
     Path("design.yaml").write_text(yaml.safe_dump(design))
     Path("kops/c.yaml").write_text(f"# Edited since the import\n{NODES}")
-    assert run("export", "kops", "design.yaml", "-o", "kops/a.yaml", *AT).code == 0
+    assert run("export", "kops", "design.yaml", "-o", "kops/a.yaml").code == 0
     assert [Path("kops", name).read_text() for name in ("a.yaml", "b.yaml")] == [
         CLUSTER,
         CONTROL_PLANE,

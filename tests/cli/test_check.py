@@ -14,8 +14,6 @@ from advisor.model import paths
 from advisor.model.document import write_design
 from tests.cli.conftest import DESIGN, Done, Run
 
-DAY = ("--at", "2026-11-22")
-
 KEYS = {"rule", "severity", "title", "message", "path", "refused_by", "state"}
 
 
@@ -29,18 +27,18 @@ def _widest(text: str) -> int:
 
 @pytest.mark.slow
 def test_findings_have_their_severity_and_fit_80_columns(run: Run) -> None:
-    done = run("check", "-v", "2016-true-ha", *DAY)
+    done = run("check", "-v", "2016-true-ha")
     assert done.code == ExitCode.FINDINGS
     tags = re.findall(r"(?m)^(ERROR|RISK|WARN|INFO) ", done.out)
     assert list(dict.fromkeys(tags)) == ["ERROR", "RISK", "WARN", "INFO"]
     assert _widest(done.out) <= 80
-    told = run("check", "-v", "2016-true-ha", *DAY).out
+    told = run("check", "-v", "2016-true-ha").out
     assert _widest("\n".join(line for line in told.splitlines() if "https://" not in line)) <= 80
 
 
 @pytest.mark.slow
 def test_json_is_one_object_a_design_and_line(run: Run) -> None:
-    done = run("check", "2016-true-ha", "ha-kops", "--format", "json", *DAY)
+    done = run("check", "2016-true-ha", "ha-kops", "--format", "json")
     assert done.code == ExitCode.FINDINGS
     old, new = map(json.loads, done.out.splitlines())
     assert [old["design"], new["design"]] == ["2016-true-ha", "ha-kops"]
@@ -58,10 +56,10 @@ def test_json_is_one_object_a_design_and_line(run: Run) -> None:
 
 @pytest.mark.slow
 def test_unstated_values_are_not_evaluated_and_never_passed(run: Run) -> None:
-    document = json.loads(run("check", "2016-true-ha", "--format", "json", *DAY).out)
+    document = json.loads(run("check", "2016-true-ha", "--format", "json").out)
     unknown = [f for f in document["findings"] if f["state"] == "not-evaluated"]
     assert len(unknown) == document["not_evaluated"] > 0
-    shown = run("check", "2016-true-ha", "-v", *DAY).out
+    shown = run("check", "2016-true-ha", "-v").out
     assert all(finding["rule"] in shown for finding in unknown)
 
 
@@ -87,9 +85,9 @@ def test_fail_on(run: Run, tmp_path: Path, design: str, threshold: str, code: in
     }
     ours = paths.replace(presets.load("ha-kops"), answers)
     (tmp_path / "ours.yaml").write_text(write_design(ours), encoding="utf-8")
-    found = json.loads(run("check", design, "--format", "json", *DAY).out)
+    found = json.loads(run("check", design, "--format", "json").out)
     assert found["advice"] > 0, "the example needs advice"
-    assert run("check", design, "--fail-on", threshold, *DAY).code == code
+    assert run("check", design, "--fail-on", threshold).code == code
 
 
 def test_settings_say_when_check_fails_and_the_option_overrules_them(run: Run, home: Path) -> None:
@@ -181,11 +179,9 @@ def test_a_comparison_fits_the_terminal(
 @pytest.mark.slow
 def test_a_comparison_keeps_the_order_of_the_designs(run: Run) -> None:
     names = ["ha-kops", "2018-kops", "2016-true-ha"]
-    document = json.loads(run("compare", *names, "--format", "json", *DAY).out)
+    document = json.loads(run("compare", *names, "--format", "json").out)
     assert document["designs"] == names
-    totals = [
-        json.loads(run("cost", name, "--format", "json", *DAY).out)["total"] for name in names
-    ]
+    totals = [json.loads(run("cost", name, "--format", "json").out)["total"] for name in names]
     assert document["monthly_usd"]["Total"] == totals
     assert document["machines"]["Dedicated etcd"] == [0, 0, 5]
     assert {d["path"] for d in document["differences"]} >= {"network.cni", "kubernetes.version"}
@@ -208,17 +204,17 @@ def test_equal_designs_differ_in_nothing(run: Run) -> None:
 @pytest.mark.parametrize("command", ["check", "cost", "availability"])
 def test_same_input_same_bytes(run: Run, command: str) -> None:
     def text(*options: str) -> Done:
-        return run(command, "2018-eks", *DAY, *options)
+        return run(command, "2018-eks", *options)
 
     assert text("--no-cache") == text("--no-cache") == text() == text()
 
 
 @pytest.mark.slow
 def test_a_design_is_evaluated_by_the_release_that_is_asked_for(run: Run) -> None:
-    assert run("check", "ha-kops", "--tool-version", "1.37.2", *DAY).code == ExitCode.OK
-    unknown = run("check", "ha-kops", "--tool-version", "1.20", *DAY)
+    assert run("check", "ha-kops", "--tool-version", "1.37.2").code == ExitCode.OK
+    unknown = run("check", "ha-kops", "--tool-version", "1.20")
     assert (unknown.code, "1.36, 1.37" in unknown.err) == (ExitCode.USAGE, True)
-    assert run("check", "ha-kops", "--tool-version", "new", *DAY).code == ExitCode.USAGE
+    assert run("check", "ha-kops", "--tool-version", "new").code == ExitCode.USAGE
 
 
 @pytest.mark.slow
@@ -228,8 +224,8 @@ def test_check_takes_what_is_exported_for_each_release(run: Run) -> None:
     text = run("export", "kops", "./new.yaml", "--tool-version", "1.37").out
     assert 'kubernetesVersion: "1.37.' in text
     Path("cluster.yaml").write_text(text, "utf-8")
-    assert run("check", "cluster.yaml", *DAY).code == ExitCode.OK
-    older = run("check", "cluster.yaml", "--tool-version", "1.36", *DAY)
+    assert run("check", "cluster.yaml").code == ExitCode.OK
+    older = run("check", "cluster.yaml", "--tool-version", "1.36")
     assert older.code == ExitCode.FINDINGS
     assert "is too new for kops 1.36" in " ".join(older.out.split())
 
@@ -241,7 +237,7 @@ def test_each_cluster_of_a_folder_is_evaluated(run: Run, form: str) -> None:
     Path("clusters").mkdir()
     for name in ("shop", "toys"):
         Path("clusters", f"{name}.yaml").write_text(text.replace("ha-kops", name), "utf-8")
-    done = run("check", "clusters", "--format", form, "--fail-on", "never", *DAY)
+    done = run("check", "clusters", "--format", form, "--fail-on", "never")
     assert done.code == ExitCode.OK
     if form == "json":
         assert [json.loads(line)["design"] for line in done.out.splitlines()] == ["shop", "toys"]
@@ -264,7 +260,7 @@ def test_a_comparison_shows_the_lower_downtime_of_a_warm_standby_region(run: Run
     standby = paths.replace(alone, changes)
     Path("alone.yaml").write_text(write_design(alone), encoding="utf-8")
     Path("standby.yaml").write_text(write_design(standby), encoding="utf-8")
-    command = ("compare", "alone.yaml", "standby.yaml", *DAY)
+    command = ("compare", "alone.yaml", "standby.yaml")
 
     before, after = json.loads(run(*command, "--format", "json").out)["workload_downtime"]
     assert after["minutes_per_year"] < before["minutes_per_year"]

@@ -28,8 +28,7 @@ cloudWatch:
 managedNodeGroups:
   - {name: web, instanceType: m6i.large, desiredCapacity: 3, privateNetworking: true}
 """
-AT = ("--at", "2026-12-01")
-CONTEXT = api.Context.create(at=AT[1])
+CONTEXT = api.Context.create()
 REPOSITORY = Path(__file__).parents[2]
 
 
@@ -54,7 +53,7 @@ def test_an_unknown_framework_is_rejected_with_the_valid_ones():
 
 @pytest.mark.slow
 def test_every_front_end_gives_the_controls_of_a_file_the_same_status(run, cluster):
-    data = json.loads(run("check", cluster, *AT, "--compliance", "pci", "--format", "json").out)
+    data = json.loads(run("check", cluster, "--compliance", "pci", "--format", "json").out)
     statuses = {row["id"]: row["status"] for row in data["controls"]}
     assert data["frameworks"] == ["pci"]
     expected = {"private-api": "missed", "audit-log": "met", "waf": "not-evaluated"}
@@ -63,14 +62,14 @@ def test_every_front_end_gives_the_controls_of_a_file_the_same_status(run, clust
     assert (retention["ids"], retention["findings"]) == ({"pci": ["10.5.1"]}, ["SEC-022"])
     assert retention["sources"][0]["url"].startswith("https://github.com/prowler-cloud")
 
-    result = api.check(api.load(cluster, api.Context.create(at=AT[1], compliance="pci")))
+    result = api.check(api.load(cluster, api.Context.create(compliance="pci")))
     assert {each.control.id: each.status for each in result.controls} == statuses
     assert result.cluster.evaluation.design.goals.compliance == ()
-    response = AdvisorTools(Path(), CONTEXT).check(cluster, at=AT[1], compliance=["pci"])
+    response = AdvisorTools(Path(), CONTEXT).check(cluster, compliance=["pci"])
     assert {row["id"]: row["status"] for row in response.controls} == statuses
 
-    text = run("check", cluster, *AT, "--compliance", "pci", "-v").out
-    record = run("report", cluster, *AT, "--compliance", "pci", "--format", "markdown").out
+    text = run("check", cluster, "--compliance", "pci", "-v").out
+    record = run("report", cluster, "--compliance", "pci", "--format", "markdown").out
     for row in data["controls"]:
         status = row["status"].replace("-", " ")
         assert re.search(rf"^{re.escape(row['title'][:20])}.* {status} ", text, re.MULTILINE)
@@ -171,7 +170,7 @@ def test_a_markdown_comment_has_the_table_while_it_fits(cluster, monkeypatch):
     def render(context):
         return render_markdown_comment([describe_result(api.check(api.load(cluster, context)))])
 
-    regulated = api.Context.create(at=AT[1], compliance="pci")
+    regulated = api.Context.create(compliance="pci")
     whole = render(regulated)
     assert "| Log groups keep 365 days | missed | PCI DSS 10.5.1 | The log groups keep" in whole
     assert "Controls" not in render(CONTEXT)

@@ -59,7 +59,6 @@ LOG_GROUP = """\
 """
 KOPS = "kind: Cluster\nspec:\n  etcdClusters:\n    - name: main\n"
 QUOTA = '      manager: {env: [{name: ETCD_QUOTA_BACKEND_BYTES, value: "%d"}]}\n'
-AT = ("--at", "2026-12-18")
 
 
 def unwrap(text: str) -> str:
@@ -69,7 +68,7 @@ def unwrap(text: str) -> str:
 @pytest.mark.slow
 def test_advise_does_not_replace_a_cloudformation_cluster(run: Run, tmp_path: Path) -> None:
     (tmp_path / "stack.yaml").write_text(TEMPLATE)
-    done = run("advise", "stack.yaml", "--rule", "SEC-010", "--environment", "production", *AT)
+    done = run("advise", "stack.yaml", "--rule", "SEC-010", "--environment", "production")
     assert done.out == ""
     assert "Changing EncryptionConfig would replace the cluster" in unwrap(done.err)
 
@@ -88,7 +87,7 @@ def test_export_says_that_it_replaces_the_cluster(run: Run, tmp_path: Path) -> N
 @pytest.mark.slow
 def test_an_upgrade_step_says_that_it_replaces_a_node_group(run: Run, tmp_path: Path) -> None:
     (tmp_path / "stack.yaml").write_text(TEMPLATE)
-    plan = ("upgrade", "stack.yaml", "--to", "1.34", "--walk", *AT)
+    plan = ("upgrade", "stack.yaml", "--to", "1.34", "--walk")
     first, second = json.loads(run(*plan, "--format", "json").out)["steps"]
     (risk,) = first["risks"]
     assert 'replaces AWS::EKS::Nodegroup "Nodes" to change AmiType' in risk
@@ -101,7 +100,7 @@ def test_an_upgrade_step_says_that_it_replaces_a_node_group(run: Run, tmp_path: 
 @pytest.mark.slow
 def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(CONFIG)
-    output = run("advise", "shop.yaml", "--rule", "NODE-076", *AT).err
+    output = run("advise", "shop.yaml", "--rule", "NODE-076").err
     said = unwrap(output + read_scripts(output))
     assert "eksctl delete nodegroup --cluster Shop-EU " in said
     assert '--name web-al2023 --wait --nodes "$needed"' in said
@@ -110,7 +109,7 @@ def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_
 
 def test_an_upgrade_warns_before_it_resets_self_managed_addons(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(CONFIG)
-    output = run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk", *AT).out
+    output = run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk").out
     said = unwrap(output)
     assert "Upgrade the add-ons (asks you)" in said
     assert re.search(r"Corefile.*\n(say .*\n)*confirm ", read_scripts(output))

@@ -17,7 +17,6 @@ from tests.support.exported_folders import answer_preset
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 CLUSTER = "--cluster Shop-1 --region eu-west-1"
 CONFIG = EKSCTL.replace("name: shop", "name: Shop-1")
 LOGGING = "cloudWatch:\n  clusterLogging:\n    enableTypes: [api]\n"
@@ -26,7 +25,7 @@ AL2 = CONFIG.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 
 def fix(run, text, *options):
     Path("shop.yaml").write_text(text)
-    done = run("fix", "shop.yaml", *options, "--format", "json", *AT)
+    done = run("fix", "shop.yaml", *options, "--format", "json")
     return json.loads(done.out), " ".join(done.err.split())
 
 
@@ -54,7 +53,7 @@ def test_a_setting_gets_its_command(run, rule, text, command):
     ("added", "verb"), [("  - name: coredns\n", "create"), ("    version: latest\n", "update")]
 )
 def test_an_addon_is_created_or_updated(added, verb):
-    context, text = api.Context.create(at=AT[1]), CONFIG + "addons:\n  - name: vpc-cni\n"
+    context, text = api.Context.create(), CONFIG + "addons:\n  - name: vpc-cni\n"
     files = ClusterFiles.from_text("a b.yaml", text, None, context.catalog, context.evaluate)
     rollout = plan_rollout(verify_texts(files, {"a b.yaml": text + added}), "a b.yaml")
     assert rollout.commands == (f"eksctl {verb} addon -f 'a b.yaml'",)
@@ -100,7 +99,7 @@ def test_a_file_that_eksctl_cannot_read_gets_no_commands(run, text, obstacle):
 
 
 def test_a_group_that_was_not_renamed_gets_its_commands_and_a_note():
-    context = api.Context.create(at=AT[1])
+    context = api.Context.create()
     files = ClusterFiles.from_text("shop.yaml", CONFIG, None, context.catalog, context.evaluate)
     rollout = plan_rollout(verify_texts(files, {"shop.yaml": CONFIG + "    maxPodsPerNode: 20\n"}))
     assert rollout.notes == ('First rename node group "web" to "web-2" in the file.',)
@@ -115,7 +114,7 @@ def test_a_config_with_a_network_stack_is_rendered(run):
     }
     export = writing.export("eksctl", answer_preset("eks-standard", changes), bundled())
     update_export_directory(export, Path("out"), bundled())
-    done = run("fix", "out/eks-standard.yaml", "--rule", "NODE-013", "--format", "json", *AT)
+    done = run("fix", "out/eks-standard.yaml", "--rule", "NODE-013", "--format", "json")
     commands = [each for each in json.loads(done.out)["commands"] if "create nodegroup" in each]
     assert len(commands) == 3
     assert all("$(out/render-config.sh out/eks-standard.yaml)" in each for each in commands)

@@ -31,7 +31,7 @@ def explain(
     monkeypatch.chdir(tmp_path)
 
     def run(*arguments: str) -> tuple[int, str, str]:
-        code = main(["explain", *arguments, "--at", "2026-11-22"])
+        code = main(["explain", *arguments])
         captured = capsys.readouterr()
         return code, captured.out, captured.err
 

@@ -12,7 +12,6 @@ import pytest
 from advisor.formats.registry import reader_names, writer_names
 
 GUIDE = Path(__file__).parents[2] / "CONTRIBUTING.md"
-AT = ("--at", "2026-12-01")
 
 
 @pytest.fixture(autouse=True)
@@ -35,7 +34,7 @@ def _installed(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize("reference", ["shop.yaml", "."])
 def test_check_reports_its_findings_and_none_about_unread_fields(run, reference):
-    done = run("check", reference, "--format", "json", *AT)
+    done = run("check", reference, "--format", "json")
     assert done.code == 1
     findings = [each for each in json.loads(done.out)["findings"] if each["state"] == "fires"]
     assert [(each["rule"], each["line"]) for each in findings] == [("ACME-002", 3)]
@@ -44,7 +43,7 @@ def test_check_reports_its_findings_and_none_about_unread_fields(run, reference)
 @pytest.mark.slow
 def test_import_and_reopen(run):
     assert run("import", "-v", "shop.yaml", "--from", "acme").code == 0
-    assert "Kubernetes 1.36" in run("cost", "-v", "shop", *AT).out
+    assert "Kubernetes 1.36" in run("cost", "-v", "shop").out
 
 
 @pytest.mark.slow
@@ -52,7 +51,7 @@ def test_import_and_reopen(run):
 def test_a_reader_without_patch_leaves_the_file_unchanged(run, command):
     text = 'acmeCluster: shop\nversion: "1.30"\n'
     Path("shop.yaml").write_text(text)
-    done = run(*command.split(), "shop.yaml", *AT)
+    done = run(*command.split(), "shop.yaml")
     assert done.code in (0, 1), done.err
     assert "terraform" not in (done.out + done.err).lower()
     assert Path("shop.yaml").read_text() == text

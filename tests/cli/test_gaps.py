@@ -12,9 +12,10 @@ from advisor.model.design_gaps import add_gaps
 from advisor.model.document import read_design, write_design
 from advisor.model.gaps import Gap, GapKind
 from advisor.report.wording.gaps import describe_gaps
+from tests.support.dates import TODAY
 from tests.support.incomplete_inputs import KARPENTER_ROOT, NODE_POOL, UNREAD_MODULE, write_root
 
-AT = "2026-12-01"
+AT = TODAY.isoformat()
 EKSCTL = """\
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig

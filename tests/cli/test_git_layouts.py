@@ -138,7 +138,7 @@ def pick_cases() -> list[tuple[tuple[str, ...], str]]:
 
 @pytest.fixture(scope="module")
 def context() -> api.Context:
-    return api.Context.create(at="2026-12-01")
+    return api.Context.create()
 
 
 def compare_folders(context: api.Context, base: str) -> dict[str, str]:

@@ -13,7 +13,6 @@ from tests.support.terraform_roots import PUBLIC_MODULES
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 ERASES = "nodes of db erases 1,875 GB of instance store"
 DATABASE_GROUP = (
     TERRAFORM[TERRAFORM.index('resource "aws_eks_node_group"') :]
@@ -34,18 +33,16 @@ def unwrap(text):
 
 
 def plan(run, reference, *options):
-    return json.loads(
-        run("upgrade", reference, "--to", "1.35", "--format", "json", *options, *AT).out
-    )
+    return json.loads(run("upgrade", reference, "--to", "1.35", "--format", "json", *options).out)
 
 
 @pytest.mark.parametrize("text", [EKSCTL, EKSCTL + EKSCTL_DATABASE, TERRAFORM])
 def test_exactly_the_marked_findings_are_fixed(run, text):
     reference = write(text)
-    marked = set(re.findall(r"([A-Z]+-\d+)\s+\[\*\]", run("check", reference, *AT).out))
+    marked = set(re.findall(r"([A-Z]+-\d+)\s+\[\*\]", run("check", reference).out))
     assert marked
     for command in (("advise", "--warnings"), ("fix",)):
-        result = json.loads(run(*command, reference, "--format", "json", *AT).out)
+        result = json.loads(run(*command, reference, "--format", "json").out)
         assert {fix["rule"] for fix in result["fixed"]} == marked
         assert "1.35" not in result["diff"]
         (upgrade,) = (left for left in result["left"] if left["rule"] == "UPG-002")
@@ -54,11 +51,11 @@ def test_exactly_the_marked_findings_are_fixed(run, text):
 
 def test_fix_writes_cluster_files_only_in_place(run):
     reference = write(EKSCTL)
-    preview = run("fix", reference, *AT)
+    preview = run("fix", reference)
     assert "+    privateAccess: true" in preview.out
     assert Path(reference).read_text() == EKSCTL
     assert run("fix", reference, "--in-place", "--dry-run").code == 2
-    assert run("fix", reference, "--in-place", *AT).out == preview.out
+    assert run("fix", reference, "--in-place").out == preview.out
     assert "privateAccess: true" in Path(reference).read_text()
 
 
@@ -66,8 +63,8 @@ def test_fix_writes_cluster_files_only_in_place(run):
 @pytest.mark.parametrize("text", [EKSCTL, TERRAFORM])
 def test_a_named_upgrade_is_the_first_step_of_the_plan(run, command, text):
     reference = write(text.replace("1.34", "1.33"))
-    done = run(command, reference, "--rule", "UPG-002", *AT)
-    assert done.out == run("upgrade", reference, "--step", "1", *AT).out
+    done = run(command, reference, "--rule", "UPG-002")
+    assert done.out == run("upgrade", reference, "--step", "1").out
     assert re.search(r'^\+.*"1\.34"', done.out, re.MULTILINE)
     assert "more upgrade steps are needed" in unwrap(done.err)
     assert "kubectl get nodes" in done.err
@@ -81,7 +78,7 @@ def test_a_saved_import_gets_the_autoscaler_of_the_first_step(run):
         text
         + 'autoscaling:\n  engine: cluster-autoscaler\n  cluster_autoscaler: {version: "1.34"}\n'
     )
-    done = run("fix", "design.yaml", "--rule", "UPG-002", "--dry-run", "--format", "json", *AT)
+    done = run("fix", "design.yaml", "--rule", "UPG-002", "--dry-run", "--format", "json")
     changes = {c["path"]: c["new"] for c in json.loads(done.out)["fixed"][0]["changes"]}
     assert changes == {
         "kubernetes.version": "1.35",
@@ -92,10 +89,10 @@ def test_a_saved_import_gets_the_autoscaler_of_the_first_step(run):
 @pytest.mark.parametrize("command", [("advise", "--warnings"), ("fix",)])
 def test_a_fix_that_erases_disks_is_made_only_by_name_and_without_a_delete_command(run, command):
     reference = write(EKSCTL + EKSCTL_DATABASE)
-    unnamed = run(*command, reference, *AT)
+    unnamed = run(*command, reference)
     assert "name: db-" not in unnamed.out
     assert f"{ERASES} on each; apply it with --rule SEC-004" in unwrap(unnamed.err)
-    named = run(command[0], reference, "--rule", "SEC-004", *AT)
+    named = run(command[0], reference, "--rule", "SEC-004")
     assert "name: db-2" in named.out
     assert unwrap(named.err).startswith(f"Data loss: replacing the {ERASES}")
     assert "eksctl create nodegroup" in named.err
@@ -118,7 +115,7 @@ def test_an_upgrade_leaves_a_group_with_local_disks_to_the_user(run, text):
     (step,) = result["steps"]
     assert step["risks"] == [manual["how"]]
     assert not re.search(r"\bdb\b", " ".join(step["commands"]))
-    run("upgrade", reference, "--to", "1.35", "--step", "1", "--in-place", *AT)
+    run("upgrade", reference, "--to", "1.35", "--step", "1", "--in-place")
     edited = Path(reference if reference.endswith("yaml") else "infra/main.tf").read_text()
     assert edited != text
     assert edited.endswith(text[text.index('"db"' if "resource" in text else "name: db") :])
@@ -141,7 +138,7 @@ def test_kops_rolls_only_the_groups_without_local_disks(run, version):
     database = re.sub(r"(?m)^  mixedInstancesPolicy:\n(    .*\n)*", "", database)
     text = re.sub(r"kubernetesVersion: \S+", f"kubernetesVersion: {version}.0", text)
     Path("shop.yaml").write_text(f"{text}---\n{database}\n")
-    done = run("upgrade", "shop.yaml", "--format", "json", "--to", f"1.{int(version[2:]) + 1}", *AT)
+    done = run("upgrade", "shop.yaml", "--format", "json", "--to", f"1.{int(version[2:]) + 1}")
     commands = [line for step in json.loads(done.out)["steps"] for line in step["commands"]]
     rolls = [line for line in commands if re.match("kops (rolling-update|reconcile)", line)]
     assert rolls
@@ -155,7 +152,7 @@ def test_a_step_that_moves_another_cluster_is_not_written(run):
         shared.index('resource "aws_eks_cluster"') : shared.index('resource "aws_eks_node')
     ]
     text = shared + cluster.replace('"this"', '"prod"').replace('"shop"', '"prod"')
-    arguments = (write(text), "--cluster", "aws_eks_cluster.this", *AT)
+    arguments = (write(text), "--cluster", "aws_eks_cluster.this")
     for options in (("--step", "1", "--in-place"), ("-o", "steps"), ()):
         done = run("upgrade", *arguments, *options)
         assert done.code == 1
@@ -172,10 +169,10 @@ def test_a_root_module_stands_for_its_environments_unless_one_is_selected(run):
     )
     for name in ("dev", "prod"):
         Path(f"infra/{name}.tfvars").write_text("most = 9\n")
-    whole = run("upgrade", "infra", "--step", "1", *AT)
+    whole = run("upgrade", "infra", "--step", "1")
     assert whole.code == 0
     assert "also used by" in unwrap(whole.err)
-    selected = run("upgrade", "infra", "--var-file", "dev.tfvars", "--step", "1", *AT)
+    selected = run("upgrade", "infra", "--var-file", "dev.tfvars", "--step", "1")
     assert selected.code == 1
     assert re.search("edit also changes .*prod", unwrap(selected.err))
 
@@ -197,7 +194,7 @@ def test_a_long_roll_gets_a_longer_timeout(run):
 
 
 def advise(run, *arguments):
-    return json.loads(run("advise", *arguments, "--format", "json", *AT).out)
+    return json.loads(run("advise", *arguments, "--format", "json").out)
 
 
 def find_reason(result, rule):
@@ -217,12 +214,12 @@ def test_a_pinned_node_group_is_upgraded_only_by_name(run):
 
 def test_replacing_a_node_group_that_is_behind_is_not_safe(run):
     older = TERRAFORM.replace("m6i.large", "m5.2xlarge")
-    assert "pinned version" not in run("explore", write(older), *AT).out
+    assert "pinned version" not in run("explore", write(older)).out
     reference = write(older.replace("  ami_type", '  version         = "1.33"\n  ami_type'))
-    done = run("advise", reference, "--saving", "safe", *AT)
+    done = run("advise", reference, "--saving", "safe")
     assert done.out == ""
     assert "No saving is safe" in done.err
-    listed = run("explore", reference, *AT).out
+    listed = run("explore", reference).out
     assert "pinned version" in listed
     assert listed.count("Upgrade plan for") == 1  # that of the control plane
 
@@ -230,7 +227,7 @@ def test_replacing_a_node_group_that_is_behind_is_not_safe(run):
 @pytest.mark.parametrize("commands", ["", "    preBootstrapCommands: [yum install -y htop]\n"])
 def test_boot_commands_move_to_another_ami_family_only_by_name(run, commands):
     reference = write(EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32") + commands)
-    is_marked = re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", reference, *AT).out)
+    is_marked = re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", reference).out)
     unnamed = advise(run, reference)
     assert bool(is_marked) == ("AmazonLinux2023" in unnamed["diff"]) == (not commands)
     named = advise(run, reference, "--rule", "NODE-076")
@@ -242,7 +239,7 @@ def test_the_same_edit_of_many_node_groups_is_described_once(run):
     group = TERRAFORM[TERRAFORM.index('resource "aws_eks_node_group"') :]
     text = TERRAFORM + "".join(group.replace('"web"', f'"{name}"') for name in ("a", "b", "c"))
     text = text.replace("AL2023_x86_64_STANDARD", "AL2_x86_64").replace("1.34", "1.32")
-    said = unwrap(run("advise", write(text), "--rule", "NODE-076", *AT).err)
+    said = unwrap(run("advise", write(text), "--rule", "NODE-076").err)
     assert said.count("Would change AMI family") == 1
     assert "of 4 node groups at infra/main.tf, lines 20, 33, 46 and 59:" in said
 

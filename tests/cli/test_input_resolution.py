@@ -16,7 +16,6 @@ from advisor.model.document import read_design
 from advisor.tui.startup import prepare_wizard
 from tests.support.root_module import MAIN, NODE_GROUP, plan_json, write_module
 
-AT = ("--at", "2026-12-01")
 INFRA = Path("infra")
 
 
@@ -28,7 +27,7 @@ def version_and_nodes(run, *arguments):
 
 
 def as_json(run, *arguments):
-    return json.loads(run(*arguments, *AT, "--format", "json").out)
+    return json.loads(run(*arguments, "--format", "json").out)
 
 
 def unwrapped(text):
@@ -37,7 +36,7 @@ def unwrapped(text):
 
 def test_a_folder_wins_over_a_preset(run):
     write_module(Path("dev"))
-    done = run("check", "-v", "dev", *AT)
+    done = run("check", "-v", "dev")
     assert "billing" in done.out
     assert 'Using ./dev, not the preset "dev"' in done.err
 
@@ -47,7 +46,7 @@ def test_reading_a_name_shared_with_a_saved_design_says_which_is_used(run):
     write_module(INFRA)
     run("import", "infra", "--name", "infra")
     write_module(INFRA, {"terraform.tfvars": 'release = "1.35"\n'})
-    done = run("cost", "infra", *AT)
+    done = run("cost", "infra")
     assert "Kubernetes 1.33" in done.out
     assert "using the saved design" in unwrapped(done.err)
     assert version_and_nodes(run, "infra") == ("1.35", 3)
@@ -62,7 +61,7 @@ def test_writing_to_a_name_shared_with_a_saved_design_is_rejected(run, home, com
     saved = home / "designs" / "infra.yaml"
     before = saved.read_text()
     name, *options = command.split()
-    done = run(name, "infra", *options, *AT)
+    done = run(name, "infra", *options)
     assert done.code == 2
     assert {"./infra", str(saved)} <= set(shlex.split(done.err))
     assert (saved.read_text(), (INFRA / "main.tf").read_text()) == (before, MAIN)
@@ -74,11 +73,11 @@ def test_both_spellings_change_only_their_own_input(run, home):
     run("import", "infra", "--name", "infra")
     saved = home / "designs" / "infra.yaml"
     before = saved.read_text()
-    run("upgrade", "./infra", "--step", "1", "--in-place", *AT)
+    run("upgrade", "./infra", "--step", "1", "--in-place")
     assert saved.read_text() == before
     upgraded = (INFRA / "main.tf").read_text()
     assert '"1.34"' in upgraded
-    run("upgrade", str(saved), "--step", "1", "--in-place", *AT)
+    run("upgrade", str(saved), "--step", "1", "--in-place")
     assert saved.read_text() != before
     assert (INFRA / "main.tf").read_text() == upgraded
 
@@ -88,7 +87,7 @@ def test_a_stale_plan_does_not_override_the_configuration(run):
     write_module(INFRA, {"terraform.tfvars": values, "plan.json": plan_json("1.35", 12)})
     assert version_and_nodes(run, "infra/") == ("1.36", 40)
     for _ in ("computed", "cached"):
-        done = run("cost", "infra/", *AT)
+        done = run("cost", "infra/")
         assert "Kubernetes 1.36" in done.out
         assert "Ignoring infra/plan.json" in done.err
 
@@ -145,7 +144,7 @@ def test_a_syntax_error_in_variables_is_a_warning_in_every_command(run, command)
 
 def test_the_calendar_reads_a_root_module_as_a_whole(run):
     write_module(INFRA, {"terraform.tfvars": 'release = "1.35"\n'})
-    done = run("upgrade", "--calendar", "infra/", *AT)
+    done = run("upgrade", "--calendar", "infra/")
     assert done.code == 0
     assert "Error" not in done.err
     assert "1.35" in done.out
@@ -155,15 +154,15 @@ def test_the_calendar_reads_a_root_module_as_a_whole(run):
 @pytest.mark.slow
 def test_saved_json_output_is_not_taken_for_a_state(run):
     write_module(INFRA)
-    before = run("check", "infra/", "--format", "json", *AT)
+    before = run("check", "infra/", "--format", "json")
     (INFRA / "findings.json").write_text(before.out)
     assert before.code != 2
-    assert run("check", "infra/", "--format", "json", *AT) == before
+    assert run("check", "infra/", "--format", "json") == before
 
 
 def test_a_plan_with_sorted_keys_is_recognized(run):
     Path("sorted.json").write_text(plan_json("1.35", checks=[{"status": "pass"}] * 1000))
-    assert "Kubernetes 1.35" in run("cost", "sorted.json", *AT).out
+    assert "Kubernetes 1.35" in run("cost", "sorted.json").out
 
 
 def test_hidden_files_are_skipped(run):
@@ -178,7 +177,7 @@ def test_environment_variables_are_used_and_invalidate_the_cache(run, monkeypatc
     assert version_and_nodes(run, "infra/") == ("1.33", 12)
     for release in ("1.34", "1.35"):
         monkeypatch.setenv("TF_VAR_release", release)
-        assert f"Kubernetes {release}" in run("cost", "infra/", *AT).out
+        assert f"Kubernetes {release}" in run("cost", "infra/").out
 
 
 def test_environment_variables_have_their_declared_type(run, monkeypatch):

@@ -8,7 +8,6 @@ import pytest
 
 from tests.support.existing_clusters import EKSCTL
 
-AT = ("--at", "2026-12-18")
 METADATA = EKSCTL[: EKSCTL.index("  version:")]
 JOBS = """\
   - name: jobs
@@ -55,7 +54,7 @@ def write(files):
 
 
 def list_totals(run, *arguments):
-    done = run("cost", *arguments, "--format", "json", *AT)
+    done = run("cost", *arguments, "--format", "json")
     assert done.code == 0, done.err
     documents = done.out.splitlines() if done.out.startswith('{"') else [done.out]
     return [json.loads(text)["total"] for text in documents]
@@ -67,13 +66,13 @@ def test_a_config_with_only_node_groups_adds_to_its_cluster(run, part):
     write({"whole.yaml": EKSCTL + JOBS, "eks/cluster.yaml": EKSCTL, part: JOBS_CONFIG})
     total = list_totals(run, "whole.yaml")
     assert list_totals(run, "eks") == list_totals(run, part, "eks/cluster.yaml") == total
-    assert f"{part}:12" in run("check", "eks", *AT).out  # NODE-013, at disableIMDSv1
-    plan = json.loads(run("upgrade", "eks", "--to", "1.35", "--format", "json", *AT).out)
+    assert f"{part}:12" in run("check", "eks").out  # NODE-013, at disableIMDSv1
+    plan = json.loads(run("upgrade", "eks", "--to", "1.35", "--format", "json").out)
     assert "jobs" in [step["name"] for step in plan["manual_steps"]]
     assert "+++ b/eks/cluster.yaml" in plan["steps"][0]["diff"]
     run("import", "eks", "-o", "design.yaml")
     assert list_totals(run, "design.yaml") == total
-    assert "name: jobs" in run("export", "eksctl", "design.yaml", *AT).out
+    assert "name: jobs" in run("export", "eksctl", "design.yaml").out
 
 
 @pytest.mark.parametrize(
@@ -96,18 +95,18 @@ def test_stacks_that_are_named_together_are_one_cluster(run):
     write({"eks/a.yaml": CLUSTER_STACK, "eks/b.yaml": NODE_STACK, "other.yaml": EKSCTL})
     (total,) = list_totals(run, "eks")
     assert list_totals(run, "eks/b.yaml", "other.yaml", "eks/a.yaml")[1:] == [total]
-    report = json.loads(run("check", "eks/a.yaml", "eks/b.yaml", "--format", "sarif", *AT).out)
-    folder = json.loads(run("check", "eks", "--format", "sarif", *AT).out)
+    report = json.loads(run("check", "eks/a.yaml", "eks/b.yaml", "--format", "sarif").out)
+    folder = json.loads(run("check", "eks", "--format", "sarif").out)
     assert len(report["runs"][0]["results"]) == len(folder["runs"][0]["results"])
 
 
 def test_an_unrelated_template_is_named_and_fails_nothing(run):
     write({"eks/a.yaml": CLUSTER_STACK, "eks/b.yaml": NODE_STACK})
     write({"eks/pipeline.yaml": BROKEN_PIPELINE})
-    done = run("check", "eks", *AT)
+    done = run("check", "eks")
     assert done.code == 0
     assert "eks/pipeline.yaml is not read" in done.err
-    assert run("check", "eks/pipeline.yaml", *AT).code != 0
+    assert run("check", "eks/pipeline.yaml").code != 0
 
 
 @pytest.mark.slow
@@ -115,7 +114,7 @@ def test_joined_stacks_are_never_written_into_one_file(run):
     files = {"repo/eks/a.yaml": CLUSTER_STACK, "repo/eks/z.yaml": EKSCTL.replace("shop", "blog")}
     files["repo/nodes/b.yaml"] = NODE_STACK
     write(files)
-    done = run("fix", "repo", "--cluster", "shop", "--rule", "OBS-001", "--in-place", *AT)
+    done = run("fix", "repo", "--cluster", "shop", "--rule", "OBS-001", "--in-place")
     assert "repo/nodes/b.yaml is not fixed" in done.err
     edited = Path("repo/eks/a.yaml").read_text()
     assert "Logging" in edited
@@ -128,7 +127,7 @@ def test_joined_stacks_are_never_written_into_one_file(run):
 def test_cluster_option_selects_one_of_the_joined_files(run, name):
     write({"eks/cluster.yaml": EKSCTL, "eks/jobs.yaml": JOBS_CONFIG})
     assert list_totals(run, "eks", "--cluster", name) == list_totals(run, f"eks/{name}")
-    done = run("advise", "eks", "--cluster", name, "--rule", "OBS-001", *AT)
+    done = run("advise", "eks", "--cluster", name, "--rule", "OBS-001")
     assert f"+++ b/eks/{name}" in done.out
 
 
@@ -145,13 +144,13 @@ def test_a_baseline_of_separate_files_holds_for_the_joined_cluster(run, key, inp
     findings = [{"design": key.format(n), "rule": rule, "path": path} for n, rule, path in entries]
     baseline = {"format": "k8s-advisor baseline", "version": 1, "findings": findings}
     write({"known.json": json.dumps(baseline)})
-    done = run("check", *inputs, "--baseline", "known.json", "--format", "json", *AT)
+    done = run("check", *inputs, "--baseline", "known.json", "--format", "json")
     assert {known["rule"] for known in json.loads(done.out)["known"]} == {"EKSCTL-101", "NODE-013"}
     assert "no longer occur" not in done.err
 
 
 def test_the_baseline_of_joined_files_does_not_depend_on_their_spelling(run):
     write({"eks/cluster.yaml": EKSCTL, "eks/jobs.yaml": JOBS_CONFIG})
-    run("check", "./eks/cluster.yaml", "./eks/jobs.yaml", "--write-baseline", "known.json", *AT)
+    run("check", "./eks/cluster.yaml", "./eks/jobs.yaml", "--write-baseline", "known.json")
     findings = json.loads(Path("known.json").read_text())["findings"]
     assert {entry["design"] for entry in findings} == {"eks/cluster.yaml"}

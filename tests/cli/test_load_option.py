@@ -13,6 +13,7 @@ import yaml
 from advisor import api
 from advisor.__main__ import main
 from advisor.mcp.tools import AdvisorTools
+from tests.support.dates import TODAY
 from tests.support.manifests import budget, container, deployment, resource, write_manifests
 
 EKSCTL = """\
@@ -83,7 +84,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
 
     def run_command(command: str, *manifests: dict[str, Any]) -> tuple[int, dict[str, Any]]:
         load = ["--load", write_manifests(tmp_path / "app.yaml", *manifests)] if manifests else []
-        code = main([*command.split(), *load, "--format", "json", "--at", "2026-12-25"])
+        code = main([*command.split(), *load, "--format", "json"])
         return code, json.loads(capsys.readouterr().out)
 
     return run_command
@@ -195,7 +196,7 @@ def test_node_pools_beside_terraform_files_are_read(run: Run, tmp_path: Path) ->
 def test_mcp_tools_take_manifests_inside_the_root(tmp_path: Path) -> None:
     (tmp_path / "cluster.yaml").write_text(EKSCTL)
     write_manifests(tmp_path / "app.yaml", LARGE, budget("keep", "reports", minAvailable=1))
-    tools = AdvisorTools(tmp_path, api.Context.create(), "2026-12-25")
+    tools = AdvisorTools(tmp_path, api.Context.create(), TODAY.isoformat())
     checked = tools.check("cluster.yaml", manifests=["app.yaml"])
     assert "WL-016" in [each.id for each in checked.errors]
     drained = tools.whatif("cluster.yaml", [], manifests=["app.yaml"], drain=True).drain

@@ -17,8 +17,6 @@ from tests.support.root_module import write_module
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-01")
-
 
 @pytest.fixture(autouse=True)
 def _in_repository(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -30,7 +28,7 @@ def _in_repository(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) ->
 
 
 def test_the_table_comes_first_then_each_finding_once_then_what_was_not_read(run: Run) -> None:
-    done = run("check", ".", *AT)
+    done = run("check", ".")
     assert done.code == 1
     rows = [line.split() for line in done.out.splitlines() if line.startswith(("old ", "prod "))]
     assert [(row[0], row[1], row[-1] != "0") for row in rows] == [
@@ -51,7 +49,7 @@ def test_the_table_comes_first_then_each_finding_once_then_what_was_not_read(run
     assert done.out.count("Not read: payments") == done.out.count("STO-020") == 1
     suggested = shlex.split(done.out.rpartition("k8s-advisor ")[2])
     assert run(*suggested).out.partition(":")[0].endswith("eks@old")
-    assert run("check", ".", *AT).out == done.out, "the cached result"
+    assert run("check", ".").out == done.out, "the cached result"
 
 
 def test_the_cost_table_adds_up_the_clusters_of_the_json_and_csv_output(run: Run) -> None:
@@ -69,7 +67,7 @@ def test_the_cost_table_adds_up_the_clusters_of_the_json_and_csv_output(run: Run
 
 def test_ci_reports_tell_environments_apart_and_repeat_nothing(run: Run) -> None:
     def report(output_format: str) -> str:
-        return run("check", ".", *AT, "--format", output_format).out
+        return run("check", ".", "--format", output_format).out
 
     results = json.loads(report("sarif"))["runs"][0]["results"]
     shared = [result for result in results if result["ruleId"] == "STO-020"]
@@ -99,13 +97,13 @@ def test_one_broken_cluster_hides_no_other(run: Run) -> None:
 
 
 def test_a_baseline_has_entries_for_each_environment(run: Run) -> None:
-    assert run("check", ".", *AT, "--write-baseline", "known.json").code == 0
-    assert run("check", ".", *AT, "--baseline", "known.json").code == 0
+    assert run("check", ".", "--write-baseline", "known.json").code == 0
+    assert run("check", ".", "--baseline", "known.json").code == 0
     Path("eks/prod.tfvars").write_text('release = "1.29"\n')
-    assert run("check", ".", *AT, "--baseline", "known.json").code == 1
+    assert run("check", ".", "--baseline", "known.json").code == 1
     # A baseline for the root module holds for all of its environments.
     Path("known.json").write_text(Path("known.json").read_text().replace("eks@old", "eks"))
-    assert run("check", ".", *AT, "--baseline", "known.json").code == 0
+    assert run("check", ".", "--baseline", "known.json").code == 0
 
 
 def test_progress_is_shown_only_on_a_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -132,7 +130,7 @@ def test_an_invalid_file_fails_the_command_after_the_other_results(
 
 
 def test_verbose_cost_has_the_table_and_then_the_line_items_of_each_cluster(run: Run) -> None:
-    table, verbose = run("cost", ".", *AT).out, run("cost", ".", "-v", *AT).out
+    table, verbose = run("cost", ".").out, run("cost", ".", "-v").out
     assert verbose.split("\n\n")[:2] == table.split("\n\n")[:2]
     assert "Not read: payments, because" in verbose
     details = verbose.partition("See one cluster")[2]

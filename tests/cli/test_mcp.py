@@ -19,10 +19,11 @@ from advisor.mcp.tools import AdvisorTools
 from advisor.scenarios import ScenarioId
 from tests.cli.conftest import DESIGN, Run
 from tests.contract.test_front_ends import terraform_with_two_clusters
+from tests.support.dates import TODAY
 from tests.support.root_module import write_module
 from tests.support.vpc_replies import build_replies, save_replies
 
-AT = "2026-12-01"
+AT = TODAY.isoformat()
 
 
 @pytest.fixture

@@ -10,7 +10,6 @@ from tests.support.existing_clusters import EKSCTL, TERRAFORM
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 AL2_CONFIG = EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 EKSCTL_GROUP = AL2_CONFIG[AL2_CONFIG.index("  - name: web") :].replace("web", "odd")
 TEMPLATE = """
@@ -64,13 +63,13 @@ def write(text):
 
 
 def fix(run, *arguments):
-    return json.loads(run("fix", *arguments, "--format", "json", *AT).out)
+    return json.loads(run("fix", *arguments, "--format", "json").out)
 
 
 @pytest.mark.parametrize(("text", "odd_group", "reason"), CASES.values(), ids=CASES)
 def test_the_other_node_groups_are_fixed(run, text, odd_group, reason):
     file = write(text + odd_group)
-    assert re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", str(file), *AT).out)
+    assert re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", str(file)).out)
     result = fix(run, str(file), "--in-place")
     (partial,) = result["first_steps"]
     assert partial["skipped_node_groups"] == ["odd"]
@@ -79,14 +78,14 @@ def test_the_other_node_groups_are_fixed(run, text, odd_group, reason):
     assert "2023" in file.read_text()
     assert not any(loss["node_group"] for loss in result["losses"])
     assert any(re.search(reason, left["reason"]) for left in result["left"])
-    assert not re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", str(file), *AT).out)
+    assert not re.search(r"(NODE-076|EKSCTL-406) +\[\*\]", run("check", str(file)).out)
 
 
 def test_a_saved_import_is_partly_fixed_too(run):
     run("import", str(write("".join(CASES["local disks"][:2]))), "-o", "design.yaml")
     (partial,) = fix(run, "design.yaml", "--dry-run")["first_steps"]
     assert partial["skipped_node_groups"] == ["odd"]
-    assert "Partly fixed" in run("fix", "design.yaml", "--dry-run", *AT).out
+    assert "Partly fixed" in run("fix", "design.yaml", "--dry-run").out
 
 
 def test_the_lower_hop_limit_of_al2023_is_accepted_only_by_name(run):

@@ -20,8 +20,6 @@ from advisor.actions.check.baseline import Baseline, BaselineEntry, dump_baselin
 from advisor.model.text import MAX_BYTES
 from tests.support.sarif_schema import SARIF_SCHEMA
 
-AT = ("--at", "2026-11-22")
-
 
 @dataclass(frozen=True)
 class Done:
@@ -51,7 +49,7 @@ def check(
     monkeypatch.chdir(tmp_path)
 
     def run(*arguments: str) -> Done:
-        code = main(["check", *AT, *arguments])
+        code = main(["check", *arguments])
         captured = capsys.readouterr()
         return Done(code, captured.out, captured.err)
 

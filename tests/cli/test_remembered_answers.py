@@ -16,8 +16,6 @@ from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from tests.cli.conftest import DESIGN, Run
 
-DAY = ("--at", "2026-11-22")
-
 
 @pytest.fixture
 def judged(monkeypatch: pytest.MonkeyPatch) -> list[str]:
@@ -44,9 +42,9 @@ def file(tmp_path: Path) -> Path:
 def test_a_second_run_prints_the_cached_result(
     run: Run, file: Path, judged: list[str], command: str
 ) -> None:
-    first = run(command, "a.yaml", *DAY)
+    first = run(command, "a.yaml")
     once = [*judged]
-    assert run(command, "a.yaml", *DAY) == first
+    assert run(command, "a.yaml") == first
     assert judged == once != []
 
 

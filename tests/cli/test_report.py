@@ -36,7 +36,7 @@ waivers:
 
 def test_a_page_that_loads_nothing(run: Run, tmp_path: Path) -> None:
     (tmp_path / "prod.yaml").write_text(WAIVED, encoding="utf-8")
-    done = run("report", "prod.yaml", "-o", "prod.html", "--at", "2026-12-01")
+    done = run("report", "prod.yaml", "-o", "prod.html")
     assert done.code == 0, done.err
     page = (tmp_path / "prod.html").read_text(encoding="utf-8")
     assert re.findall(r"<h2>(.*?)</h2>", page) == SECTIONS
@@ -47,9 +47,7 @@ def test_a_page_that_loads_nothing(run: Run, tmp_path: Path) -> None:
 
 
 def test_markdown_by_the_name_of_the_file(run: Run, tmp_path: Path) -> None:
-    done = run(
-        "report", "eks-standard", "--against", "dev", "-o", "record.md", "--at", "2026-12-01"
-    )
+    done = run("report", "eks-standard", "--against", "dev", "-o", "record.md")
     assert done.code == 0, done.err
     page = (tmp_path / "record.md").read_text(encoding="utf-8")
     found = re.findall(r"^## (.*)$", page, re.MULTILINE)
@@ -83,7 +81,7 @@ def test_the_summary_describes_the_design_and_not_the_preset_it_came_from(run: R
 
 @pytest.mark.slow
 def test_the_page_of_a_comparison_describes_the_second_design_even_if_it_loses(run: Run) -> None:
-    page = run("compare", "eks-standard", "ha-kops", "--format", "html", "--at", "2026-12-01").out
+    page = run("compare", "eks-standard", "ha-kops", "--format", "html").out
     assert "<h1>ha-kops compared with eks-standard</h1>" in page
     assert "why ha-kops costs more than eks-standard" in page
     assert "followed by the decision record of ha-kops" in page

@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
 from functools import cache
 from pathlib import Path
 
@@ -33,6 +32,7 @@ from advisor.rules import (
     State,
     build_rule_environment,
 )
+from tests.support.dates import TODAY
 from tests.support.findings import render_findings
 
 GOLDEN = Path(__file__).parents[1] / "golden" / "cli"
@@ -69,7 +69,7 @@ FINDINGS = Findings((ERROR, WARNING, replace(WARNING, rule="NET-902"), ADVICE), 
 def judged(name: str) -> Evaluation:
     catalog = bundled()
     rules = RuleBook.load((), build_rule_environment(catalog))
-    evaluation = evaluate(presets.load(name), catalog, rules, date(2026, 11, 22))
+    evaluation = evaluate(presets.load(name), catalog, rules, TODAY)
     return replace(evaluation, findings=NONE)
 
 

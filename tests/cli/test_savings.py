@@ -10,8 +10,7 @@ from tests.unit.savings.clusters import eksctl, group
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-26")
-ONLY_INSTANCES = ("--hold", "all", "--free", "machines", *AT)
+ONLY_INSTANCES = ("--hold", "all", "--free", "machines")
 
 
 @pytest.fixture
@@ -30,20 +29,18 @@ def test_a_saving_that_replaces_nodes_is_listed_first_but_is_not_safe(run, confi
     assert amd["changes"] == {"nodes.pools[web].instance_types": ["m6a.2xlarge"]}
     assert (amd["safe"], amd["monthly_saving_usd"]) == (False, "168.18")
     assert (graviton["number"], graviton["safe"]) == (2, False)
-    unselected = run("fix", "cluster.yaml", "--saving", "safe", *AT)
+    unselected = run("fix", "cluster.yaml", "--saving", "safe")
     assert (unselected.code, unselected.out) == (0, "")
 
 
 def test_numbers_run_down_the_screen_and_select_the_same_rows(run, config):
-    shown = re.findall(
-        r"^ ?(\d+) +(\$[\d,]+)  ", run("explore", "cluster.yaml", *AT).out, re.MULTILINE
-    )
-    found = json.loads(run("explore", "cluster.yaml", "--format", "json", *AT).out)
+    shown = re.findall(r"^ ?(\d+) +(\$[\d,]+)  ", run("explore", "cluster.yaml").out, re.MULTILINE)
+    found = json.loads(run("explore", "cluster.yaml", "--format", "json").out)
     rows = found["savings"] + found["conditional_savings"]
     assert float(rows[0]["monthly_saving_usd"]) < float(rows[1]["monthly_saving_usd"])
     for number, row in enumerate(rows, 1):
         assert shown[number - 1] == (str(number), f"${float(row['monthly_saving_usd']):,.0f}")
-        done = run("advise", "cluster.yaml", "--saving", str(number), "--format", "json", *AT)
+        done = run("advise", "cluster.yaml", "--saving", str(number), "--format", "json")
         assert [each["id"] for each in json.loads(done.out)["savings"]] == [row["id"]]
 
 
@@ -60,7 +57,7 @@ def test_the_printed_command_writes_the_diff(run, config):
     shown = run("explore", "cluster.yaml", *ONLY_INSTANCES).out
     assert shown.startswith("Change 1 saves $168/month, but")
     command = shown.partition("k8s-advisor ")[2].splitlines()[0].split()
-    done = run(*command, "--in-place", *AT)
+    done = run(*command, "--in-place")
     assert done.code == 0
     assert "The diff saves $168.18/month" in done.err
     assert "m6a.2xlarge" in config.read_text()
@@ -76,7 +73,7 @@ def test_the_printed_command_writes_the_diff(run, config):
     ],
 )
 def test_a_saving_without_a_diff_is_explained(run, config, arguments, code, message):
-    done = run("advise", *arguments, *AT)
+    done = run("advise", *arguments)
     assert (done.code, done.out) == (code, "")
     assert message in done.err
 
@@ -91,9 +88,7 @@ def test_a_saved_alternative_keeps_the_name_of_the_cluster(run, config):
 
 def test_the_cost_profile_names_the_extended_support_fee(run, config):
     config.write_text(eksctl(group("web", "m5.2xlarge", 6), version="1.33"))
-    found = json.loads(
-        run("check", "cluster.yaml", "--profile", "cost", "--format", "json", *AT).out
-    )
+    found = json.loads(run("check", "cluster.yaml", "--profile", "cost", "--format", "json").out)
     assert any("an extra $365/month" in finding["message"] for finding in found["findings"])
 
 

@@ -21,7 +21,6 @@ from tests.support.step_scripts import find_scripts, read_scripts, run_script
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 AL2 = EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 LIST = (
     "4. Create node group web-al2023\n     eksctl create nodegroup --include web-al2023 ...\n"
@@ -42,48 +41,48 @@ def failing_tools(tmp_path):
 
 def export_to(run, folder, changes):
     Path("design.yaml").write_text(write_design(answer_preset("eks-standard", changes)))
-    done = run("export", "eksctl", "design.yaml", "-o", f"{folder}/", *AT)
+    done = run("export", "eksctl", "design.yaml", "-o", f"{folder}/")
     assert done.code == 0, done.err
     return done.err
 
 
 def test_fix_lists_the_steps_and_saves_their_script(run):
     Path("shop.yaml").write_text(AL2)
-    done = run("fix", "shop.yaml", "--format", "json", *AT)
+    done = run("fix", "shop.yaml", "--format", "json")
     assert LIST in done.err
     assert "awk" not in done.err
     (script,) = find_scripts(done.err)
     assert (script.parent, script.name[:5]) == (get_data_folder() / "scripts", "shop-")
     assert any("awk" in command for command in json.loads(done.out)["commands"])
     assert LIST in subprocess.check_output([script, "--list"], text=True)
-    assert find_scripts(run("fix", "shop.yaml", *AT).err) == [script]
+    assert find_scripts(run("fix", "shop.yaml").err) == [script]
 
 
 def test_the_script_runs_in_the_folder_of_the_edit_once_that_is_made(
     run, monkeypatch, failing_tools
 ):
     Path("shop.yaml").write_text(AL2)
-    (script,), folder = find_scripts(run("fix", "shop.yaml", *AT).err), Path.cwd()
+    (script,), folder = find_scripts(run("fix", "shop.yaml").err), Path.cwd()
     done = run_script(script, env=failing_tools)
     assert "shop.yaml is not as this change leaves it" in done.stdout
     assert "called" not in done.stdout
-    run("fix", "shop.yaml", "--in-place", *AT)
+    run("fix", "shop.yaml", "--in-place")
     monkeypatch.chdir("/")
     assert f"called eksctl in {folder}\n" in run_script(script, "yes", env=failing_tools).stdout
 
 
 def test_a_later_change_keeps_the_earlier_script(run):
     Path("shop.yaml").write_text(AL2)
-    first = run("fix", "shop.yaml", *AT).err
+    first = run("fix", "shop.yaml").err
     text = read_scripts(first)
     Path("shop.yaml").write_text(AL2.replace("name: web", "name: api"))
-    assert "api-al2023" in read_scripts(run("fix", "shop.yaml", *AT).err)
+    assert "api-al2023" in read_scripts(run("fix", "shop.yaml").err)
     assert read_scripts(first) == text
 
 
 def test_one_plain_command_is_printed(run):
     Path("shop.yaml").write_text(EKSCTL)
-    done = run("fix", "shop.yaml", "--rule", "CP-011", *AT)
+    done = run("fix", "shop.yaml", "--rule", "CP-011")
     assert "\n\n  eksctl utils update-cluster-vpc-config --cluster shop" in done.err
     assert not (get_data_folder() / "scripts").exists()
 
@@ -91,7 +90,7 @@ def test_one_plain_command_is_printed(run):
 def test_without_a_writable_data_folder_the_commands_are_printed(run, monkeypatch):
     Path("shop.yaml").write_text(AL2)
     monkeypatch.setenv("K8S_ADVISOR_HOME", str(Path("shop.yaml/data").absolute()))
-    said = " ".join(run("fix", "shop.yaml", *AT).err.split())
+    said = " ".join(run("fix", "shop.yaml").err.split())
     assert "No script was saved, so paste these blocks" in said
     assert "eksctl create nodegroup -f shop.yaml --include web-al2023 &&" in said
 
@@ -124,7 +123,7 @@ def test_the_script_of_an_export_that_needs_a_new_cluster_only_fails(run, failin
 
 def test_an_upgrade_step_gets_a_script_that_finds_its_edit(run, failing_tools):
     Path("shop.yaml").write_text(EKSCTL)
-    said = run("upgrade", "shop.yaml", "--step", "1", "--in-place", *AT).err
+    said = run("upgrade", "shop.yaml", "--step", "1", "--in-place").err
     assert "2. Upgrade the control plane (asks you)\n     eksctl upgrade cluster --approve" in said
     (script,) = find_scripts(said)
     assert "called eksctl" in run_script(script, env=failing_tools).stdout
@@ -134,7 +133,7 @@ def test_an_upgrade_step_gets_a_script_that_finds_its_edit(run, failing_tools):
 
 def test_a_folder_of_upgrade_steps_has_their_scripts(run, failing_tools):
     Path("shop.yaml").write_text(EKSCTL)
-    run("upgrade", "shop.yaml", "--to", "1.35", "-o", "steps", *AT)
+    run("upgrade", "shop.yaml", "--to", "1.35", "-o", "steps")
     assert "```sh\n./01-1.35.sh\n```" in Path("steps/README.md").read_text()
     done = run_script(Path("steps/01-1.35.sh"), env=failing_tools)
     assert f"called eksctl in {Path('steps').absolute()}\n" in done.stdout
@@ -144,9 +143,9 @@ def test_the_script_of_a_switch_to_auto_mode_repeats_the_losses_and_checks_first
     run, failing_tools
 ):
     Path("shop.yaml").write_text(EKSCTL)
-    run("import", "shop.yaml", "--name", "imported", *AT)
-    run("ask", "imported", "--answer", "autoscaler=auto-mode", "--no-input", *AT)
-    (script,) = find_scripts(run("export", "eksctl", "imported", "-o", "shop.yaml", *AT).err)
+    run("import", "shop.yaml", "--name", "imported")
+    run("ask", "imported", "--answer", "autoscaler=auto-mode", "--no-input")
+    (script,) = find_scripts(run("export", "eksctl", "imported", "-o", "shop.yaml").err)
     done = run_script(script, env=failing_tools)
     assert "Check that" in " ".join(done.stdout.split())
     assert "Stopped at the start" in done.stderr

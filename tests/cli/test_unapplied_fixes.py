@@ -14,7 +14,7 @@ from tests.support.existing_clusters import EKSCTL, TERRAFORM
 
 pytestmark = pytest.mark.slow
 
-AT, PRODUCTION = ("--at", "2026-12-26"), ("--environment", "production")
+PRODUCTION = ("--environment", "production")
 SINGLE_NAT = EKSCTL + "vpc: {nat: {gateway: Single}}\n"
 PUBLIC_NODES = EKSCTL.replace("privateNetworking: true", "privateNetworking: false")
 IGNORED_LOGS = TERRAFORM.replace(
@@ -84,7 +84,7 @@ def write(text):
 
 
 def fix(run, *arguments):
-    return json.loads(run("fix", *arguments, *AT, "--format", "json").out)
+    return json.loads(run("fix", *arguments, "--format", "json").out)
 
 
 @pytest.mark.parametrize("case", UNSELECTED)
@@ -94,14 +94,14 @@ def test_the_fix_of_a_warning_needs_its_name(run, case):
     (left,) = (left for left in unnamed["left"] if left["rule"] == rule)
     assert reason in left["reason"]
     assert f"--rule {rule}" in left["reason"]
-    checked = run("check", write(text), *PRODUCTION, *AT).out
+    checked = run("check", write(text), *PRODUCTION).out
     assert rule in checked
     assert f"{rule} [*]" not in " ".join(checked.split())
     assert fix(run, write(text), *PRODUCTION, "--rule", rule)["diff"]
 
 
 def test_an_edit_that_is_never_applied_is_made_by_name_and_says_so(run):
-    done = run("fix", write(SINGLE_NAT), *PRODUCTION, "--rule", "NET-021", *AT)
+    done = run("fix", write(SINGLE_NAT), *PRODUCTION, "--rule", "NET-021")
     said = " ".join(done.err.split())
     assert (done.code, "HighlyAvailable" in done.out) == (0, True)
     assert "No fixes; 1 edit that a running cluster does not get" in said
@@ -111,7 +111,7 @@ def test_an_edit_that_is_never_applied_is_made_by_name_and_says_so(run):
 
 
 def test_an_assistant_gets_the_instruction_instead_of_the_values(run):
-    tools = AdvisorTools(Path.cwd(), api.Context.create(at=AT[1]), default_date=AT[1])
+    tools = AdvisorTools(Path.cwd(), api.Context.create())
     (finding,) = (f for f in tools.check(design=write(IGNORED_LOGS)).warnings if f.id == "OBS-001")
     assert finding.fix is None
     assert "ignore_changes" in finding.do
@@ -159,7 +159,7 @@ def test_a_write_back_shows_its_commands_and_the_warnings_that_it_adds(run):
     store = DesignStore()
     changes = {"control_plane.endpoint.public_cidrs": ["52.1.2.0/24"]}
     store.save("saved", apply_changes(store.load("saved").design, changes), overwrite=True)
-    said = run("export", "eksctl", "saved", "-o", "cluster.yaml", *AT).err
+    said = run("export", "eksctl", "saved", "-o", "cluster.yaml").err
     assert "The edit adds CP-040 (warning)" in said
     assert "--public-access-cidrs" in said
 

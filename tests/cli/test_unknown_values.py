@@ -116,7 +116,7 @@ managedNodeGroups:
 
 def load(text):
     Path("cluster.yaml").write_text(text)
-    return api.load("cluster.yaml", api.Context.create(at="2026-12-26"))
+    return api.load("cluster.yaml", api.Context.create())
 
 
 def list_errors(cluster):

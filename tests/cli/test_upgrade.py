@@ -13,8 +13,6 @@ from tests.support.running_clusters import EKS_1_31, KOPS_1_30
 from tests.support.step_scripts import read_scripts
 from tests.unit.formats.kube_aws.test_import import CLUSTER as KUBE_AWS
 
-AT = ("--at", "2026-12-18")
-
 
 @pytest.fixture
 def files(tmp_path: Path) -> Path:
@@ -25,7 +23,7 @@ def files(tmp_path: Path) -> Path:
 
 @pytest.mark.slow
 def test_the_plan_of_a_kops_cluster(run: Run, files: Path) -> None:
-    done = run("upgrade", "-v", "kops.yaml", *AT)
+    done = run("upgrade", "-v", "kops.yaml")
     assert done.code == 0, done.err
     flat = " ".join(done.out.split())
     for said in (
@@ -45,7 +43,7 @@ def test_the_plan_of_a_kops_cluster(run: Run, files: Path) -> None:
 
 @pytest.mark.slow
 def test_the_plan_of_an_eks_cluster_that_aws_moves(run: Run, files: Path) -> None:
-    done = run("upgrade", "-v", "eks.yaml", "--to", "1.37", *AT)
+    done = run("upgrade", "-v", "eks.yaml", "--to", "1.37")
     flat = " ".join(done.out.split())
     assert "START NOW. Extended support for 1.31 ended on 2026-11-26, 22 days ago." in flat
     assert "adds $365/month" in flat
@@ -58,7 +56,7 @@ def test_the_plan_of_an_eks_cluster_that_aws_moves(run: Run, files: Path) -> Non
 def test_a_cluster_without_extended_support_is_not_told_of_its_fee(run: Run) -> None:
     text = EKS_1_31.replace("1.31", "1.34") + "upgradePolicy: {supportType: STANDARD}\n"
     Path("standard.yaml").write_text(text)
-    flat = " ".join(run("upgrade", "standard.yaml", *AT).out.split())
+    flat = " ".join(run("upgrade", "standard.yaml").out.split())
     assert "START NOW. Standard support for 1.34 ended on 2026-12-02, 16 days ago." in flat
     assert "$365" not in flat
 
@@ -73,32 +71,32 @@ def test_an_unset_version_is_not_explained_by_itself(run: Run) -> None:
 
 @pytest.mark.slow
 def test_a_cluster_of_2018_gets_the_move_and_on_demand_the_steps(run: Run) -> None:
-    done = run("upgrade", "-v", "2018-kops", "--to", "1.36", *AT)
+    done = run("upgrade", "-v", "2018-kops", "--to", "1.36")
     assert done.code == 1
     assert "DO NOT UPGRADE IN PLACE." in done.out
     assert "aws ec2 create-snapshot" in done.out
-    assert "Step 26" in run("upgrade", "-v", "2018-kops", "--to", "1.36", "--walk", *AT).out
+    assert "Step 26" in run("upgrade", "-v", "2018-kops", "--to", "1.36", "--walk").out
 
 
 @pytest.mark.slow
 def test_one_step_is_made_in_place_and_the_next_plan_begins_there(run: Run, files: Path) -> None:
-    done = run("upgrade", "kops.yaml", "--step", "1", "--in-place", *AT)
+    done = run("upgrade", "kops.yaml", "--step", "1", "--in-place")
     assert done.code == 0, done.err
     assert "Changes: Kubernetes 1.30 to 1.31\nEffects: all nodes are replaced" in done.err
     first = next(yaml.safe_load_all((files / "kops.yaml").read_text()))["spec"]
     assert first["kubernetesVersion"] == "1.31.14"
     assert first["networking"] == {"cilium": {}}
-    again = json.loads(run("upgrade", "kops.yaml", "--format", "json", *AT).out)
+    again = json.loads(run("upgrade", "kops.yaml", "--format", "json").out)
     assert again["from"] == "1.31.14"
     assert not [each for each in again["before"] if each["made_in_step"]]
-    refused = run("upgrade", "kops.yaml", "--step", "3", "--in-place", *AT)
+    refused = run("upgrade", "kops.yaml", "--step", "3", "--in-place")
     assert refused.code == 2
     assert "the earlier steps have not been applied" in refused.err
 
 
 @pytest.mark.slow
 def test_all_steps_go_into_a_folder_with_a_readme(run: Run, files: Path) -> None:
-    assert run("upgrade", "kops.yaml", "-o", "way", *AT).code == 0
+    assert run("upgrade", "kops.yaml", "-o", "way").code == 0
     names = sorted(each.name for each in (files / "way").iterdir())
     assert names[:2] == [".k8s-advisor-files", "01-1.31.yaml"]
     assert "04-stop-1.33.yaml" in names
@@ -118,7 +116,7 @@ def test_manifests_are_searched_and_one_that_is_no_yaml_stops_nothing(
     (folder / "job.yaml").write_text(old)
     (folder / "chart.yaml").write_text("{{ if .Values.a }}: [\n")
     (folder / "latin.yaml").write_bytes(b"a: \xe4\n")
-    done = run("upgrade", "kops.yaml", "--manifests", "manifests", "--format", "json", *AT)
+    done = run("upgrade", "kops.yaml", "--manifests", "manifests", "--format", "json")
     answer = json.loads(done.out)
     [found] = answer["manifests"]
     assert (found["line"], found["use"], found["removed_in"]) == (1, "batch/v1 CronJob", "1.25")
@@ -126,11 +124,11 @@ def test_manifests_are_searched_and_one_that_is_no_yaml_stops_nothing(
 
 
 def test_deadlines_of_a_folder_as_a_calendar(run: Run, files: Path) -> None:
-    done = run("upgrade", "--calendar", ".", "--format", "icalendar", *AT)
+    done = run("upgrade", "--calendar", ".", "--format", "icalendar")
     assert done.out.startswith("BEGIN:VCALENDAR\r\n")
     assert done.out.count("BEGIN:VEVENT") == 3
     assert all(len(line.encode()) <= 75 for line in done.out.split("\r\n"))
-    table = run("upgrade", "--calendar", "kops.yaml", "eks.yaml", *AT).out
+    table = run("upgrade", "--calendar", "kops.yaml", "eks.yaml").out
     assert "2025-11-26  passed  eks.yaml" in table
     assert "$365/month" in table
 
@@ -147,7 +145,7 @@ def test_deadlines_of_a_folder_as_a_calendar(run: Run, files: Path) -> None:
     ],
 )
 def test_what_cannot_be_done_is_said(run: Run, files: Path, words: list[str], why: str) -> None:
-    done = run("upgrade", *words, *AT)
+    done = run("upgrade", *words)
     assert done.code == 2
     assert why in done.err
 
@@ -168,13 +166,13 @@ def test_a_template_gets_a_new_group_where_the_old_one_cannot_change(
         "      ScalingConfig: {MinSize: 2, MaxSize: 4, DesiredSize: 2}\n"
         "      Subnets: !Ref Subnets\n"
     )
-    done = run("upgrade", "web.yaml", "--step", "1", *AT)
+    done = run("upgrade", "web.yaml", "--step", "1")
     assert '+      Version: "1.34"' in done.out
     assert "+      NodegroupName: web-al2023" in done.out
 
 
 def test_the_way_off_a_retired_tool_is_advice(run: Run, tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text(KUBE_AWS)
-    done = run("upgrade", "old.yaml", *AT)
+    done = run("upgrade", "old.yaml")
     assert done.code == 2
     assert "k8s-advisor fix old.yaml" in done.err

@@ -11,6 +11,7 @@ from advisor.__main__ import main
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.document import write_design
+from tests.support.dates import TODAY
 from tests.unit.plan.test_installed_software_cases import (
     KOPS_GPU,
     SCALER,
@@ -42,7 +43,7 @@ def test_report_and_mcp_name_the_assumption(run, tmp_path):
     report, check = (run(command, PREPARED, describe_pods(6)) for command in ("report", "check"))
     assert NO_AUTOSCALER in report.partition("assume")[2]
     assert re.search(r"Scheduling.*?\.(?= )", check)[0] in report.replace("\\", "")
-    tools = AdvisorTools(tmp_path, api.Context.create(), "2026-12-25")
+    tools = AdvisorTools(tmp_path, api.Context.create(), TODAY.isoformat())
     result = tools.check("cluster.yaml", manifests=["app.yaml"])
     assert NO_AUTOSCALER in result.scheduling["assumptions"][0]
 

@@ -21,7 +21,6 @@ from tests.support.old_manifests import old_manifests
 
 pytestmark = pytest.mark.slow
 
-AT = ("--at", "2026-12-18")
 EKSCTL = """\
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig
@@ -80,7 +79,7 @@ CALL = 'module "%s" {\n  source = "../modules/cluster"\n  name   = "%s"\n}\n'
 
 def advise(run, text, *options):
     Path("cluster.yaml").write_text(text)
-    return json.loads(run("advise", "cluster.yaml", *options, *AT, "--format", "json").out)
+    return json.loads(run("advise", "cluster.yaml", *options, "--format", "json").out)
 
 
 def list_rules(entries):
@@ -119,7 +118,7 @@ def test_fix_that_the_patcher_omits_is_not_reported(run, monkeypatch):
     result = advise(run, OPEN_SSH, "--rule", "SEC-007", "--rule", "OBS-001")
     assert (list_rules(result["fixed"]), list_rules(result["left"])) == (["OBS-001"], ["SEC-007"])
     assert "general-2" not in result["diff"], "nodes are not replaced for a fix that does not work"
-    cluster = api.load("cluster.yaml", api.Context.create(at=AT[1]))
+    cluster = api.load("cluster.yaml", api.Context.create())
     assert explain_unwritable_fix(cluster, "SEC-007") == result["left"][0]["reason"]
     assert explain_unwritable_fix(cluster, "OBS-001") is None
 
@@ -142,7 +141,7 @@ def test_finding_that_only_the_edited_file_has_is_named(run, monkeypatch):
     result = advise(run, EKSCTL, "--rule", "OBS-001")
     assert list_rules(result["fixed"]) == ["OBS-001"]
     assert "SEC-007" in list_rules(result["added_findings"])
-    assert "SEC-007 (warning)" in run("advise", "cluster.yaml", "--rule", "OBS-001", *AT).err
+    assert "SEC-007 (warning)" in run("advise", "cluster.yaml", "--rule", "OBS-001").err
 
 
 def test_first_step_of_a_migration_is_no_fix(run):
@@ -168,7 +167,7 @@ def test_forward_change_needs_no_new_cluster(run, text, rule, how):
 
 def test_remaining_findings_are_those_of_check_and_listed_once(run):
     result = advise(run, EKSCTL, "--warnings", "--in-place")
-    checked = json.loads(run("check", "cluster.yaml", *AT, "--format", "json").out)["findings"]
+    checked = json.loads(run("check", "cluster.yaml", "--format", "json").out)["findings"]
     warnings = [f for f in checked if f["state"] == "fires" and f["severity"] != "advice"]
     listed = list_rules([*result["left"], *result["file_errors"]])
     added = set(list_rules(result["added_findings"]))
@@ -220,7 +219,7 @@ def repository(run):
 
 
 def test_edit_of_a_shared_module_names_its_effect_on_the_other_users(run, repository):
-    options = ("sandbox", "--cluster", "module.blue", "--rule", "SEC-007", *AT)
+    options = ("sandbox", "--cluster", "module.blue", "--rule", "SEC-007")
     shared = json.loads(run("advise", *options, "--format", "json").out)["shared_edits"]
     assert [entry["deployment"] for entry in shared] == [
         "module.green.aws_eks_cluster.this",
@@ -229,12 +228,12 @@ def test_edit_of_a_shared_module_names_its_effect_on_the_other_users(run, reposi
     [change] = shared[1]["changes"]
     assert (change["path"], change["new"]) == ("nodes.pools[main].ssh", False)
     assert "prod (reads modules/cluster/main.tf)" in run("advise", *options).err
-    alone = run("advise", "unrelated", "--rule", "SEC-007", *AT, "--format", "json")
+    alone = run("advise", "unrelated", "--rule", "SEC-007", "--format", "json")
     assert json.loads(alone.out)["shared_edits"] == []
 
 
 def test_upgrade_names_the_other_users_of_a_module(run, repository):
-    done = run("upgrade", "prod", "--step", "1", *AT)
+    done = run("upgrade", "prod", "--step", "1")
     assert done.code == 1
     assert "The edit also changes sandbox#module.blue" in " ".join(done.err.split())
 
@@ -243,14 +242,14 @@ def test_terraform_node_groups_from_one_block_are_fixed_together(run):
     text = run("export", "terraform", "eks-standard").out
     assert "for_each = aws_subnet.private" in text
     Path("main.tf").write_text(text.replace("AL2023_x86_64_STANDARD", "AL2_x86_64"))
-    result = json.loads(run("advise", ".", "--in-place", *AT, "--format", "json").out)
+    result = json.loads(run("advise", ".", "--in-place", "--format", "json").out)
     assert list_rules(result["fixed"]) == ["NODE-015"]
     assert Path("main.tf").read_text() == text
 
 
 def test_any_design_change_can_be_written_and_verified(run):
     Path("cluster.yaml").write_text(OPEN_SSH)
-    files = ClusterFiles.from_cluster(api.load("cluster.yaml", api.Context.create(at=AT[1])))
+    files = ClusterFiles.from_cluster(api.load("cluster.yaml", api.Context.create()))
     types, endpoints = "nodes.pools[general].instance_types", "network.endpoints"
     edit = write_changes(files, {types: ["m6a.large"], endpoints: ["s3"]})
     assert (edit.changes_field(types), edit.changes_field(endpoints)) == (True, False)
@@ -265,7 +264,7 @@ def test_upgrade_names_a_new_finding_at_the_step_that_adds_it(run, monkeypatch):
     extra = DocumentEdit(EditOperation.SET, (0, "managedNodeGroups", 0, "ssh"), {"allow": True})
     monkeypatch.setattr(EksctlUpgrade, "build_edits", lambda *a, **k: [*build(*a, **k), extra])
     Path("cluster.yaml").write_text(EKSCTL)
-    done = run("upgrade", "cluster.yaml", "--to", "1.36", *AT, "--format", "json")
+    done = run("upgrade", "cluster.yaml", "--to", "1.36", "--format", "json")
     first, second = (list_rules(step["added_findings"]) for step in json.loads(done.out)["steps"])
     assert ("SEC-007" in first, "SEC-007" in second, done.code) == (True, False, 0)
 
@@ -273,7 +272,7 @@ def test_upgrade_names_a_new_finding_at_the_step_that_adds_it(run, monkeypatch):
 def test_upgrade_does_not_offer_files_that_keep_the_old_version(run, monkeypatch):
     monkeypatch.setattr(EksctlUpgrade, "build_edits", lambda *_, **__: [])
     Path("cluster.yaml").write_text(EKSCTL)
-    done = run("upgrade", "cluster.yaml", "--step", "1", "--in-place", *AT)
+    done = run("upgrade", "cluster.yaml", "--step", "1", "--in-place")
     assert (done.code, "it would still set 1.34" in " ".join(done.err.split())) == (2, True)
 
 
@@ -281,7 +280,7 @@ def test_upgrade_reports_a_breaking_change_that_its_edit_has_missed(run, monkeyp
     monkeypatch.setattr("advisor.actions.upgrade.files.build_fix_edits", lambda *_: [])
     old = next(old for old in old_manifests() if old.minor == 23 and old.network == "calico")
     Path("cluster.yaml").write_text(old.text)
-    done = run("upgrade", "cluster.yaml", "--walk", *AT, "--format", "json")
+    done = run("upgrade", "cluster.yaml", "--walk", "--format", "json")
     assert done.code == 1
     assert any(step["unfixed"] for step in json.loads(done.out)["steps"])
 
@@ -291,11 +290,11 @@ def test_new_cluster_starts_from_the_users_design_and_tool(run, home):
         EKSCTL.replace("1.34", "1.31") + "    amiFamily: AmazonLinux2\n"
     )
     options = ("cluster.yaml", "--to", "1.36", "--new-cluster")
-    plan = run("upgrade", "-v", *options, *AT).out
+    plan = run("upgrade", "-v", *options).out
     assert f"k8s-advisor upgrade {' '.join(options)} --name next" in plan
     assert "k8s-advisor export eksctl next" in plan
     assert "--preset" not in plan
-    assert run("upgrade", *options, "--name", "next", *AT).code == 0
+    assert run("upgrade", *options, "--name", "next").code == 0
     assert DesignStore(home).load("next").design.origin.tool is None
     config = yaml.safe_load(run("export", "eksctl", "next").out)
     assert (config["metadata"]["name"], config["metadata"]["version"]) == ("next", "1.36")

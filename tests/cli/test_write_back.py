@@ -165,7 +165,7 @@ def test_the_copy_is_beside_the_file_without_a_data_folder(run, monkeypatch):
 def test_owner_and_mode_are_kept(run, config, command):
     os.chown(config, 1234, 5678)
     config.chmod(0o640)
-    run(*command, "--at", "2026-12-18")
+    run(*command)
     status = config.stat()
     assert config.read_text() != EKSCTL
     assert (status.st_uid, status.st_gid, status.st_mode & 0o777) == (1234, 5678, 0o640)

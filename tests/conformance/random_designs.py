@@ -15,7 +15,6 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -32,10 +31,10 @@ from advisor.model.document import write_design
 from advisor.rules import RuleBook
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.account_designs import BOUNDARY, TAGS
+from tests.support.dates import TODAY
 from tests.support.design_corpus import Advice, designs
 from tests.support.oracles import ORACLES, Verdict
 
-_TODAY = date(2026, 11, 23)
 _CATALOG = bundled()
 _MAX_API_SERVERS = 10
 _BATCH = 200
@@ -75,7 +74,7 @@ def check_random_designs(
     rules = RuleBook.bundled(_CATALOG)
 
     def evaluate_design(design: Design) -> Evaluation:
-        return evaluate(design, _CATALOG, rules, _TODAY)
+        return evaluate(design, _CATALOG, rules, TODAY)
 
     found: dict[str, tuple[Design, Export]] = {}
     declined = []

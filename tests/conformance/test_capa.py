@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
-from datetime import date
 from functools import cache
 from typing import Any
 
@@ -26,11 +25,11 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.resources import DiskSize, InstanceSize, Resource, ResourceKind, ResourceRole
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 from tests.support.oracles import Verdict, capa
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 11, 22)
 
 pytestmark = [
     pytest.mark.conformance,

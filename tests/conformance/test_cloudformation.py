@@ -12,7 +12,6 @@ import subprocess
 from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
-from datetime import date
 from functools import cache
 from itertools import islice
 from pathlib import Path
@@ -34,6 +33,7 @@ from advisor.rules import RuleBook
 from tests.conformance.sample_sizes import sample_size
 from tests.support.cloudformation_plan import comparable, differences
 from tests.support.cloudformation_templates import Document, Template, document, refusals
+from tests.support.dates import TODAY
 from tests.support.design_corpus import Advice, designs
 from tests.support.exported_folders import answer_preset, list_text
 from tests.support.oracles import cfn_lint, get_region
@@ -45,7 +45,6 @@ pytestmark = pytest.mark.conformance
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 11, 23)
 COUNT = sample_size("DESIGNS", default=40, full=120)
 """Random designs; ``make conformance DESIGNS=2000`` takes more."""
 LINTED_COUNT = sample_size("DESIGNS", default=10, full=COUNT)

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping
-from datetime import date
 from functools import cache
 from typing import Any
 
@@ -28,6 +27,7 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.resources import EndpointSize, ResourceKind
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 from tests.support.eksctl_oracle import (
     is_fallback_release,
     remove_newer_keys,
@@ -41,7 +41,6 @@ from tests.support.oracles import list_eksctl_configs
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 11, 22)
 
 pytestmark = [
     pytest.mark.conformance,

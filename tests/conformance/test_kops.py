@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -30,13 +29,13 @@ from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.rules import RuleBook
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
+from tests.support.dates import TODAY
 from tests.support.go_oracles import KOPS_MODFILES, locate_kops_source, select_kops_release
 from tests.support.kops_rendering import list_addon_objects, list_policy_actions
 from tests.support.oracles import Verdict
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 11, 22)
 
 pytestmark = [
     pytest.mark.conformance,

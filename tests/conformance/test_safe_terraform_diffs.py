@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import re
-from datetime import date
 from pathlib import Path
 
 import pytest
@@ -194,7 +193,7 @@ NAMED_GROUPS = {
 
 @pytest.fixture(scope="module")
 def context():
-    return Context.create(at=date(2026, 12, 26))
+    return Context.create()
 
 
 def list_errors(path, context):

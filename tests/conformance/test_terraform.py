@@ -7,7 +7,6 @@ import re
 import subprocess
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -29,12 +28,12 @@ from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.aws_services import sign_in
+from tests.support.dates import TODAY
 from tests.support.opentofu import OpenTofu, run_opentofu
 from tests.support.oracles import Verdict
 from tests.support.protected_designs import PROTECTIONS
 from tests.support.takeover import list_check_errors, plan_takeover
 
-TODAY = date(2026, 11, 23)
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
 

@@ -18,7 +18,7 @@ ROOTS = {
 
 
 def summarize(path):
-    cluster = api.load(path, api.Context.create(at="2026-12-25"))
+    cluster = api.load(path, api.Context.create())
     design = cluster.design.model_dump(mode="json", exclude={"origin"})
     design["nodes"]["pools"].sort(key=lambda pool: pool["name"])
     design["network"]["subnets"].sort(key=lambda subnet: subnet["cidr"])

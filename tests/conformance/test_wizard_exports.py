@@ -9,9 +9,9 @@ from advisor.formats.writing import export
 from advisor.rules import RuleBook
 from tests.benchmarks.against_release import generate_deployments
 from tests.support import oracles
+from tests.support.dates import TODAY
 from tests.support.screen import screen_text
 from tests.tui.conftest import *  # noqa: F403 - the wizard's fixtures
-from tests.tui.conftest import TODAY
 from tests.tui.test_new_design import User
 
 pytestmark = pytest.mark.conformance

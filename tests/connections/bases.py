@@ -273,7 +273,7 @@ def _export_files(target: str, design: str) -> Files:
 
 @cache
 def _create_context() -> api.Context:
-    return api.Context.create(at="2026-12-01")
+    return api.Context.create()
 
 
 def check_edited(base: str, edits: Iterable[Edit]) -> Outcome:

@@ -20,8 +20,8 @@ from advisor.plan.workloads import get_default_pod_requests
 from advisor.recommend.proposals import DesignRequirements, propose
 from advisor.rules import RuleBook
 from tests.contract.inventory import NAT_GATEWAY, Demand, count_resources, describe_volume
+from tests.support.dates import TODAY
 from tests.support.design_corpus import EKS, OWN, Advice, designs
-from tests.unit.evaluations import TODAY
 
 TARGETS = sorted({*EKS, *OWN})
 # The export command rejects these presets: no NAT gateway, public nodes, external etcd.

@@ -21,9 +21,10 @@ from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.compare_page import ComparedDesign
 from advisor.tui.startup import prepare_wizard
 from tests.cli import conftest as cli
+from tests.support.dates import TODAY
 
 home, run = cli.home, cli.run
-AT = "2026-12-01"
+AT = TODAY.isoformat()
 
 pytestmark = pytest.mark.slow
 

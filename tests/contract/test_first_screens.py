@@ -15,7 +15,6 @@ from tests.cli import conftest as cli
 
 home, run = cli.home, cli.run
 WIDTH, HEIGHT, FIRST_FINDING, NOTES = 120, 40, 8, 3
-AT = ("--at", "2026-12-01")
 FINDING = re.compile(r"(ERROR|WARN|INFO) ")
 
 MODULE = """\
@@ -107,7 +106,7 @@ def inputs(run, monkeypatch):
 
 def show(run, command):
     """Return what a terminal shows: the status lines, then the result."""
-    done = run(*command.split(), *AT)
+    done = run(*command.split())
     assert done.code in (0, 1), done.err
     return done.err + done.out
 
@@ -119,7 +118,7 @@ def list_notes(text):
 
 
 def list_fired(run, *arguments):
-    findings = json.loads(run("check", *arguments, *AT, "--format", "json").out)["findings"]
+    findings = json.loads(run("check", *arguments, "--format", "json").out)["findings"]
     return [finding for finding in findings if finding["state"] == "fires"]
 
 
@@ -220,7 +219,7 @@ def test_upgrade_keeps_the_commands_of_the_steps_for_the_details(run):
 
 def test_upgrade_never_hides_the_loss_of_local_disks(run):
     Path("cluster.yaml").write_text(EKSCTL.replace("c4.2xlarge", "i4i.2xlarge"))
-    plan = json.loads(run("upgrade", "cluster.yaml", *AT, "--format", "json").out)
+    plan = json.loads(run("upgrade", "cluster.yaml", "--format", "json").out)
     (warning,) = (part["how"] for part in plan["inventory"] if "instance store" in part["how"])
     assert warning in " ".join(show(run, "upgrade cluster.yaml").split())
 
@@ -239,7 +238,7 @@ def test_a_crowded_comparison_with_git_fits_the_screen(run):
         subprocess.run([*git, *arguments], check=True)
     Path("cluster.yaml").write_text(EKSCTL)
     text = show(run, "compare --base HEAD cluster.yaml")
-    new = json.loads(run("compare", "--base", "HEAD", "cluster.yaml", *AT, "--format", "json").out)
+    new = json.loads(run("compare", "--base", "HEAD", "cluster.yaml", "--format", "json").out)
     assert len(new["new_findings"]) > 5
     assert [finding["rule"] for finding in new["new_findings"] if finding["rule"] not in text] == []
     assert len(text.splitlines()) <= HEIGHT

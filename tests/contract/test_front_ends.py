@@ -17,10 +17,11 @@ from advisor.tui.startup import prepare_wizard
 from tests.cli import conftest as cli
 from tests.cli.test_terraform import MAIN
 from tests.support import terraform_plans as plans
+from tests.support.dates import TODAY
 from tests.unit.formats.kube_aws.test_import import CLUSTER as KUBE_AWS
 
 home, run = cli.home, cli.run
-AT = "2026-12-01"
+AT = TODAY.isoformat()
 
 
 def exported(target, preset="ha-kops"):

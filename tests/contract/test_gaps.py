@@ -31,11 +31,12 @@ from advisor.tui.open_design import OpenDesign
 from advisor.tui.startup import prepare_wizard
 from tests.cli import conftest as cli
 from tests.support import aws_services as aws
+from tests.support.dates import TODAY
 from tests.support.incomplete_inputs import KARPENTER_ROOT, NODE_POOL, UNREAD_MODULE, write_root
 from tests.support.live_clusters import REGION, World
 
 home, run = cli.home, cli.run
-AT = "2026-12-01"
+AT = TODAY.isoformat()
 TERRAFORM, DENIED = "infra", "shop.yaml"
 LIVE = f"--live eks:shop --region {REGION}"
 

@@ -19,9 +19,10 @@ from advisor.mcp.tools import AdvisorTools
 from advisor.model.paths import list_changed_fields
 from tests.cli import conftest as cli
 from tests.support import harmful_changes as files
+from tests.support.dates import TODAY
 
 home, run = cli.home, cli.run
-DATE = "2026-12-26"
+DATE = TODAY.isoformat()
 AT, JSON = ("--at", DATE), ("--format", "json")
 
 

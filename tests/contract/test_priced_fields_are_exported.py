@@ -18,8 +18,8 @@ from advisor.formats.coverage import State, fields
 from advisor.formats.writing import coverage_of, targets
 from advisor.model.design import Design
 from advisor.model.paths import replace
+from tests.support.dates import TODAY
 from tests.support.design_corpus import designs
-from tests.unit.evaluations import TODAY
 from tests.unit.formats.test_export_coverage_matches_files import others
 
 CATALOG = bundled()

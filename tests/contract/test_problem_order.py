@@ -12,10 +12,11 @@ from advisor.savings import SavingsList
 from advisor.session import Session
 from advisor.tui.problems.rows import build_problem_rows
 from tests.cli import conftest as cli
+from tests.support.dates import TODAY
 from tests.unit.test_imported_problems import KOPS
 
 home, run = cli.home, cli.run
-DAY = "2026-12-10"
+DAY = TODAY.isoformat()
 SINGLE_NAT = """\
 apiVersion: eksctl.io/v1alpha5
 kind: ClusterConfig

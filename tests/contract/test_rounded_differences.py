@@ -33,7 +33,7 @@ pytestmark = pytest.mark.slow
 
 @cache
 def get_context():
-    return api.Context.create(at="2026-12-01")
+    return api.Context.create()
 
 
 def evaluate(nat, volume_gib):

@@ -37,7 +37,7 @@ SENTENCE_LENGTH = 70
 
 
 def get_details(run, command):
-    default, verbose = (run(*command.split(), *screens.AT, *flag) for flag in ((), ("-v",)))
+    default, verbose = (run(*command.split(), *flag) for flag in ((), ("-v",)))
     assert verbose.code == default.code != 2, verbose.err
     assert verbose.out.startswith(default.out)
     assert verbose.err.startswith(default.err)

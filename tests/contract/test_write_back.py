@@ -19,10 +19,11 @@ from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.harmful_changes import KOPS
 
-DAY = "2026-12-18"
+DAY = TODAY.isoformat()
 WEB_GROUP = TERRAFORM[TERRAFORM.index('resource "aws_eks_node_group"') :]
 FILES = {
     "eksctl": ("shop.yaml", "shop.yaml", EKSCTL),

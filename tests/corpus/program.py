@@ -74,6 +74,7 @@ def away(home: Path) -> Iterator[None]:
         "HOME": str(home),
         "COLUMNS": "100",
         "K8S_ADVISOR_HOME": str(home),
+        "K8S_ADVISOR_TODAY": DAY,
     }
     with (
         tempfile.TemporaryDirectory() as work,

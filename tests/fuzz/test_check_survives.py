@@ -77,7 +77,7 @@ def _check(place: Path, data: bytes) -> int:
     ):
         patch.setenv("K8S_ADVISOR_HOME", str(place / "home"))
         patch.setenv("K8S_ADVISOR_DEBUG", "0")
-        code = int(main(["check", "--no-cache", "--at", "2026-11-22", name]))
+        code = int(main(["check", "--no-cache", name]))
     assert code in (0, 1, 2), err.getvalue()
     assert "Traceback" not in err.getvalue()
     assert "ADV-000" not in out.getvalue(), "a rule has failed"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import date
 from functools import cache
 
 from advisor import presets
@@ -17,8 +16,8 @@ from advisor.rules.environment import RuleEnvironment
 from advisor.rules.packs import CompiledRuleBundle, RulePack, list_rule_files
 from advisor.rules.rule import Example, Findings, Rule
 from advisor.rules.rule_file import compile_rule, read_rule
+from tests.support.dates import TODAY
 
-TODAY = date(2026, 11, 22)
 """The day on which the examples hold: ends of support are facts of the calendar."""
 
 RULE_FILES = tuple(list_rule_files(RulePack(find_bundled_directory("rules"))))

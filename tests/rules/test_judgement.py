@@ -15,7 +15,8 @@ from advisor.model.vocabulary import RuleProfile
 from advisor.rules import BROKEN_RULE, Findings, RuleBook, RuleFileProblem, Severity, State
 from advisor.rules.packs import CompiledRuleBundle
 from advisor.rules.profiles import load_profiles
-from tests.rules.rule_file import TODAY, catalog, whole_book
+from tests.rules.rule_file import catalog, whole_book
+from tests.support.dates import TODAY
 
 BAD = "2018-kops"
 

@@ -14,7 +14,8 @@ from advisor.report.summary.findings import describe_problem
 from advisor.rules import Finding, Severity, State
 from advisor.rules.order import ANY_FINDING, load_causations, sort_findings
 from tests.released.store_data import MANIFEST
-from tests.rules.rule_file import TODAY, judged, whole_book
+from tests.rules.rule_file import judged, whole_book
+from tests.support.dates import TODAY
 
 CLUSTER = """\
 Resources:

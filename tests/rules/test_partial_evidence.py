@@ -7,6 +7,7 @@ from advisor.evaluate import evaluate
 from advisor.formats.import_result import with_file_findings
 from advisor.formats.importer import import_file
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import KOPS
 from tests.support.tables import named_cases
 from tests.support.terraform_roots import import_root
@@ -16,7 +17,7 @@ RULES = RuleBook.bundled(bundled())
 PASSES, OPEN = "passes", "not evaluated"
 
 
-def check(imported, today=date(2026, 12, 18)):
+def check(imported, today=TODAY):
     return with_file_findings(evaluate(imported.design, bundled(), RULES, today), imported).findings
 
 

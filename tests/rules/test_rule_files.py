@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from datetime import UTC, datetime
+from datetime import timedelta
 from functools import cache
 
 import pytest
@@ -15,13 +15,13 @@ from advisor.rules.rule import Platform
 from tests.rules.rule_file import (
     FILE_NAMES,
     RULE_FILES,
-    TODAY,
     RuleFile,
     catalog,
     read,
     single_rule_book,
     whole_book,
 )
+from tests.support.dates import TODAY
 
 
 @pytest.fixture(params=FILE_NAMES)
@@ -77,9 +77,10 @@ def test_each_file_is_where_its_id_says() -> None:
 
 
 def test_each_rule_has_sources_and_none_was_read_in_the_future() -> None:
-    today = datetime.now(UTC).date().isoformat()
+    # A rule can be newer than the data, which is updated when it is 90 days old.
+    latest = (TODAY + timedelta(days=90)).isoformat()
     assert [rule.id for rule in rules() if not rule.sources] == []
-    late = [rule.id for rule in rules() for source in rule.sources if source.seen > today]
+    late = [rule.id for rule in rules() for source in rule.sources if source.seen > latest]
     assert late == []
 
 

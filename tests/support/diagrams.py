@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from functools import cache
 from typing import Any
 
@@ -14,8 +13,8 @@ from advisor.model.design import Design
 from advisor.report.architecture import Architecture, build_architecture
 from advisor.rules import RuleBook
 from advisor.whatif import simulate_failure
+from tests.support.dates import TODAY
 
-TODAY = date(2026, 12, 1)
 LONG_NAME = "m" * 30 + "-" + "w" * 32
 HOSTILE_NAME = '</text><script>alert("x")</script> ]]> &amp; \x00\u202e 集群🙂 ' + "W" * 150
 

@@ -36,5 +36,5 @@ def plan_takeover(tofu: OpenTofu, design: Design, root: Path) -> dict[str, set[s
 
 def list_check_errors(path: Path) -> set[str]:
     """Return the IDs of the rules that ``check`` reports as errors for a plan or a state."""
-    cluster = api.load(path, api.Context.create(at="2026-11-23"))
+    cluster = api.load(path, api.Context.create())
     return {each.rule for each in api.check(cluster).errors}

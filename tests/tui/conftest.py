@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 import pytest
@@ -29,9 +28,8 @@ from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
+from tests.support.dates import TODAY
 from tests.support.snapshots import TextSnapshot
-
-TODAY = date(2026, 11, 22)
 
 
 @pytest.fixture

@@ -23,7 +23,7 @@ SIZE = (120, 40)
 @pytest.fixture
 def context(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    return api.Context.create(at="2026-12-01", home=tmp_path / "home")
+    return api.Context.create(home=tmp_path / "home")
 
 
 def open_wizard(context, reference, **options):

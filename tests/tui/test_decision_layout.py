@@ -23,7 +23,7 @@ from advisor.tui.screens.help import render_question_help
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import QuestionFilter, build_step_questions, list_route_steps
 from advisor.tui.wrapping import NUMBER
-from tests.tui.conftest import TODAY
+from tests.support.dates import TODAY
 
 SMALL, USUAL = (76, 12), (116, 18)
 """The room within the pane's border on terminals of 80x24 and 120x40."""

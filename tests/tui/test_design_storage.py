@@ -17,8 +17,8 @@ from advisor.model.vocabulary import Tool
 from advisor.store.files import compute_digest
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
-from tests.tui.conftest import TODAY
 
 MORE_PODS = {"workload.pods": 77}
 MORE_NODES = {"nodes.pools[web].max": 9}

@@ -21,10 +21,10 @@ from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.table import ProblemTable
 from advisor.tui.screens.upgrade_plan import build_upgrade_plan_dialog
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.screen import settled, until, wait_for_problems
 from tests.support.step_scripts import read_scripts
-from tests.tui.conftest import TODAY
 
 pytestmark = pytest.mark.slow
 

@@ -14,8 +14,8 @@ from advisor.model import paths
 from advisor.rules import RuleBook
 from advisor.store.origins import save_original_file
 from advisor.tui.screens.export_preview import build_export_preview
+from tests.support.dates import TODAY
 from tests.support.screen import settled
-from tests.tui.conftest import TODAY
 from tests.tui.test_new_design import User
 
 WIDE = (120, 40)

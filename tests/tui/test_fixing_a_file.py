@@ -10,8 +10,8 @@ from advisor.inputs import InputOptions
 from advisor.tui.app import AdvisorApp
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.screen import settled, until, wait_for_problems
-from tests.tui.conftest import TODAY
 
 CLUSTER = """\
 apiVersion: eksctl.io/v1alpha5

@@ -16,8 +16,8 @@ from advisor.tui.diffs import name_changed_files, name_input
 from advisor.tui.platform_line import name_platform
 from advisor.tui.startup import prepare_wizard
 from advisor.tui.summary import render_summary
+from tests.support.dates import TODAY
 from tests.support.screen import settled, until
-from tests.tui.conftest import TODAY
 
 
 async def check_frame(pilot) -> str:

@@ -15,9 +15,9 @@ from advisor.formats.writing import export
 from advisor.inputs import InputOptions
 from advisor.tui.app import AdvisorApp
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.exported_folders import answer_preset
 from tests.support.screen import settled, until
-from tests.tui.conftest import TODAY
 
 SIZE = (120, 40)
 

@@ -12,10 +12,10 @@ from advisor.evaluate import evaluate
 from advisor.model.vocabulary import Tool, ZoneLossCapacity
 from advisor.rules import RuleBook
 from advisor.tui.widgets import recommendations
+from tests.support.dates import TODAY
 from tests.support.manifest_folders import write_files
 from tests.support.open_needs import write_unmodeled_workload
 from tests.support.screen import screen_text, settled
-from tests.tui.conftest import TODAY
 from tests.tui.typing_text import type_text
 
 MAX_KEYS = 35

@@ -13,10 +13,10 @@ from advisor.rules import RuleBook, build_rule_environment
 from advisor.store.prices import load_price_catalog, prices_folder
 from advisor.tui.app import AdvisorApp
 from tests.support import price_list_server as aws
+from tests.support.dates import TODAY
 from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import PriceListServer, price_list_server, sign_in
 from tests.support.screen import screen_text, settled, until
-from tests.tui.conftest import TODAY
 
 pytestmark = pytest.mark.slow
 

@@ -10,8 +10,8 @@ from advisor.session import Session
 from advisor.tui.app import AdvisorApp
 from advisor.tui.problems.remedies import use_design_remedies
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.screen import settled, wait_for_problems
-from tests.tui.conftest import TODAY
 from tests.tui.test_problems import open_problems
 
 ONE_AZ = """\

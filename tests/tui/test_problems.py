@@ -26,8 +26,8 @@ from advisor.tui.file_fixes import CheckedFix, check_fix_in_file
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.screen import settled, wait_for_problems
-from tests.tui.conftest import TODAY
 from tests.tui.typing_text import type_text
 from tests.unit.rules.engine_fixtures import write_rule
 
@@ -202,7 +202,7 @@ async def test_an_invalid_waiver_is_rejected_in_place(wizard: Wizard) -> None:
         await pilot.press("tab")
         type_text(app, "2026-11-21")
         await pilot.press("enter")
-        assert "the date is in the past; expected 2026-11-22 or later" in await settled(pilot)
+        assert f"the date is in the past; expected {TODAY} or later" in await settled(pilot)
         await pilot.press("escape")
         assert not design_of(app).waivers
 

@@ -26,11 +26,11 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.early_start import plan_early_start
 from advisor.tui.keys import list_key_commands
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import price_list_server, sign_in
 from tests.support.screen import until
-from tests.tui.conftest import TODAY
 
 STARTS = (None, "ha-kops", "eks-standard", "2018-kops", "shop.yaml", "infra", "new-recommended")
 SIZES = ((80, 24), (120, 40), (60, 16), (200, 60))

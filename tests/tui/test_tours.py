@@ -14,9 +14,9 @@ from advisor.recommend.answers import get_question
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.export import ExportView
 from advisor.tui.startup import prepare_wizard
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.tour import Tour
-from tests.tui.conftest import TODAY
 from tests.tui.typing_text import type_text
 
 SMALL, WIDE = (80, 24), (120, 40)

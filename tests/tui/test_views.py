@@ -25,8 +25,8 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.detail_list import Detailed
 from advisor.tui.widgets.question_pane import QuestionPane
+from tests.support.dates import TODAY
 from tests.support.screen import screen_text, settled, until, wait_for_problems
-from tests.tui.conftest import TODAY
 from tests.tui.typing_text import type_text
 
 pytestmark = pytest.mark.slow

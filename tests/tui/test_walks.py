@@ -13,8 +13,8 @@ from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import paths
 from advisor.rules import RuleBook
 from advisor.tui.field_lookup import locate_question
+from tests.support.dates import TODAY
 from tests.support.screen import until
-from tests.tui.conftest import TODAY
 from tests.tui.typing_text import type_text
 
 pytestmark = pytest.mark.slow

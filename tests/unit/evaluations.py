@@ -12,8 +12,7 @@ from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.model import paths
 from advisor.rules import RuleBook, build_rule_environment
-
-TODAY = date(2026, 11, 22)
+from tests.support.dates import TODAY
 
 
 @cache

@@ -15,8 +15,8 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation, evaluate
 from advisor.model import paths
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 
-TODAY = date(2026, 11, 22)
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
 

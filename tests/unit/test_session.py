@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from decimal import Decimal
 
 import pytest
@@ -15,8 +14,8 @@ from advisor.model.design import Design
 from advisor.report.wording.effects import describe_effect
 from advisor.rules import RuleBook
 from advisor.session import ChangeEffect, Session
+from tests.support.dates import TODAY
 
-TODAY = date(2026, 11, 22)
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
 

@@ -1,7 +1,6 @@
 """The checklist of add-ons agrees with what an export installs."""
 
 from dataclasses import replace
-from datetime import date
 from functools import cache
 
 import pytest
@@ -17,6 +16,7 @@ from advisor.model.team_addons import TEAM, list_team_addons
 from advisor.model.vocabulary import Tool
 from advisor.recommend.needs import DesignRequirements
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 from tests.unit.recommend.start_answers import build_start
 
 
@@ -26,7 +26,7 @@ def load_rules():
 
 
 def evaluate_design(design):
-    return evaluate(design, bundled(), load_rules(), date(2026, 12, 20))
+    return evaluate(design, bundled(), load_rules(), TODAY)
 
 
 def list_rule_ids(design):

@@ -20,7 +20,7 @@ IN_EVERY_FILE = {"CP-011", "OBS-001"}
 
 @pytest.fixture(scope="module")
 def context():
-    return api.Context.create(at="2026-12-18", environment="production")
+    return api.Context.create(environment="production")
 
 
 def list_rules(reference, context):

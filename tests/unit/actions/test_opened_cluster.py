@@ -20,11 +20,12 @@ from advisor.model.baseline import read_baseline
 from advisor.model.document import read_design, write_design
 from advisor.session import Session
 from advisor.store.designs import DesignStore
+from tests.support.dates import TODAY
 from tests.support.existing_clusters import CLOUDFORMATION, EKSCTL, KOPS, TERRAFORM
 
 pytestmark = pytest.mark.slow
 
-DAY = "2026-12-18"
+DAY = TODAY.isoformat()
 FILES = {
     "eksctl": ("shop.yaml", EKSCTL),
     "kops": ("shop.yaml", KOPS),

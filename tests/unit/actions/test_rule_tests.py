@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -14,6 +13,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.resources import find_bundled_directory
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.rules.packs import RulePack
+from tests.support.dates import TODAY
 from tests.unit.rules.engine_fixtures import write_rule
 
 ONE_NODE = "design.control_plane.count == 1"
@@ -36,7 +36,7 @@ def problems(tmp_path: Path, **changes: Any) -> str:
     write_rule(tmp_path, keys.pop("when"), examples=examples, **keys)
     packs = [RulePack(find_bundled_directory("rules")), RulePack(tmp_path / "rules", "ours")]
     book = RuleBook.load(packs, build_rule_environment(catalog()))
-    trials = RuleTestRunner(book, catalog(), date(2026, 11, 22))
+    trials = RuleTestRunner(book, catalog(), TODAY)
     [trial] = trials.run_all([rule for rule in book.rules if rule.pack])
     return "\n".join(trial.problems)
 

@@ -18,7 +18,8 @@ from advisor.cost.preset_prices import (
 )
 from advisor.report.cost.estimate import bill_data
 from advisor.report.cost.prices import RegionPresetCoverage, coverage_data, coverage_text
-from tests.unit.evaluations import TODAY, judged
+from tests.support.dates import TODAY
+from tests.unit.evaluations import judged
 
 REGIONS = bundled().region_names()
 NEEDED = {f"{row.service}/{row.item}" for row in TARIFFS.values()}

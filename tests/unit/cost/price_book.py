@@ -13,8 +13,7 @@ from advisor.catalog import RegionPriceBook, bundled
 from advisor.catalog.regions import ServicePrices
 from advisor.cost import Bill, Line, bill
 from advisor.plan.resources import Resource, Resources
-
-TODAY = date(2026, 11, 22)
+from tests.support.dates import TODAY
 
 _SERVICES = {
     "CloudWatch/logs_ingest_gb": "0.50",

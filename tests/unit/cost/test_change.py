@@ -15,7 +15,8 @@ from advisor.cost.change import CostChangeKind, CostDiff, compare_cost_estimates
 from advisor.model.design import Design
 from advisor.report.cost.changes import bill_change_data, bill_change_text
 from advisor.report.layout.screen import Screen
-from tests.unit.evaluations import TODAY, judged
+from tests.support.dates import TODAY
+from tests.unit.evaluations import judged
 from tests.unit.random_designs import REGION, designs
 
 STACKED = {"etcd.topology": "stacked", "etcd.members": 3}

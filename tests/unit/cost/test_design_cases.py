@@ -9,6 +9,7 @@ from advisor.cost import Charge, bill
 from advisor.cost.commitments import Commitment, evaluate_commitments
 from advisor.cost.control_planes import compare_control_plane_costs
 from advisor.cost.outlook import build_cost_outlook
+from tests.support.dates import TODAY
 from tests.support.tables import (
     EKS,
     HOSTED_ZONE,
@@ -19,7 +20,7 @@ from tests.support.tables import (
     sizes,
     workers,
 )
-from tests.unit.cost.price_book import REGION, TODAY
+from tests.unit.cost.price_book import REGION
 
 M5 = {
     "control_plane.instance_type": "m5.large",

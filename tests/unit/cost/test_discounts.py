@@ -15,7 +15,7 @@ from advisor.cost.lines import Line
 from advisor.errors import NotFoundError
 from advisor.model import paths
 from advisor.report.cost.estimate import describe_price_basis
-from tests.unit.evaluations import TODAY
+from tests.support.dates import TODAY
 
 
 def bill_with(discounts: dict[str, float], **changes: object) -> Bill:

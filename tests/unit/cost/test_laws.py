@@ -23,7 +23,7 @@ from advisor.model.design import Design
 from advisor.plan.resources import Resources
 from advisor.resources import find_bundled_directory
 from advisor.rules.schema import BILL_FACTS
-from tests.unit.cost.price_book import TODAY
+from tests.support.dates import TODAY
 from tests.unit.random_designs import REGION, designs
 
 pytestmark = pytest.mark.slow

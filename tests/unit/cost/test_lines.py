@@ -32,7 +32,8 @@ from advisor.plan.resources import (
     Resources,
     Usage,
 )
-from tests.unit.cost.price_book import REGION, TODAY, amounts, bill_of, only_line, region
+from tests.support.dates import TODAY
+from tests.unit.cost.price_book import REGION, amounts, bill_of, only_line, region
 
 K = ResourceKind
 

@@ -23,8 +23,9 @@ from advisor.report.wording.totals import (
     total_data,
 )
 from advisor.tui.summary import render_requirements, render_summary, render_summary_line
+from tests.support.dates import TODAY
 from tests.support.tables import EKS, build_design, named_cases, sizes
-from tests.unit.evaluations import TODAY, no_rules
+from tests.unit.evaluations import no_rules
 
 METRICS, LOGGING = "observability.metrics", "observability.logging"
 MANAGED, INSIGHTS = {METRICS: "managed-prometheus"}, {METRICS: "cloudwatch"}

@@ -11,8 +11,10 @@ from advisor.catalog import bundled
 from advisor.cost.charges import Charge
 from advisor.cost.outlook import CostOutlook, build_cost_outlook
 from advisor.report.cost.outlook import list_outlook_notes, outlook_data
-from tests.unit.evaluations import TODAY, judged
+from tests.unit.evaluations import judged
 
+TODAY = date(2026, 11, 22)
+"""Shortly before EKS ends extended support for 1.31, and standard support for 1.34."""
 SUPPORT = "control_plane.support_type"
 VERSION = "kubernetes.version"
 

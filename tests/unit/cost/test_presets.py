@@ -18,9 +18,9 @@ from advisor.catalog import bundled
 from advisor.cost import Bill, Line, bill, estimate_scaling_cost_range
 from advisor.cost.charges import Charge
 from advisor.model import paths
+from tests.support.dates import TODAY
 from tests.unit.cost.test_laws import calculated
 
-TODAY = date(2026, 11, 22)
 GOLDEN = Path(__file__).parents[2] / "golden" / "bills"
 
 UNPRICED: dict[str, set[str]] = {}

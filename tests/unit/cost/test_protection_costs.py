@@ -1,6 +1,5 @@
 """The resources and prices of the WAF, the access logs and the key for logs."""
 
-from datetime import date
 from decimal import Decimal
 
 import pytest
@@ -13,6 +12,7 @@ from advisor.cost.cost_drivers import find_cost_driver_field
 from advisor.model import paths, protections
 from advisor.plan.protections import estimate_requests
 from advisor.plan.resources import Meter, ResourceKind, Resources, WebAclSize
+from tests.support.dates import TODAY
 
 CATALOG = bundled()
 ALB = {"load_balancing.kind": "alb", "load_balancing.ingress": "alb"}
@@ -39,7 +39,7 @@ def find(design, name):
 
 def price(*resources):
     prices = CATALOG.book("us-east-1")
-    return bill(Resources(resources), prices, CATALOG, date(2026, 12, 1), "1.36")
+    return bill(Resources(resources), prices, CATALOG, TODAY, "1.36")
 
 
 def test_ten_rules_and_50_million_requests_cost_45_dollars():

@@ -19,7 +19,8 @@ from advisor.model.document import read_design
 from advisor.model.infrastructure import list_purchase_shares
 from advisor.model.vocabulary import Purchase
 from advisor.report.cost.outlook import list_outlook_notes, outlook_data
-from tests.unit.evaluations import TODAY, judged
+from tests.support.dates import TODAY
+from tests.unit.evaluations import judged
 
 POOL = "nodes.pools[workers]"
 HOURS = "workload.hours_per_week"

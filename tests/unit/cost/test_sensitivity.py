@@ -20,7 +20,8 @@ from advisor.model.design import Workload
 from advisor.plan.workloads import SIZES, apply_workload_profile
 from advisor.report.cost.changes import assumptions_data, assumptions_text, sensitivity_chart_text
 from advisor.report.cost.outlook import control_planes_data, control_planes_text
-from tests.unit.evaluations import TODAY, judged
+from tests.support.dates import TODAY
+from tests.unit.evaluations import judged
 
 
 def assumed(preset: str, changes: dict[str, Any] | None = None) -> dict[str, AssumptionSensitivity]:

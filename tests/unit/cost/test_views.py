@@ -29,7 +29,8 @@ from advisor.report.cost.estimate import (
     list_stale_lines,
     number_price_sources,
 )
-from tests.unit.evaluations import TODAY, judged
+from tests.support.dates import TODAY
+from tests.unit.evaluations import judged
 from tests.unit.random_designs import REGION, designs
 
 REFRESHED = Provenance(

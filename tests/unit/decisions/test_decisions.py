@@ -6,7 +6,6 @@ import subprocess
 import sys
 import typing
 from collections.abc import Iterator
-from datetime import date
 from enum import StrEnum
 from typing import Any, Final
 
@@ -39,8 +38,8 @@ from advisor.model.vocabulary import (
     Tool,
 )
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 
-TODAY: Final = date(2026, 11, 22)
 ALL: Final = decisions.registry()
 IDS: Final = [decision.id for decision in ALL]
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
-from datetime import date
 from functools import cache
 from itertools import product
 from math import prod
@@ -36,12 +35,12 @@ from advisor.model.design import Design
 from advisor.plan.other_regions import plan_all_regions
 from advisor.rules import RuleBook
 from advisor.rules.packs import read_pack
+from tests.support.dates import TODAY
 from tests.unit.random_designs import designs
 from tests.unit.rules.engine_fixtures import write_rule
 
 pytestmark = pytest.mark.slow
 
-TODAY = date(2026, 11, 22)
 Figures = tuple[int, int, int]
 
 

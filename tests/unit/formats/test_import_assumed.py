@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import Any
 
 import pytest
@@ -25,6 +24,7 @@ from advisor.report.rule_explanation import RuleVerdict, explain
 from advisor.report.wording.findings import findings_data
 from advisor.rules import RuleBook, select_findings_with_questions
 from advisor.rules.facts import FACT_DEPENDENCIES
+from tests.support.dates import TODAY
 from tests.support.findings import render_findings
 
 CATALOG = bundled()
@@ -65,7 +65,7 @@ spec: {role: Node, machineType: m6i.large, minSize: 2, maxSize: 4, subnets: [a, 
 
 
 def _judged(design: Design) -> Evaluation:
-    return evaluate(design, CATALOG, RULES, date(2026, 12, 18))
+    return evaluate(design, CATALOG, RULES, TODAY)
 
 
 def _imported() -> Design:

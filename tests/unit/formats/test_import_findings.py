@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date
 
 import pytest
 import yaml
@@ -13,11 +12,11 @@ from advisor.evaluate import evaluate
 from advisor.formats import importer
 from advisor.formats.import_result import make_finding_locator, with_file_findings
 from advisor.rules import Finding, RuleBook, Severity
+from tests.support.dates import TODAY
 from tests.support.kops_clusters import BASES, Manifests
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 12, 18)
 
 
 def _errors(manifests: Manifests) -> dict[str, Finding]:

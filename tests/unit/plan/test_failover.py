@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from advisor import plan, presets
@@ -19,6 +17,7 @@ from advisor.plan.failover import (
 )
 from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.plan.standby import count_standby_nodes, size_additional_cluster
+from tests.support.dates import TODAY
 from tests.support.second_regions import (
     ACTIVE,
     ROUTED,
@@ -30,7 +29,6 @@ from tests.support.second_regions import (
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
 
-TODAY = date(2026, 12, 29)
 INTERNAL = {"load_balancing.scheme": "internal"}
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import yaml
 
 from advisor import plan, presets
@@ -16,6 +14,7 @@ from advisor.model import paths
 from advisor.plan.quotas import plan_quotas
 from advisor.plan.resources import InstanceSize
 from advisor.plan.vcpu_facts import build_vcpu_facts
+from tests.support.dates import TODAY
 from tests.support.tables import named_cases
 
 CATALOG = bundled()
@@ -95,7 +94,7 @@ def test_an_import_has_only_its_own_node_pools():
 
 def test_the_estimate_at_maximum_size_prices_the_node_pool_for_large_pods():
     totals = [
-        estimate_bill_at_maximum(build(fields), CATALOG, date(2026, 12, 1)).total
+        estimate_bill_at_maximum(build(fields), CATALOG, TODAY).total
         for fields in ({}, RANGE, {"max": 26})
     ]
     assert totals[0] < totals[1] == totals[2]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
@@ -13,6 +12,7 @@ from advisor.catalog import bundled
 from advisor.cost import Category
 from advisor.evaluate import Evaluation, evaluate
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -22,7 +22,7 @@ STORY = ("2016-single-master", "2016-true-ha", "2018-kops", "ha-kops", "eks-stan
 
 @pytest.fixture(scope="module")
 def story() -> dict[str, Evaluation]:
-    today = date(2026, 11, 22)
+    today = TODAY
     return {name: evaluate(presets.load(name), CATALOG, RULES, today) for name in presets.names()}
 
 

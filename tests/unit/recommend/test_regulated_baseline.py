@@ -19,7 +19,7 @@ from advisor.recommend.stages.ingress import choose_load_balancer
 from advisor.recommend.stages.placement import choose_zone_count
 from advisor.session import Session
 
-CONTEXT = api.Context.create(at="2026-12-01")
+CONTEXT = api.Context.create()
 PCI = ("compliance", ["pci"])
 RETENTION = "observability.log_retention_days"
 DEVELOPMENT = {"environment": "development"}

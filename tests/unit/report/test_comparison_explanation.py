@@ -80,7 +80,7 @@ BASE = (
 
 @cache
 def get_context():
-    return api.Context.create(at="2026-12-01")
+    return api.Context.create()
 
 
 def build(changes):

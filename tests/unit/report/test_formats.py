@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
-from datetime import date
 from typing import Any
 from xml.etree import ElementTree as ET
 
@@ -33,6 +32,7 @@ from advisor.report.check.ci_results import (
     fingerprint_finding,
 )
 from advisor.rules import Finding, Severity, State
+from tests.support.dates import TODAY
 from tests.support.sarif_schema import SARIF_SCHEMA
 
 FINDING = Finding(
@@ -57,7 +57,7 @@ def checked(*results: ReportedFinding, file: str = "a.yaml", name: str = "a") ->
         name=name,
         reference=file or name,
         file=file,
-        today=date(2026, 11, 22),
+        today=TODAY,
         results=results,
         not_evaluated=(),
         passed=(),

@@ -5,7 +5,6 @@ import re
 import shlex
 import subprocess
 from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 import pytest
@@ -19,6 +18,7 @@ from advisor.report.check.ci_formats import (
 )
 from advisor.report.check.ci_results import CheckedDesign, FindingStatus, ReportedFinding
 from advisor.rules import Finding, Severity, State
+from tests.support.dates import TODAY
 
 
 def result(severity=Severity.WARNING, message="Something is wrong.", within=""):
@@ -45,7 +45,7 @@ def design(*results):
         name="orders",
         reference="infra",
         file="infra",
-        today=date(2026, 12, 25),
+        today=TODAY,
         results=results,
         not_evaluated=(),
         passed=(),

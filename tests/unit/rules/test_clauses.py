@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from advisor import presets
@@ -11,8 +9,7 @@ from advisor.catalog import bundled
 from advisor.evaluate import evaluate, get_rule_facts
 from advisor.rules import RuleBook
 from advisor.rules.explain import evaluate_clauses, split_and_clauses, split_comparison
-
-TODAY = date(2026, 11, 22)
+from tests.support.dates import TODAY
 
 
 @pytest.fixture(scope="module")

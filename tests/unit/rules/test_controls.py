@@ -17,7 +17,7 @@ from advisor.recommend import list_requirements
 from advisor.rules.control_status import ControlStatus, assess_controls
 from advisor.rules.controls import STANDARD_NAMES, load_controls
 
-CONTEXT = api.Context.create(at="2026-12-01")
+CONTEXT = api.Context.create()
 EKS, KOPS = "eks-standard", "ha-kops"
 ALB = {"load_balancing.kind": "alb", "load_balancing.ingress": "alb"}
 NLB = {"load_balancing.kind": "nlb", "load_balancing.ingress": "traefik"}

@@ -1,5 +1,3 @@
-from datetime import date
-
 import pytest
 
 from advisor.actions.context import Context
@@ -9,7 +7,7 @@ from advisor.actions.loading.manifests import read_manifests
 
 @pytest.fixture(scope="session")
 def context():
-    return Context.create(at=date(2026, 12, 26))
+    return Context.create()
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from advisor.report.summary.whatif import summarize_failure
 from advisor.scenarios import Outcome
 from tests.unit.scenarios.designs import NIGHT_SIZE, WEB, A, change
 
-CONTEXT = api.Context.create(at="2026-12-25").without_rules()
+CONTEXT = api.Context.create().without_rules()
 PLAIN_WEB = {"workload.applications": [WEB], "workload.stateful_gib": 0}
 
 

@@ -10,7 +10,7 @@ from advisor.scenarios import Outcome, ScenarioId
 from advisor.whatif import find_cheapest_fix
 from tests.unit.scenarios.designs import NIGHT_SIZE, change, sized
 
-CONTEXT = api.Context.create(at="2026-12-25").without_rules()
+CONTEXT = api.Context.create().without_rules()
 
 
 def find_fix(evaluation, scenario):

@@ -15,7 +15,7 @@ from advisor.session import Session
 from advisor.sizing.counts import resize_node_groups
 from advisor.whatif import find_cheapest_fix
 
-CONTEXT = api.Context.create(at="2026-12-25").without_rules()
+CONTEXT = api.Context.create().without_rules()
 CATALOG = CONTEXT.catalog
 # The millicores of the type, less the EKS reservation and 230 for the preset's DaemonSets.
 FREE = {"m6i.xlarge": 3_690, "m6i.2xlarge": 7_680, "m6i.4xlarge": 15_660}
@@ -58,7 +58,7 @@ def build_design(kind, millicores, *, manifests=False, nodes=3):
 
 def count_added_nodes(design):
     """Return the minimum size to which each command grows the design."""
-    context = api.Context.create(at="2026-12-25")
+    context = api.Context.create()
     session = Session(design, context.evaluate, catalog=CATALOG)
     finding = next(f for f in session.evaluation.findings.fired if f.rule == "AZ-006")
     fixed = paths.replace(design, propose_fix(session, context.rules, finding).edits)
@@ -91,7 +91,7 @@ def test_a_fix_adds_the_node_that_a_tight_fit_needs():
 def test_an_average_pod_that_fits_on_no_node_is_an_error():
     totals = {"workload.pods": 2, "workload.cpu_requests_vcpus": 18}
     design = paths.replace(presets.load("eks-standard"), totals)
-    evaluation = api.Context.create(at="2026-12-25").evaluate(design)
+    evaluation = api.Context.create().evaluate(design)
     assert "WL-016" in [finding.rule for finding in evaluation.findings.fired]
     assert not evaluation.scenarios[ScenarioId.ZONE].met
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import Any
 
 import pytest
@@ -12,7 +11,7 @@ from advisor.actions.whatif import simulate_failure
 from advisor.model import paths
 from advisor.whatif import FailureSimulation
 
-CONTEXT = api.Context.create(at=date(2026, 12, 25).isoformat()).without_rules()
+CONTEXT = api.Context.create().without_rules()
 
 
 def fail(preset: str, part: str, changes: dict[str, Any] | None = None) -> FailureSimulation:

@@ -1,7 +1,6 @@
 """The upgrade steps that drain, terminate or delete nodes, and what comes before them."""
 
 import re
-from datetime import date
 from decimal import Decimal
 
 from advisor.availability import Parameters
@@ -11,6 +10,7 @@ from advisor.upgrade.commands import Host
 from advisor.upgrade.tools.base import Deployment, StepChange
 from advisor.upgrade.tools.eksctl import EksctlUpgrade
 from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
+from tests.support.dates import TODAY
 from tests.support.eksctl_changes import group, list_calls
 from tests.support.tables import EKSCTL, KUBEADM_STACK, build_design, named_cases
 
@@ -18,7 +18,7 @@ from tests.support.tables import EKSCTL, KUBEADM_STACK, build_design, named_case
 def list_commands(tool, changes, before, after):
     """Return the commands that take a cluster from 1.34 to 1.35, and its file to ``after``."""
     design, catalog = build_design(changes | {"kubernetes.version": "1.34"}), bundled()
-    today, cost = date(2026, 12, 18), Decimal(100)
+    today, cost = TODAY, Decimal(100)
     *_, step = plan_upgrade(design, (), catalog, today, "1.35", cost, Parameters.bundled()).steps
     upgrade = tool(Deployment(design, catalog, "shop", "1.34", "1.35", [before], has_files=True))
     return list(upgrade.build_commands(StepChange(step, [before], [after], {"step.yaml": ""})))

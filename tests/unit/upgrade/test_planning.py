@@ -19,10 +19,9 @@ from advisor.model import paths
 from advisor.report.upgrade.migration import build_migration_phases
 from advisor.upgrade import UpgradePlan, deadlines, find_removed_api_usages, plan_upgrade
 from advisor.upgrade.manifests import UnreadableManifest
+from tests.support.dates import TODAY
 from tests.support.old_manifests import old_manifests
 from tests.support.running_clusters import EKS_1_31, KOPS_1_30
-
-TODAY = date(2026, 12, 18)
 
 
 def _plan(on: UpgradeSource, target: str | None = None) -> UpgradePlan:

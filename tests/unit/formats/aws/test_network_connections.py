@@ -1,7 +1,6 @@
 """An endpoint or a gateway counts only where it is connected."""
 
 import json
-from datetime import date
 
 import pytest
 
@@ -25,6 +24,7 @@ from advisor.plan.provisioning import count_imported_nat_gateways
 from advisor.plan.resources import ResourceKind
 from advisor.plan.traffic import endpoint_usage, estimate_nat_gb
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 from tests.support.tables import named_cases
 from tests.support.terraform_roots import LOCAL_MODULES, PUBLIC_MODULES, import_root
 from tests.unit.formats.aws.test_worker_subnets import ROOT as NETWORK
@@ -237,7 +237,7 @@ def list_states(imported):
 
 
 def check(design):
-    return evaluate(design, bundled(), RULES, date(2026, 12, 18)).findings
+    return evaluate(design, bundled(), RULES, TODAY).findings
 
 
 @pytest.mark.parametrize("case", ENDPOINT_CASES)
@@ -555,7 +555,7 @@ def test_a_disconnected_endpoint_is_paid_for_and_carries_nothing():
     assert not endpoint_usage("logs", broken)
     assert can_join_without_nat(working)
     assert not can_join_without_nat(broken)
-    assert evaluate(broken, bundled(), RULES, date(2026, 12, 18)).bill.facts()["endpoints_usd"] > 0
+    assert evaluate(broken, bundled(), RULES, TODAY).bill.facts()["endpoints_usd"] > 0
 
 
 def test_the_finding_names_the_connection_and_its_line():
@@ -615,7 +615,7 @@ def test_gateways_that_may_not_be_needed_are_not_reported():
     ids=["one of three", "two of three", "none of one"],
 )
 def test_unused_nat_gateways_are_paid_for(edits, billed):
-    plan = evaluate(read(edits).design, bundled(), RULES, date(2026, 12, 18)).plan
+    plan = evaluate(read(edits).design, bundled(), RULES, TODAY).plan
     assert plan.resources.count(ResourceKind.NAT_GATEWAY) == billed
 
 

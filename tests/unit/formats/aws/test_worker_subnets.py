@@ -1,7 +1,5 @@
 """Rules and scenarios follow the routes of each subnet that runs pods."""
 
-from datetime import date
-
 import pytest
 
 from advisor import presets
@@ -11,6 +9,7 @@ from advisor.evaluate import evaluate, get_rule_facts
 from advisor.model import paths
 from advisor.plan.worker_subnets import list_load_balancer_zones, list_worker_subnets
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 from tests.support.terraform_roots import import_root
 
 RULES = RuleBook.bundled(bundled())
@@ -101,7 +100,7 @@ def read(edits, text=ROOT):
 
 
 def check(design):
-    return evaluate(design, bundled(), RULES, date(2026, 12, 18))
+    return evaluate(design, bundled(), RULES, TODAY)
 
 
 def list_fired(design):

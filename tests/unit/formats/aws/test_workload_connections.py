@@ -12,7 +12,7 @@ import yaml
 from advisor import api
 from tests.support.tables import named_cases
 
-CONTEXT = api.Context.create(at="2026-12-01")
+CONTEXT = api.Context.create()
 UNKNOWN = {"Fn::ImportValue": "elsewhere"}
 CUSTOM = {"Hidden": {"Type": "Custom::Anything", "Properties": {}}}
 

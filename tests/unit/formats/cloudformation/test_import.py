@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterator
-from datetime import date
 from functools import cache
 from itertools import islice
 from typing import Any
@@ -36,11 +35,11 @@ from tests.support.cloudformation_others import (
     NETWORK_STACK,
     SAMPLE,
 )
+from tests.support.dates import TODAY
 from tests.support.design_corpus import Advice, designs
 from tests.unit.formats.cloudformation.test_export import VARIANTS
 
 CATALOG = bundled()
-TODAY = date(2026, 11, 23)
 RANDOM = 15
 SET_UP_BY_SCRIPTS = (
     "autoscaling.karpenter.node_repair",

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from datetime import date
 from typing import Any
 
 import pytest
@@ -14,6 +13,7 @@ from advisor.formats import importer
 from advisor.formats.import_result import ImportResult
 from advisor.plan import build
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -132,7 +132,7 @@ def test_a_nested_stack_has_the_parameters_and_outputs_that_it_is_handed() -> No
 
 def _judged(found: ImportResult) -> tuple[set[str], set[str]]:
     """The rules that fire, and those that lack what they read."""
-    findings = evaluate(found.design, CATALOG, RULES, date(2026, 12, 18)).findings
+    findings = evaluate(found.design, CATALOG, RULES, TODAY).findings
     return {each.rule for each in findings.fired}, {each.rule for each in findings.not_evaluated}
 
 
@@ -200,6 +200,6 @@ def test_missing_resource_is_not_evaluated_beside_an_unread_stack() -> None:
     resources = {"Cluster": _cluster(SubnetIds=["subnet-0a1", "subnet-0a2"]), "Nodes": NODES}
     nested = {"Type": "AWS::CloudFormation::Stack", "Properties": {"TemplateURL": "https://a/b"}}
     design = _read(_template(resources | {"More": nested})).design
-    findings = evaluate(design, CATALOG, RULES, date(2026, 12, 18)).findings
+    findings = evaluate(design, CATALOG, RULES, TODAY).findings
     missing = {finding.rule: finding.missing for finding in findings.not_evaluated}
     assert missing["STO-020"] == "resources that are not in the input"

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 import yaml
 
@@ -12,10 +10,10 @@ from advisor.evaluate import evaluate
 from advisor.formats import importer
 from advisor.formats.import_result import with_file_findings
 from advisor.rules import Finding, RuleBook, Severity
+from tests.support.dates import TODAY
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 12, 18)
 
 GROUP = {"name": "web", "instanceType": "m6i.large", "minSize": 3, "privateNetworking": True}
 

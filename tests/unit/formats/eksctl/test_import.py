@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from datetime import date
 from ipaddress import ip_network
 from itertools import combinations
 from typing import Any, Final
@@ -25,6 +24,7 @@ from advisor.formats.import_result import ImportedField, ImportResult, ValueOrig
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 from tests.support.declared_checks import Edits
 from tests.support.eksctl_cases import GONE, edited
 from tests.support.eksctl_mutants import mutants, text
@@ -59,7 +59,7 @@ TAKEN: Final[tuple[tuple[str, Edits], ...]] = (
 
 
 def _judged(design: Design) -> Evaluation:
-    return evaluate(design, CATALOG, RuleBook.bundled(CATALOG), date(2026, 11, 23))
+    return evaluate(design, CATALOG, RuleBook.bundled(CATALOG), TODAY)
 
 
 @pytest.mark.slow(except_first=True)

@@ -16,8 +16,8 @@ from advisor.model.paths import list_changed_fields
 from advisor.model.vocabulary import Tool
 from advisor.report.import_report import import_report_data
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 from tests.support.findings import render_import_details
-from tests.unit.evaluations import TODAY
 from tests.unit.formats.kube_aws.test_import import CLUSTER
 from tests.unit.formats.kube_aws.test_import_parts import HA, MINIMAL
 

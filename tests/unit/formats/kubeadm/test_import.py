@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from advisor import presets
@@ -20,10 +18,10 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.report.cost.estimate import bill_text
 from advisor.rules import RuleBook
+from tests.support.dates import TODAY
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-TODAY = date(2026, 12, 23)
 OWN = [name for name in presets.names() if not presets.load(name).control_plane.managed]
 
 CLUSTER = """\

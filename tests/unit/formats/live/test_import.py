@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import date
 from typing import Any
 
 import pytest
@@ -19,6 +18,7 @@ from advisor.model.document import read_design, write_design
 from advisor.plan import build
 from advisor.plan.resources import ResourceKind
 from tests.support.aws_services import AwsServices, aws_services, error, of, sign_in
+from tests.support.dates import TODAY
 from tests.support.live_clusters import (
     PRIVATE,
     PUBLIC,
@@ -79,7 +79,7 @@ def left(found: ImportResult) -> dict[tuple[Any, ...], str]:
 
 def list_rules(result: ImportResult) -> tuple[set[str], set[str]]:
     """The rules that fire, and those that are not evaluated."""
-    findings = evaluate(result.design, bundled(), RULES, date(2026, 12, 18)).findings
+    findings = evaluate(result.design, bundled(), RULES, TODAY).findings
     return {each.rule for each in findings.fired}, {each.rule for each in findings.not_evaluated}
 
 

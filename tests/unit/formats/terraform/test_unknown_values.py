@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from datetime import date
 from functools import cache
 
 import pytest
@@ -16,6 +15,7 @@ from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.document import read_design, write_design
 from advisor.rules import RuleBook, Severity
+from tests.support.dates import TODAY
 from tests.support.terraform_roots import EXISTING_VPC, LOCAL_MODULES, PUBLIC_MODULES, import_root
 
 ROOTS = {"public": PUBLIC_MODULES, "local": LOCAL_MODULES, "existing": EXISTING_VPC}
@@ -31,7 +31,7 @@ def rules():
 
 def evaluate_root(files):
     imported = import_root(files)
-    evaluation = evaluate(imported.design, bundled(), rules(), date(2026, 12, 25))
+    evaluation = evaluate(imported.design, bundled(), rules(), TODAY)
     return with_file_findings(evaluation, imported)
 
 
