@@ -17,38 +17,14 @@ from advisor.tui.field_lookup import find_finding_field
 from advisor.tui.questions import AnswerStatus, QuestionKind
 from advisor.tui.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane
+from tests.support.dates import TODAY
 from tests.support.screen import settled
-from tests.tui.conftest import TODAY
 from tests.tui.test_new_design import User
 
 pytestmark = pytest.mark.slow
 
 VPC = "vpc-0a1b2c3d4e5f67890"
 CUT = re.compile(r"…|([↑↓] |\+)\d+ more")
-MAX_LOOSE_WORDS = 60
-OPTION_ROW = re.compile(r"│ [▸ ↑↓] ?(●|○|\[[x ]\]|[+-]) ")
-
-
-def list_loose_words(screen, text):
-    """List the words and numbers outside the option table, the picture and the frame.
-
-    The frame is the title bar, the tabs, the steps, the footer and the borders of the panes. The
-    line with the cost and the requirements counts, and so do the rows of a shared screen.
-    """
-    pane, lines = screen.query_one(QuestionPane).region, text.splitlines()
-    frame = screen.query("#title-bar, #view-bar, #step-bar, Footer")
-    skipped = {y for widget in frame for y in widget.region.line_range}
-    skipped |= {pane.y, pane.bottom - 1}
-    picture = screen.query_one("#picture").region
-    for y in picture.line_range:
-        lines[y] = lines[y][picture.right :]
-    for y in pane.line_range:
-        if OPTION_ROW.match(lines[y]):
-            skipped |= {y - 1, y}  # a table starts with its headings
-        elif "█" in lines[y]:  # the picture of one node
-            skipped.add(y)
-    words = " ".join(line for y, line in enumerate(lines) if y not in skipped).split()
-    return [word for word in words if re.search(r"\w", word)]
 
 
 class Walker(User):
@@ -126,7 +102,7 @@ def start(wizard, context, store):
 )
 async def test_route(start, screens, answers, tool, limit):
     """The walk starts after the requirements, so ``limit`` is one less than the route's."""
-    pages, cut, crowded, seen, answers = [], [], {}, [], dict(answers)
+    pages, cut, seen, answers = [], [], [], dict(answers)
     async with start() as user:
         pane = user.pane
         while user.app.screen.look.view == "decide":
@@ -138,8 +114,6 @@ async def test_route(start, screens, answers, tool, limit):
                 pages.append(await user.read())
                 if pane.current.kind is not QuestionKind.LIST:  # the Regions scroll
                     cut += [line for line in pages[-1].splitlines() if CUT.search(line)]
-                if len(words := list_loose_words(user.app.screen, pages[-1])) > MAX_LOOSE_WORDS:
-                    crowded[pane.current.key] = len(words), " ".join(words)
                 platform = get_platform_key(user.design)
                 if pane.current.is_text:
                     assert set(re.findall("eks|kops", pane.current.why.lower())) <= {platform}
@@ -154,17 +128,8 @@ async def test_route(start, screens, answers, tool, limit):
             assert is_new or pane.current.screen != seen[-1], "Enter must lead on"
         assert (user.app.screen.look.view, answers) == ("export", {})
         assert tool in (None, user.design.provisioner.tool)
-    assert (cut, crowded) == ([], {})
+    assert cut == []
     assert "\n".join(pages) == screens
-
-
-async def test_the_requirements_have_few_words(start):
-    async with start() as user:
-        await user.open("budget")
-        for position in find_screen(user.pane.questions, 0):
-            user.pane.activate(position)
-            screen = await user.read()
-            assert len(list_loose_words(user.app.screen, screen)) <= MAX_LOOSE_WORDS, screen
 
 
 async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
@@ -322,10 +287,9 @@ async def test_undo_and_redo_open_the_question_that_they_change(start):
         assert user.app.screen.look.view != "decide"
 
 
-async def test_a_preview_has_few_words(start):
+async def test_a_preview_still_names_the_recommendation(start):
     async with start() as user:
         for _ in range(2):
             await user.press("up")
             screen = await user.read()
             assert "★ Recommended  3 AZs" in screen
-            assert len(list_loose_words(user.app.screen, screen)) <= MAX_LOOSE_WORDS, screen

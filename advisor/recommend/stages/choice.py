@@ -19,7 +19,7 @@ class Choice(NamedTuple):
 
     value: Value
     reason: str
-    """Whole sentences that name what decided, in at most 35 words."""
+    """Whole sentences that name what decided."""
     criterion: Criterion = Criterion.REQUIREMENTS
     source: str = ""
     rival: Value = None

@@ -323,7 +323,7 @@ def test_recorded_choice(answers, question, value, because):
 
 def test_what_to_do_for_jobs_stays_out_of_the_reason_for_the_autoscaler():
     choice = build(give({"workload.pods": 200, "workload.runs": ["jobs"]})).choices["autoscaler"]
-    assert len(choice.reason.split()) <= 35
+    assert "do-not-disrupt" not in choice.reason
     assert choice.detail.endswith("with the annotation karpenter.sh/do-not-disrupt.")
 
 

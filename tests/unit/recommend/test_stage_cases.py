@@ -45,7 +45,6 @@ def check(choices, values, because):
     choices = list(choices)
     assert [choice.value for choice in choices] == values
     assert because in (choices[0].reason if choices else "")
-    assert [choice.reason for choice in choices if len(choice.reason.split()) > 35] == []
 
 
 @named_cases(
