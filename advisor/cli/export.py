@@ -250,6 +250,8 @@ def _report_problems(result: api.ExportResult, *, force: bool) -> bool:
             "\nNothing was exported. Fix the findings above, or use --force to export anyway."
         )
         return False
+    if result.export.version_warning:
+        print_status("\n".join(screen.wrap(f"Warning: {result.export.version_warning}")))
     for finding in result.other_errors:
         warning = f"Warning: the design has the error {finding.rule}. {finding.title}."
         print_status("\n".join(screen.wrap(warning)))

@@ -62,11 +62,17 @@ def apply_newest_version(design: Design, catalog: Catalog, today: date) -> Desig
 
 
 def describe_expired_version(design: Design, catalog: Catalog, today: date) -> str:
-    """Say that the data has no supported version for a new design; empty if it has one."""
+    """Say what to do about a version past standard support; empty for any other version."""
     version, component = minor_version(design.kubernetes.version), _get_component(design)
     state = catalog.calendar.support_state(version, today, component)
     if state not in (SupportState.EXTENDED, SupportState.ENDED):
         return ""
+    newest = choose_version_for_fix(design, catalog, today)
+    if catalog.calendar.support_state(newest, today, component) is SupportState.STANDARD:
+        return (
+            f"Kubernetes {version} is past standard support. Use {newest} for a new cluster, or "
+            "run k8s-advisor upgrade for a running one."
+        )
     releases = _list_available_releases(design, catalog, today)
     if any(release.state(today) is SupportState.STANDARD for release in releases):
         problem = f"data (dated {catalog.as_of}) has no tool and chart releases for a newer version"

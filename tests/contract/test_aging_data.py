@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 from advisor import api, presets
+from advisor.actions.dates import TODAY_VARIABLE
 from advisor.addons.resolution import resolve
 from advisor.addons.target import infer_target
 from advisor.catalog import bundled
@@ -163,16 +164,18 @@ def test_propose_says_that_the_calendar_has_run_out():
     assert f"support calendar (dated {DATA_DAY}) has run out" in proposals.notes[0]
 
 
-def test_note_names_the_charts_while_the_calendar_has_a_supported_version():
+def test_note_names_the_charts_while_the_calendar_has_a_supported_version(chart_ranges):
     day = CATALOG.calendar.eks_standard_end("1.35")
     design = paths.replace(presets.load("eks-standard"), {"kubernetes.version": "1.35"})
     assert describe_expired_version(design, CATALOG, day - timedelta(days=1)) == ""
+    assert "Use 1.37 for a new cluster" in describe_expired_version(design, CATALOG, day)
+    chart_ranges.append([("1.30", "1.35")])
     assert "no tool and chart releases" in describe_expired_version(design, CATALOG, day)
 
 
 @pytest.mark.usefixtures("chart_ranges")
 def test_new_updates_only_current_presets(monkeypatch, capsys):
-    monkeypatch.setattr("advisor.actions.dates.parse_date", lambda _: LATER)
+    monkeypatch.setenv(TODAY_VARIABLE, LATER.isoformat())
     new.save_copy("eks-auto", "current", is_new=True)
     assert "has run out" in capsys.readouterr().err
     new.save_copy("2018-eks", "historical", is_new=True)

@@ -40,6 +40,7 @@ from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Origin, is_imported
 from advisor.model.gaps import Gap
 from advisor.model.vocabulary import Tool
+from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES, Refusal
 from advisor.store.origins import OriginalFileText
@@ -184,6 +185,8 @@ def export_and_check_design(
             return ExportResult(design, exported, ())
     checked = _with_target_provisioner(target, design, version)
     evaluation = evaluator(checked)
+    expired = describe_expired_version(checked, catalog, evaluation.today)
+    exported = replace(exported, version_warning=expired)
     rejected = [
         finding
         for finding in evaluation.findings.refused

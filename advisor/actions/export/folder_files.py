@@ -60,9 +60,15 @@ def adapt_export(
     if last and not (changes.fields or changes.fixed_fields or earlier.merged_sides):
         repeated = repeat_export(export, last, catalog, names)
         shown = restrict_to_new_cluster(repeated.export, reasons) if reasons else repeated.export
+        # A later date alone is no edit, and must not drop steps that were not applied yet.
+        shown = replace(shown, version_warning=last.version_warning)
         if not list_regenerated_files(list_output_files(shown, ()), earlier):
             same = replace(
-                last, design=record.design, holds_design=record.holds_design, has_shapes=True
+                last,
+                design=record.design,
+                holds_design=record.holds_design,
+                has_shapes=True,
+                version_warning=record.version_warning,
             )
             return ExportUpdate(repeated.export, same, ExportChanges()), FileEffects()
     effects = FileEffects() if changes.fixed_fields else _find_effects(export_now, record, earlier)

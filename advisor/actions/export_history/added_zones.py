@@ -20,4 +20,5 @@ def keep_cluster_subnets(export: Export, earlier: ExportRecord, catalog: Catalog
     kept = keep_control_plane_zones(earlier.design, design, export.target)
     if kept is design:
         return export
-    return replace(writing.export(export.target, kept, catalog), holds_design=export.holds_design)
+    again = writing.export(export.target, kept, catalog)
+    return replace(again, holds_design=export.holds_design, version_warning=export.version_warning)

@@ -130,7 +130,14 @@ def plan_export_update(
     ]
     return ExportUpdate(
         updated,
-        ExportRecord(export.target, export.design, history.entries, records, export.holds_design),
+        ExportRecord(
+            export.target,
+            export.design,
+            history.entries,
+            records,
+            export.holds_design,
+            version_warning=export.version_warning,
+        ),
         replace(changes, fixed_fields=changes.fixed_fields or tuple(fixed)),
     )
 

@@ -37,6 +37,8 @@ class ExportRecord:
     """The record that this export was an edit of. With it, the export can be repeated exactly."""
     has_shapes: bool = True
     """Whether ``design`` has its pod shapes. Earlier releases left them out."""
+    version_warning: str = ""
+    """The only text that depends on the day of the export."""
 
     def restore_design(self, present: Design) -> Design:
         """Return the exported design. Shapes that were not recorded are those of ``present``."""
@@ -64,6 +66,8 @@ def serialize_record(record: ExportRecord) -> dict[str, Any]:
     for name in ("edited_fields", "retired_files", "warnings"):
         if lines := getattr(record, name):
             data[name] = "\n".join(lines)
+    if record.version_warning:
+        data["version_warning"] = record.version_warning
     if record.before:
         data["before"] = serialize_record(replace(record.before, before=None))
     return data
@@ -103,6 +107,7 @@ def parse_record(data: Any, folder: Path) -> ExportRecord:
             tuple(data.get("warnings", "").splitlines()),
             parse_record(data["before"], folder) if "before" in data else None,
             bool(data.get("has_shapes")),
+            str(data.get("version_warning", "")),
         )
     except (AdvisorError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
         problem = "its design is damaged, or was written by a newer release"

@@ -120,6 +120,7 @@ def _render_readme(export: Export, files: Sequence[ExportFile]) -> str:
     title, *lines = export.header or (f"Export for {export.target}",)
     return _join_blocks(
         f"# {escape_literal(title)}",
+        f"**Warning:** {escape_literal(export.version_warning)}" if export.version_warning else "",
         *_render_header_markdown(lines),
         *_render_manual_steps(export),
         *_render_change_section(export),

@@ -104,6 +104,8 @@ class Export:
     """What it does to the nodes and data of a cluster that runs the folder's previous export."""
     holds_design: bool = field(default=False, compare=False)
     """Whether a folder gets the design as a file. An edit of imported files has no need of one."""
+    version_warning: str = field(default="", compare=False)
+    """Set if the Kubernetes version is past standard support on the day of the export."""
 
     @property
     def deployment_files(self) -> tuple[ExportFile, ...]:

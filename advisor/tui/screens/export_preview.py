@@ -108,6 +108,7 @@ def _collect_notes(
     notes = {
         "Effects on the running cluster": effects,
         "Changes that the files cannot hold": unwritten,
+        "Kubernetes version": [ready.export.version_warning] if ready else [],
         "About your file": [ready.warning] if ready else [],
         "Imported by an earlier release": [describe_outdated_values(ready.outdated)]
         if ready
