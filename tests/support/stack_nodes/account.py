@@ -228,8 +228,13 @@ class Node:
         return self.run(f"kubectl --kubeconfig /etc/kubernetes/admin.conf {arguments}")
 
     def terminate(self, *, lose_volume: bool = False) -> None:
-        """End all processes of the node."""
+        """End all processes of the node, and disconnect it."""
         self._holder.communicate()
+        # Closing sockets can keep its network namespace for minutes. That would answer for the
+        # fixed address, and cut the replacement off.
+        for index in range(len(self._macs)):
+            link = f"n{self._number}-{index}"
+            self._account.run_in_vpc(f"ip link delete {link} || ! ip link show {link}")
         self._account.nodes.pop(self.group)
         if lose_volume:
             shutil.rmtree(self.volume)
