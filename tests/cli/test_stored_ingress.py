@@ -14,6 +14,7 @@ from advisor.catalog import bundled
 from advisor.changes.guards import list_losses
 from advisor.formats import writing
 from advisor.model import paths
+from advisor.model.baseline import record_baseline
 from advisor.model.design import Design
 from advisor.model.document import read_design, write_design
 from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
@@ -117,6 +118,26 @@ def test_an_import_keeps_the_defaults_of_its_design_and_of_its_folder(run, home,
     assert "The folder keeps" in run("export", "eksctl", "own.yaml", "-o", "old/").err
     run("export", "eksctl", "own.yaml", "-o", "new/")
     assert (read_scheme("old"), read_scheme("new")) == ("internet-facing", None)
+
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize("tool", ["terraform", "cloudformation", "eksctl"])
+def test_a_write_back_neither_writes_nor_replaces_the_defaults(run, home, tmp_path, tool):
+    own = tmp_path / ("main.tf" if tool == "terraform" else "own.yaml")
+    own.write_text(export(tool, "eks-standard").text)
+    run("import", own.name, "--name", "stored")
+    file = home / "designs/stored.yaml"
+    stored = record_baseline(paths.replace(read_design(file.read_text(), "design"), EARLIER))
+    file.write_text(write_design(paths.replace(stored, {"observability.log_retention_days": 731})))
+    line_count = own.read_text().count("\n")
+    if tool != "terraform":  # only a write-back edits its files
+        assert run("export", tool, "stored").out.count("\n") == line_count
+    done = run("export", tool, "stored", "-o", own.name)
+    assert done.code == 0, done.err
+    assert "731" in own.read_text()
+    assert own.read_text().count("\n") == line_count
+    assert "load_balancing" not in done.err
+    assert read_defaults(file) == EARLIER
 
 
 @pytest.mark.parametrize(("tool", "is_kept"), [("kops", True), ("eksctl", False)])

@@ -34,6 +34,7 @@ from advisor.model import paths
 from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.design import Design, Origin
 from advisor.model.document import read_design, write_design
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from tests.cli.conftest import Run
 from tests.released.store_imports import FOLDER, VALUES
 from tests.released.test_stored_data import list_lost_values
@@ -134,7 +135,8 @@ def test_table_explains_every_changed_reading(commit: str) -> None:
         current = stored.file._imported
         origins = {reading.path: reading.how for reading in current.readings}
         rebased = stored.file.rebase(stored.design).design
-        for path, old, new in list_differences(dump(rebased), dump(current.design)):
+        expected = copy_ingress_defaults(stored.design, current.design)  # no file states them
+        for path, old, new in list_differences(dump(rebased), dump(expected)):
             how = origins.get(path)
             row = (
                 f"ChangedReading(Release.{COMMITS[commit].name}, {generalize_path(path)!r}, "
@@ -246,7 +248,7 @@ def test_other_edits_do_not_apply_old_readings(command, change: str, home: Path,
     install("059634ab", home)
     edit(home / "designs" / f"{STACK}.yaml", "max: 4", "max: 9")
     result = run(*command, STACK)
-    assert change in result.out
+    assert change in result.out, result.err
     assert "HopLimit: 2" not in result.out
     assert "coredns" not in result.out
     assert ("LaunchTemplate" in result.out) is (change == "Encrypted")

@@ -121,8 +121,12 @@ class OriginalFile:
         return self._compute_edits(export(self._source.name, wanted, self._catalog), wanted)
 
     def _compute_edits(self, exported: Export, design: Design) -> Sequence[DocumentEdit]:
+        original = self._export_original_like(design)
         change = ExportChange(
-            self._before, design, self._original_export_documents, _parse_export_documents(exported)
+            copy_ingress_defaults(design, self._before),
+            design,
+            _parse_export_documents(original),
+            _parse_export_documents(exported),
         )
         return self._source.merge(self._foreign, change, self._catalog)
 
@@ -131,7 +135,7 @@ class OriginalFile:
         changed = replace(exported, text=self.merge_export(exported, design), holds_design=False)
         if not self._source.splits_exports:
             return changed
-        return self._source.split_export(changed, self._original_export)
+        return self._source.split_export(changed, self._export_original_like(design))
 
     def list_additional_files(self, design: Design) -> tuple[ExportFile, ...]:
         """Return the additional files that ``design`` needs but the original file did not."""
@@ -142,10 +146,13 @@ class OriginalFile:
             export(self._source.name, design, self._catalog), design
         ).files
 
-    @property
-    def _original_export_documents(self) -> list[dict[str, Any]]:
-        """The YAML documents that an export of the unedited design contains."""
-        return _parse_export_documents(self._original_export)
+    def _export_original_like(self, design: Design) -> Export:
+        """Export the unedited design. The earlier defaults that ``design`` keeps are no edits."""
+        original = self._original_export
+        before = copy_ingress_defaults(design, self._before)
+        if before is self._before:
+            return original
+        return export(self._source.name, before, self._catalog)
 
     @cached_property
     def _original_export(self) -> Export:

@@ -27,6 +27,7 @@ from advisor.model.changes import apply_changes
 from advisor.model.declarations import Declarations, Installer
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.store.origins import describe_origin
 
 
@@ -69,7 +70,8 @@ def _list_unread_fields(design: Design, read: Design) -> list[str]:
         and not is_assumed(design.origin.assumed, path)
         and is_assumed(read.origin.unknown if is_in_files(path) else read.origin.assumed, path)
     )
-    return [*design.origin.from_objects, *answered]
+    # A reading has today's defaults, which must not replace those of a stored design.
+    return [*design.origin.from_objects, *answered, *NEW_INGRESS_DEFAULTS]
 
 
 def _merge_edited_files(write_back: WriteBack) -> Design:

@@ -39,6 +39,7 @@ from advisor.model.baseline import read_baseline
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioResult
@@ -200,6 +201,8 @@ def plan_write_back(
         raise NotMergedError(f"Cannot edit {files.input.name}: it is a generated file.")
     merges_exports = get_reader(source.format).merges_exports
     base, own, base_text = _find_own_changes(design, source, files, overwrite=overwrite)
+    # These differ from today's reading without any edit, and must not count as answers.
+    base, own = (copy_ingress_defaults(files.design, each) for each in (base, own))
     outdated, contested = _find_lost_writes(design, own, source, files, overwrite=overwrite)
     contested += _find_rival_groups(base, own, files.design)
     merged, conflicts = merge_concurrent_edits(base, own, files.design)

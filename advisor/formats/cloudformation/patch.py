@@ -38,6 +38,7 @@ from advisor.formats.yaml.merge import (
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.design import Design
 from advisor.model.document import emit_yaml
+from advisor.model.ingress_traffic import copy_ingress_defaults
 from advisor.model.vocabulary import Architecture, ControlPlaneTier
 from advisor.plan.pod_subnets import list_new_pod_subnets
 
@@ -638,7 +639,9 @@ class _PatchVerifier:
         """The changed fields with their new values; removed fields map to None."""
         if _get_cluster_name(theirs) is None and _adds_log_group(base, ours):
             self.wanted[_RETENTION] = None  # such a template gets no log group
-        self._fields = {**flatten_design_fields(designs[0]), **self.wanted}
+        # No template states these, so each reading has today's, whatever a stored design keeps.
+        before = copy_ingress_defaults(after, designs[0])
+        self._fields = {**flatten_design_fields(before), **self.wanted}
         self._silent = (
             _list_defaulted_fields(_import_template(theirs, catalog)) - self.wanted.keys()
         )

@@ -22,6 +22,7 @@ from advisor.model import paths
 from advisor.model.assumed_fields import remove_answered_fields
 from advisor.model.design import Design
 from advisor.model.folder_design import NOT_DEPLOYED
+from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
 
 _NOT_IN_FILES: Final = frozenset({"schema_version", "origin", *NOT_DEPLOYED})
 """These describe a cluster, and no tool has a setting for them."""
@@ -135,7 +136,7 @@ def differs_outside_files(old: Design, new: Design) -> bool:
 
 
 def _iter_changed_paths(old: Any, new: Any, path: str) -> Iterator[tuple[str, bool, bool]]:
-    if path in _NOT_IN_FILES or old == new:
+    if old == new or not is_in_files(path):
         return
     if isinstance(old, BaseModel) and isinstance(new, BaseModel):
         for name in type(old).model_fields:
@@ -152,6 +153,8 @@ def _iter_changed_paths(old: Any, new: Any, path: str) -> Iterator[tuple[str, bo
 
 def is_in_files(path: str) -> bool:
     """Return whether a tool could have a setting for the field at ``path``."""
+    if path in NEW_INGRESS_DEFAULTS:  # only the add-ons of an export have them
+        return False
     return path.partition(".")[0].partition("[")[0] not in _NOT_IN_FILES
 
 
