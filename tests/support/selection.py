@@ -33,7 +33,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--every-second-case",
         action="store_true",
-        help="run every test function, but only the first, third and so on of its cases",
+        help="run only the first, third and so on of a test's cases, except in conformance tests",
     )
 
 
@@ -65,7 +65,10 @@ def _deselect_every_second_case(config: pytest.Config, items: list[pytest.Item])
     for item in items:
         function = _get_function(item)
         case_counts[function] += 1
-        (kept if case_counts[function] % 2 else left_out).append(item)
+        if case_counts[function] % 2 or item.get_closest_marker("conformance"):
+            kept.append(item)
+        else:
+            left_out.append(item)
     items[:] = kept
     config.hook.pytest_deselected(items=left_out)
 

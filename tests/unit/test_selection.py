@@ -69,5 +69,11 @@ def test_every_second_case_leaves_out_no_function(tmp_path):
     assert tests == [[file, name] for file in sources for name in kept]
 
 
+def test_conformance_tests_keep_all_their_cases(tmp_path):
+    sources = {"test_a.py": f"pytestmark = pytest.mark.conformance\n{SAMPLE}"}
+    tests = collect_tests(tmp_path, sources, "--every-second-case")
+    assert ["test_a.py", "test_contract[b]"] in tests
+
+
 def test_the_longest_files_exist():
     assert [file for file in LONGEST_FILES if not (ROOT / file).is_file()] == []
