@@ -103,11 +103,10 @@ def choose_cni(design: Design) -> Iterator[Choice]:
         reason = "Cilium enforces network policies. Pods use no VPC addresses."
         yield prefer(Cni.CILIUM.value, "cilium-by-default", reason, rival=Cni.CALICO.value)
         return
-    merit = "Cilium is the kops default for production."
-    reason = f"{merit} In ENI mode, the load balancer reaches pods without node ports or a proxy."
+    reason = "Cilium is the kops default. In ENI mode, the ALB needs no node ports."
     eni = prefer(Cni.CILIUM_ENI.value, "cilium-by-default", reason, rival=Cni.CILIUM.value)
     if design.load_balancing.kind is LoadBalancerKind.ALB and prefers_alb(design):
         yield eni
-    reason = f"{merit} Pods use no VPC addresses."
+    reason = "Cilium is the kops default for production. Pods use no VPC addresses."
     yield prefer(Cni.CILIUM.value, "cilium-by-default", reason, rival=Cni.CALICO.value)
     yield eni  # for an answer that needs IP targets

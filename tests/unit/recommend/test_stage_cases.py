@@ -257,7 +257,7 @@ def test_nat(design, modes, because):
         "kops with an ALB": (
             kops({"load_balancing.kind": "alb"}),
             ["cilium-eni", "cilium", "cilium-eni"],
-            "without node ports",
+            "needs no node ports",
         ),
         "kubeadm": (kops({TOOL: "kubeadm"}), ["cilium"], "network policies"),
     },
