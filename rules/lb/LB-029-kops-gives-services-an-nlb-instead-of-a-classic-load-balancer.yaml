@@ -7,7 +7,7 @@ refused_by:
   - {tool: aws-load-balancer-controller, note: "the Service gets an internal NLB instead"}
 since: 0.1.0
 when: >-
-  !design.origin.declared.imported && design.load_balancing.controller == "aws-lbc"
+  design.load_balancing.controller == "aws-lbc"
   && design.load_balancing.kind == "clb"
 message: >-
   The design has a Classic Load Balancer, but the controller that kops installs gives every new

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from advisor.explore import Exploration, PlatformFront
 from tests.cli.conftest import Run
@@ -157,7 +158,8 @@ spec:
     assert [each["name"] for each in found["load"]["applications"]] == ["web", "db"]
     for each in found["proposals"]:
         assert "peak_replicas: 120\n" in each["design"]
-        assert "- name: web\n      replicas: 60\n      autoscaled: true\n" in each["design"]
+        web = yaml.safe_load(each["design"])["workload"]["applications"][0]
+        assert (web["name"], web["replicas"], web["autoscaled"]) == ("web", 60, True)
 
 
 @pytest.mark.slow

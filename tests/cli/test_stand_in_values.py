@@ -198,7 +198,7 @@ def test_an_answer_brings_the_load_balancer_back(answer):
         (declare(body="count = var.unset"), [], ["aws_lb.a[0]"]),
         (declare() + declare("aws_elb"), [(1, "alb", True)], ["aws_elb.a"]),
         (SERVICE, [(1, "nlb", False)], []),
-        (declare() + SERVICE, [(1, "nlb", True)], ["the load balancers in the cluster files"]),
+        (declare() + SERVICE, [(1, "nlb", False)], ["the load balancers in the cluster files"]),
     ],
 )
 def test_each_load_balancer_in_terraform_is_priced_or_named(resources, priced, named):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -32,7 +33,7 @@ from tests.tui.typing_text import type_text
 from tests.unit.rules.engine_fixtures import write_rule
 
 SMALL, USUAL = (80, 24), (120, 40)
-UNTIL = "2027-02-20"
+UNTIL = (TODAY + timedelta(days=90)).isoformat()
 """Ninety days after the day of these tests."""
 Wizard = Callable[..., AdvisorApp]
 

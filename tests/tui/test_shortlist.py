@@ -257,6 +257,7 @@ def test_no_tool_is_said_to_need_the_external_etcd_that_kops_displaced():
     session = open_suggestion(suggest("production", 10)[1]["Self-managed with kops"])
     session.answer(get_question("etcd-topology"), "dedicated")
     session.answer(get_question("tool"), "kops")
+    session.answer(get_question("cni"), "cilium")  # the tools derive different CNIs
     assert assess_target(session, "capa").obstacle is None
     restores = 'Choosing kubeadm restores your earlier etcd topology, "External".'
     assert assess_target(session, "kubeadm").obstacle.explanation == restores

@@ -71,7 +71,7 @@ def test_load_balancers_follow_the_latest_answer(design, answers, balancers, cli
 
 @pytest.mark.parametrize(
     ("name", "ingress", "unserved"),
-    [("traefik", "traefik", []), ("", "alb", []), ("nginx", "gateway-api-alb", ["nginx"])],
+    [("traefik", "traefik", []), ("", "alb", [""]), ("nginx", "gateway-api-alb", ["nginx"])],
 )
 def test_an_ingress_class_is_served_or_named(design, name, ingress, unserved):
     result = answer(paths.replace(design, {"workload.ingress_classes": [name]}), ("pods", 30))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from datetime import date
 from ipaddress import ip_network
 from itertools import combinations
 from typing import Any, Final
@@ -24,7 +25,6 @@ from advisor.formats.import_result import ImportedField, ImportResult, ValueOrig
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.rules import RuleBook, Severity
-from tests.support.dates import TODAY
 from tests.support.declared_checks import Edits
 from tests.support.eksctl_cases import GONE, edited
 from tests.support.eksctl_mutants import mutants, text
@@ -59,7 +59,8 @@ TAKEN: Final[tuple[tuple[str, Edits], ...]] = (
 
 
 def _judged(design: Design) -> Evaluation:
-    return evaluate(design, CATALOG, RuleBook.bundled(CATALOG), TODAY)
+    day = date(2026, 11, 23)  # EKS still accepts 1.31, the oldest version of these files
+    return evaluate(design, CATALOG, RuleBook.bundled(CATALOG), day)
 
 
 @pytest.mark.slow(except_first=True)
