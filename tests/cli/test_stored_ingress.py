@@ -176,6 +176,7 @@ KOPS = {"provisioner.tool": "kops"}
         ({}, {PUBLIC_BY_DEFAULT: False}, "replaced with internal ones"),
         (ALB, {"load_balancing.tls_policy": "tls-1.2"}, "clients without TLS 1.2"),
         ({}, {"load_balancing.tls_policy": "tls-1.2"}, None),
+        (ALB | {"load_balancing.tls": "none"}, {"load_balancing.tls_policy": "tls-1.2"}, None),
         ({}, {"load_balancing.dns_txt_prefix": True}, "stops updating its existing records"),
         ({"load_balancing.dns": "manual"}, {"load_balancing.dns_txt_prefix": True}, None),
         (INSTANCES, {"load_balancing.target_type": "ip"}, "target groups of the ALB"),

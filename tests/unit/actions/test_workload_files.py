@@ -113,6 +113,7 @@ COMPONENT = {"kind": "Component"}
 HARMLESS = {
     "images and a namespace": overlay({"images": [{"name": "a"}], "namespace": "shop"}),
     "names and labels": overlay({"namePrefix": "a-", "commonLabels": {"tier": "web"}}),
+    "Helm settings without a chart": overlay({"helmGlobals": {"chartHome": "charts"}}),
     "an empty key": overlay({"replicas": []}),
     "a patch of the environment": overlay(
         {"patches": [{"path": "web.yaml"}]}, web=patch_container("web", env=[{"a": 1}])
@@ -564,3 +565,10 @@ def test_check_and_load_see_the_same_files_and_objects(seed):
 
     write_files(Path("app"), draw_folder(seed))
     assert describe(api.load("app").inventory) == describe(read_manifests(["app"]).inventory)
+
+
+@pytest.mark.parametrize("key", ["generators", "transformers", "validators"])
+def test_the_configuration_of_a_plugin_is_no_object_of_the_cluster(key):
+    write_files(Path(), overlay({key: ["plugin.yaml"]}, plugin=resource("Service", "plugin")))
+    objects = read_manifests(["app"]).workload.inventory.objects
+    assert {each.name for each in objects if each.kind == "Service"} == {"web"}

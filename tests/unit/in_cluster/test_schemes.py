@@ -161,3 +161,12 @@ def test_a_configuration_that_was_not_loaded_leaves_the_settings_unknown():
     gateway_class["spec"]["controllerName"] = "gateway.k8s.aws/nlb"
     (balancer,) = list_load_balancers(join([gateway, gateway_class]))
     assert (balancer.scheme, read_cross_zone(balancer)) == ("", None)
+
+
+@pytest.mark.parametrize(
+    ("annotations", "is_reported"),
+    [({"scheme": INTERNAL}, True), ({"scheme": PUBLIC, "internal": "true"}, False)],
+)
+def test_only_a_public_legacy_service_is_called_internet_facing(annotations, is_reported):
+    problems = find_problems(join([build_service(**annotations)], LEGACY))
+    assert any(each.check == "K8S-030" for each in problems) is is_reported

@@ -147,3 +147,10 @@ def test_a_cni_that_the_folder_was_given_is_not_taken_for_an_earlier_default(tmp
     export_to_folder({CNI: "calico"})
     update = export_to_folder({})
     assert (update.kept_fields, describe(update.export.design)) == ((), DIRECT)
+
+
+def test_a_folder_does_not_keep_an_alb_that_cannot_carry_the_new_traffic(tmp_path):
+    for design in (build_stored(), derive(ON_KOPS | {"workload.protocols": ["tcp"]}).design):
+        exported = writing.export("kops", paths.replace(design, ANSWERS), CATALOG)
+        update = update_export_directory(replace(exported, holds_design=True), tmp_path, CATALOG)
+    assert update.export.design.load_balancing.kind == "nlb"
