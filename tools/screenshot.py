@@ -31,11 +31,9 @@ from advisor.report.record import RecordContext, build_decision_record, html
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.screens.export import ExportView
-from advisor.tui.screens.problems import ProblemsView
 from advisor.tui.startup import prepare_wizard
 from advisor.tui.theme import DARK
-from advisor.tui.widgets.question_pane import QuestionPane
+from tools.wizard_screen import wait_until_idle
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
 TODAY = bundled().as_of
@@ -157,19 +155,6 @@ def build_wizard_options(folder: Path, design: str | None) -> WizardContext:
     return replace(prepare_wizard(context, design, InputOptions()), theme=DARK.name)
 
 
-def _is_computing(app: AdvisorApp) -> bool:
-    """Return whether the screen still waits for previews or for a search."""
-    panes = app.screen.query(QuestionPane)
-    is_searching = bool(app.screen.query("SuggestionPane.-incomplete"))
-    is_searching |= any(view.is_busy for view in app.screen.query(ProblemsView))
-    is_searching |= any(
-        view.display and not view.is_complete for view in app.screen.query(ExportView)
-    )
-    return is_searching or any(
-        pane.has_focus_within and not pane.state.previews.is_complete for pane in panes
-    )
-
-
 async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:
     """Run the wizard and return its screen as SVG."""
     (svg,) = await capture_frames(picture, folder, [picture.keys])
@@ -185,17 +170,15 @@ async def capture_frames(
     app = AdvisorApp(replace(build_wizard_options(folder, picture.design), theme=picture.theme))
     frames = []
     async with app.run_test(size=picture.size) as pilot:
-        await pilot.pause()
+        await wait_until_idle(pilot)
         if picture.question:
             assert isinstance(app.screen, DesignScreen)
             app.screen.open_question(picture.question)
         for keys in steps:
-            for key in ("", *keys):
-                await (pilot.press(key) if key else pilot.pause())
-                async with asyncio.timeout(_TIMEOUT_SECONDS):
-                    while app.crash is None and _is_computing(app):
-                        await pilot.pause(0.1)
-            await pilot.pause(0.5)
+            await wait_until_idle(pilot)
+            for key in keys:
+                await pilot.press(key)
+                await wait_until_idle(pilot)
             frames.append(adapt_svg(app.export_screenshot(title="k8s-advisor")))
         app.exit()
     return frames

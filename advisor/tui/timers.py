@@ -1,4 +1,4 @@
-"""A timer for very short delays."""
+"""A timer for short delays of work that changes the screen."""
 
 from __future__ import annotations
 

@@ -10,9 +10,9 @@ from advisor.rules import RuleBook
 from tests.benchmarks.against_release import generate_deployments
 from tests.support import oracles
 from tests.support.dates import TODAY
-from tests.support.screen import screen_text
 from tests.tui.conftest import *  # noqa: F403 - the wizard's fixtures
 from tests.tui.test_new_design import User
+from tools.wizard_screen import screen_text, wait_until_idle
 
 pytestmark = pytest.mark.conformance
 
@@ -51,12 +51,11 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
             screens.append(screen)
             assert len(screens) < MAX_SCREENS, screen
             await user.press("enter", without="Searching")
-            await pilot.pause()
         await user.wait_for_export()
         for _ in range(MAX_DIALOGS):  # writing the files, the name, and the offer to save
             if app.return_value is None:
                 await pilot.press("enter")
-                await pilot.pause(0.5)
+                await wait_until_idle(pilot)
         assert app.return_value is not None, screen_text(app)
     design = app.work.design
     assert (app.return_value.exit_code, design.provisioner.tool) == (0, target)

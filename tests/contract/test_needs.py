@@ -26,6 +26,7 @@ from advisor.model.need_form import AnyOf, Number, OneOf, Region, Scenarios, Swi
 from advisor.tui.widgets.form import ChoiceField, NumberField
 from advisor.tui.widgets.requirements_form import RequirementsForm
 from tests.unit.recommend.sessions import get_context
+from tools.wizard_screen import wait_for_screen
 
 REGIONS = ("us-east-1", "eu-central-1")
 PARTS = [part for need in NEEDS for part in need.parts]
@@ -141,7 +142,7 @@ async def enter(pilot, need, value):
         for _ in field.children:
             if field.read() != value:
                 field.action_choose(1)
-                await pilot.pause()
+                await wait_for_screen(pilot)
     else:
         field.value = str(value) if isinstance(field, NumberField) else value
 
@@ -151,7 +152,7 @@ async def fill_form(values):
         for need in NEEDS:
             if need.name in values and need.name != "steady_demand":
                 await enter(pilot, need, values[need.name])
-        await pilot.pause()
+        await wait_for_screen(pilot)
         return pilot.app.answers
 
 

@@ -16,9 +16,9 @@ from advisor.tui import previews
 from advisor.tui.decision.state import Previews
 from advisor.tui.preview_thread import PreviewThread
 from advisor.tui.screens.export_comparisons import Comparisons, DesignComparer
-from tests.support.screen import screen_text, settled, until
 from tests.tui.test_export_page import load_named
 from tests.tui.test_new_design import User
+from tools.wizard_screen import screen_text, wait_for_screen
 
 NAT = get_question("nat")
 PARTIAL, COMPLETE = Previews(), Previews(is_complete=True)
@@ -111,9 +111,9 @@ async def test_options_of_a_design_with_manifests_leave_the_keys_free(wizard, mo
     shapes = [{"name": "shop/web", "replicas": 6, "cpu_millicores": 500, "memory_mib": 512}]
     app = wizard(source=load_named("eks-standard", {"workload.shapes": shapes}), short_path=True)
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         app.screen.open_question("nat")
-        await until(pilot, lambda _: "cni" in threads)
+        await wait_for_screen(pilot, lambda _: "cni" in threads)
         assert app.screen.query_one("#questions").state.previews.rows
     assert threading.main_thread() not in threads["nat"] + threads["cni"]
 
@@ -155,7 +155,7 @@ async def test_export_shows_no_comparison_of_an_earlier_design(wizard, compariso
         app.work.apply({"name": "renamed"}, "Name")
         user.export.show()
         second = await wait_for_search(comparisons, 2)
-        assert "checking…" in await settled(pilot)
+        assert "checking…" in await wait_for_screen(pilot)
         second.put(Comparisons(departures=[]))
         await user.wait_for("all as recommended")
         await user.move_to("file:renamed.yaml")

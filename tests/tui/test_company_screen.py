@@ -17,9 +17,9 @@ from advisor.tui.company_questions import add_company_status
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions import AnswerStatus, build_question
 from advisor.tui.widgets.roles_layout import RolesLayout
-from tests.support.screen import settled
 from tests.tui.test_route_screens import Walker
 from tests.unit.recommend.sessions import get_context
+from tools.wizard_screen import wait_until_idle
 
 PROD, DEV = "111122223333", "444455556666"
 ARN = f"arn:aws:iam::{PROD}:role/dev"
@@ -40,7 +40,7 @@ def start(wizard, store, tmp_path):
         )
         async with app.run_test(size=(80, 24)) as pilot:
             user = Walker(pilot)
-            await settled(pilot)
+            await wait_until_idle(pilot)
             if preset:
                 await user.open(question)
             yield user
@@ -71,7 +71,7 @@ async def test_roles_are_added_edited_and_removed(start):
         await user.press("x x", then="Optional.")
         await user.press("u u", then="billing, shop")
         await user.press("enter")
-        await settled(user.pilot)
+        await wait_until_idle(user.pilot)
         assert user.app.screen.look.view == "export"
 
 
@@ -89,7 +89,7 @@ async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
         await user.type("4444-5555-6666")
         await user.press("up escape")
         await user.pane.run_action("save_defaults")
-        await settled(user.pilot)
+        await wait_until_idle(user.pilot)
         assert (user.design.account.id, user.design.account.tags) == (DEV, {"cost": "true"})
         assert user.design.identity.oidc.client_id == "007"
         assert DEV in (store.root / USER_FILE).read_text()
@@ -104,7 +104,7 @@ async def test_defaults_that_cannot_be_saved_say_why(start, read_only, message):
         await user.press("slash", then="Search actions")
         await user.type("Save as defaults")
         await user.press("enter")
-        await settled(user.pilot)
+        await wait_until_idle(user.pilot)
         assert message in list_notifications(user)[-1]
 
 
@@ -138,7 +138,7 @@ async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, t
         user.app.screen.query_one("#field-compliance-hipaa").value = True
         await user.wait_for("[x] HIPAA")
         await user.press("right")
-        assert "[x] PCI DSS" in await settled(user.pilot)
+        assert "[x] PCI DSS" in await wait_until_idle(user.pilot)
         await user.press("left " + "enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Availability Zones")
         assert (user.design.account.id, user.design.goals.compliance) == (PROD, ("pci", "hipaa"))
@@ -149,7 +149,9 @@ async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, t
 async def test_a_broken_file_stops_a_new_design(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text("account: {id: 1}")
     async with start(preset=None, rules=get_context().rules) as user:
-        assert "12 digits" in await user.wait_for("Cannot start a new design")
+        await user.wait_for("Cannot start a new design")
+        # Where the screen wraps the message depends on the length of the file's path.
+        assert "12 digits" in str(user.app.screen.query_one(".dialog-text Static").render())
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from advisor.tui.picture.layout import format_cost
 from advisor.tui.widgets.architecture import describe_for_pane
 from advisor.tui.widgets.cost_rows import iter_cost_rows
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.screen import settled
+from tools.wizard_screen import wait_until_idle
 
 
 @pytest.mark.parametrize("preset", presets.names())
@@ -37,18 +37,18 @@ async def test_a_line_item_is_explained_and_leads_to_its_question(wizard):
     app = wizard()
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.press("3")
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         assert f"${app.work.evaluation.bill.total:,.2f}/month" in screen
         assert "prices before tax" in screen
         assert re.search(r"\$[\d.]+ of the total uses outdated prices", screen)
         assert 'The largest share of that is "transfer' in screen
         page = app.screen.query_one("#bill")
         page.select(next(row.id for row in page.rows if row.title.startswith("NAT gateway")))
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         assert "3 x 730 h x $0.052 per hour in eu-central-1a" in screen
         assert "Price: list, 20" in screen
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.screen.query_one(QuestionPane).current.key == "nat"
 
 
@@ -60,4 +60,4 @@ async def test_a_budget_within_the_spot_range_is_explained(wizard, judge, spare_
     app = wizard(source=LoadedDesign(InputKind.PRESET, design, None))
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.press("3")
-        assert ("The budget is met at typical Spot" in await settled(pilot)) is is_noted
+        assert ("The budget is met at typical Spot" in await wait_until_idle(pilot)) is is_noted

@@ -4,9 +4,9 @@ import pytest
 
 from advisor.tui.widgets.detail_list import pad_or_truncate
 from advisor.tui.wrapping import fit_with_mark
-from tests.support.screen import settled
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context
+from tools.wizard_screen import wait_until_idle
 
 TEXT = "It costs $1,365. Nodes are large."
 
@@ -33,7 +33,7 @@ async def test_the_reason_of_a_design_says_where_the_rest_is(wizard):
         await user.press("enter")
         await user.type("400")
         await user.press("enter enter enter enter", then="80 vCPUs", without="Searching")
-        assert "… (? shows all)" in await settled(pilot)
+        assert "… (? shows all)" in await wait_until_idle(pilot)
 
 
 @pytest.mark.slow
@@ -45,9 +45,5 @@ async def test_the_preview_of_find(wizard, query, mark):
         user = User(pilot)
         await user.press("slash", then="Search actions")
         await user.type(query)
-        await settled(pilot)
-        for _ in range(100):
-            if (note := str(app.screen.query_one(".dialog-note").render())).endswith(mark):
-                break
-            await pilot.pause(0.1)
-        assert note.endswith(mark)
+        await wait_until_idle(pilot)
+        assert str(app.screen.query_one(".dialog-note").render()).endswith(mark)

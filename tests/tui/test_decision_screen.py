@@ -14,7 +14,7 @@ from advisor import presets
 from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model import paths
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -34,20 +34,22 @@ async def test_the_picture_and_the_requirements_follow_the_cursor(wizard):
     app = wizard(source=load_changed("ha-kops", {"goals.monthly_budget_usd": 2900}))
     async with app.run_test(size=USUAL) as pilot:
         app.screen.open_question("control-plane-count")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert re.search(r"✖ Budget \$2,900 .* missed", text)
         assert re.search(r"✓ Survive an AZ outage +met", text)
         await pilot.press("up")
-        text = await until(pilot, lambda text: "Preview: 1 node" in text)
+        text = await wait_for_screen(pilot, lambda text: "Preview: 1 node" in text)
         assert re.search(r"Control plane.*■.*□ removed.*□ removed.* -\d+", text)
         assert re.search(r"✓ Budget \$2,900 .* met", text)
         assert re.search(r"✖ Survive an AZ outage +missed", text)
         await pilot.press("z")
-        assert "✖ API  Down" in await until(pilot, lambda text: "is down ─" in text)
+        assert "✖ API  Down" in await wait_for_screen(pilot, lambda text: "is down ─" in text)
         await pilot.press("down")
-        assert "✓ API  Unaffected" in await until(pilot, lambda text: "Preview" not in text)
+        assert "✓ API  Unaffected" in await wait_for_screen(
+            pilot, lambda text: "Preview" not in text
+        )
         await pilot.press("escape")
-        assert "is down ─" not in await settled(pilot)
+        assert "is down ─" not in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 
@@ -56,7 +58,7 @@ async def test_the_requirements_are_visible_in_every_view_of_a_small_terminal(wi
     async with app.run_test(size=SMALL) as pilot:
         for key in "2341":
             await pilot.press(key)
-            text = await until(pilot, lambda text: "Budget" in text)
+            text = await wait_for_screen(pilot, lambda text: "Budget" in text)
             assert re.search(r"✖ Budget \$1,500: missed +✓ .*met", text)
 
 
@@ -65,7 +67,7 @@ async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_
     async with app.run_test(size=SMALL) as pilot:
         app.screen.open_question("zone-count")
         await pilot.press("up", "up", "space")
-        assert "Recommended  3 AZs (press y)" in await settled(pilot)
+        assert "Recommended  3 AZs (press y)" in await wait_until_idle(pilot)
         assert len(app.work.design.placement.zones) == 1
         await pilot.press("y")
         assert app.work.design.nodes == presets.load("ha-kops").nodes
@@ -77,9 +79,9 @@ async def test_help_has_the_background_that_the_table_leaves_out(wizard):
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
         app.screen.open_question("nat")
-        assert "How private nodes reach" not in await settled(pilot)
+        assert "How private nodes reach" not in await wait_until_idle(pilot)
         await pilot.press("question_mark")
-        assert "How private nodes reach" in await settled(pilot)
+        assert "How private nodes reach" in await wait_until_idle(pilot)
 
 
 @pytest.mark.parametrize("how", ["type", "paste", "paste after Esc"])
@@ -88,12 +90,12 @@ async def test_a_text_question_takes_text_at_once(wizard, how):
     async with app.run_test(size=SMALL) as pilot:
         app.screen.open_question("vpc")
         await pilot.press(*(["escape"] if how.endswith("Esc") else []))
-        await pilot.pause()
+        await wait_for_screen(pilot)
         for event in (
             [events.Key(key, key) for key in VPC] if how == "type" else [events.Paste(VPC)]
         ):
             app.post_message(event)
-        assert VPC in await until(pilot, lambda text: VPC in text)
+        assert VPC in await wait_for_screen(pilot, lambda text: VPC in text)
         await pilot.press("enter")
         assert app.work.design.network.vpc_id == VPC
         assert app.work.design.nodes == presets.load("eks-private").nodes
@@ -116,7 +118,7 @@ async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
     async with app.run_test(size=USUAL, notifications=True) as pilot:
         app.screen.open_question("cpu-requests")
         await pilot.press("8", "0", "enter")
-        assert "Resize nodes" in await until(pilot, lambda text: "Resize nodes" in text)
+        assert "Resize nodes" in await wait_for_screen(pilot, lambda text: "Resize nodes" in text)
         assert app.work.design.nodes.pools[0].min == 6
         await pilot.press("k")
         assert app.work.design.nodes.pools[0].min == 6
@@ -131,7 +133,7 @@ async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
         await pilot.press("slash")
         for key in [*"aws region", "ctrl+u", *"control plane node count", "enter"]:
             app.post_message(events.Key(key, key if len(key) == 1 else None))
-        text = await until(pilot, lambda text: "Recommended  3 nodes" in text)
+        text = await wait_for_screen(pilot, lambda text: "Recommended  3 nodes" in text)
         assert "Recommended  3 nodes" in text
 
 
@@ -149,11 +151,11 @@ def test_the_first_paint_does_not_wait_for_networkx():
 async def test_the_options_are_compared_even_if_the_process_stalls(wizard, monkeypatch):
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         with monkeypatch.context() as patch:
             # To Textual's timers, 10 ms pass between any two readings of the clock.
             readings = itertools.count(time.monotonic(), 0.01)
             patch.setattr("textual.timer._time", SimpleNamespace(get_time=lambda: next(readings)))
             patch.setattr("advisor.tui.previews._SLICE_SECONDS", 0)
             app.screen.open_question("nat")
-            assert "Recommended" in await until(pilot, lambda text: "Recommended" in text)
+            assert "Recommended" in await wait_for_screen(pilot, lambda text: "Recommended" in text)

@@ -23,8 +23,8 @@ from advisor.tui.base_app import Follower
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.step_questions import STEP_TITLES
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.screen import screen_text, settled, until
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -47,7 +47,7 @@ async def at(pilot: Pilot[WizardResult], app: AdvisorApp, step: Step, key: str) 
     """Open one question."""
     shown(app).go_to(step, key)
     shown(app).query_one(QuestionPane).choose_question()  # as Find does
-    await pilot.pause()
+    await wait_for_screen(pilot)
 
 
 async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
@@ -57,7 +57,7 @@ async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
         before = work.session.evaluation.bill.total
         await at(pilot, app, Step.NETWORK, "nat")
         await pilot.press("down", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         after = work.session.evaluation.bill.total
         assert work.design.network.nat.mode == "single"
         assert after < before
@@ -71,7 +71,7 @@ async def test_undo_and_redo(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("down", "enter", "u")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert shown(app).work.design.goals.environment == "production"
         assert "not saved" not in screen_text(app)
         await pilot.press("r")
@@ -82,7 +82,7 @@ async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard)
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
         await pilot.press("down", "enter", "down", "enter", "u", "u")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert screen_text(app).count("Undone") == 1
 
 
@@ -107,7 +107,7 @@ async def test_an_assumed_answer_is_marked_until_it_is_confirmed(
         await pilot.press("down")
         assert "Enter to confirm" not in screen_text(app), "Enter takes the cursor's option"
         await pilot.press("up", "enter")
-        assert mark not in await until(pilot, lambda text: mark not in text)
+        assert mark not in await wait_for_screen(pilot, lambda text: mark not in text)
         assert not shown(app).work.design.origin.assumed
 
 
@@ -123,7 +123,7 @@ async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wi
         ):
             await at(pilot, app, step, key)
             await pilot.press(*keys)
-            await pilot.pause()
+            await wait_for_screen(pilot)
             assert current(app) != key
         assert screen.work.is_saved
 
@@ -132,7 +132,7 @@ async def test_a_finding_leads_to_the_question_that_settles_it(wizard: Wizard) -
     app = wizard("ha-kops")
     async with app.run_test(size=WIDE) as pilot:
         shown(app).jump("etcd.members")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert current(app) == "control-plane-count"
 
 
@@ -141,7 +141,7 @@ async def test_a_number_is_typed_and_taken_by_enter(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.WHAT_FOR, "pods")
         await pilot.press("2", "5", "0", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert shown(app).work.design.workload.pods == 250
         assert current(app) != "pods"
 
@@ -151,7 +151,7 @@ async def test_a_number_shows_what_it_would_change_while_it_is_typed(wizard: Wiz
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.NODES, "pool-min@workers")
         await pilot.press("9")
-        text = await until(pilot, lambda text: "Preview: 9 nodes" in text)
+        text = await wait_for_screen(pilot, lambda text: "Preview: 9 nodes" in text)
         assert re.search(r"9 nodes: \$[\d,]+/month \(\+\$", text)
         assert shown(app).work.is_saved
 
@@ -175,7 +175,7 @@ async def test_a_wrong_number_left_behind_is_reported(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE, notifications=True) as pilot:
         await at(pilot, app, Step.WHAT_FOR, "pods")
         await pilot.press("9", "x", "down")
-        text = await until(pilot, lambda text: "The value is still" in text)
+        text = await wait_for_screen(pilot, lambda text: "The value is still" in text)
         assert "The value is still 100 pods" in text
         assert shown(app).work.design.workload.pods == 100
 
@@ -198,7 +198,7 @@ async def test_several_zones_are_switched_one_by_one(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         shown(app).open_question("zones")
         await pilot.press("space")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         zones = shown(app).work.design.placement.zones
         assert zones == ("eu-central-1b", "eu-central-1c")
         assert "[ ] eu-central-1a" in screen_text(app)
@@ -210,11 +210,11 @@ async def test_a_long_list_is_filtered_and_chosen_from(wizard: Wizard) -> None:
         await at(pilot, app, Step.WHERE, "region")
         await pilot.press("right")
         type_text(app, "irel")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "eu-west-1 (Ireland)" in text
         assert len(app.screen.query_one(OptionList).options) == 1
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert shown(app).work.design.placement.region == "eu-west-1"
 
 
@@ -223,7 +223,7 @@ async def test_etcd_topology_is_visible_on_eks(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.CONTROL_PLANE, "")
         await pilot.press("right_square_bracket")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "● Managed by AWS" in text
         assert "○ Stacked (leaves EKS)" in text
 
@@ -233,20 +233,20 @@ async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizar
     async with app.run_test(size=WIDE) as pilot:
         shown(app).query_one(QuestionPane).action_edge(1)
         await pilot.press("tab")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert shown(app).look.step is Step.WHERE
         await pilot.press("shift+tab")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert shown(app).look.step is Step.WHAT_FOR
         assert current(app) not in ("environment", "more"), "the last question, not the toggle"
-        assert "⇧Tab Back" in await settled(pilot)
+        assert "⇧Tab Back" in await wait_until_idle(pilot)
 
 
 async def test_the_rail_walks_through_the_steps(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("left", "down", "down")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert shown(app).look.step is Step.CONTROL_PLANE
         await pilot.press("right", "down")
         assert isinstance(app.focused, QuestionPane)
@@ -257,44 +257,44 @@ async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> 
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.NODES, "pools")
         await pilot.press("home", "down", "space")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("d")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         design = shown(app).work.design
         assert [pool.name for pool in design.nodes.pools] == ["workers", "workers-2"]
         await at(pilot, app, Step.NODES, "pool-min@workers-2")
         await pilot.press("4", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         first, second = shown(app).work.design.nodes.pools
         assert (first.min, second.min) == (8, 4)
         await shown(app).run_action("pool")
         assert shown(app).look.sight.pool == "workers"
         await at(pilot, app, Step.NODES, "pools")
         await pilot.press("x")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert [pool.name for pool in shown(app).work.design.nodes.pools] == ["workers-2"]
 
 
 async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        lines = (await settled(pilot)).splitlines()
+        lines = (await wait_until_idle(pilot)).splitlines()
         y = next(i for i, line in enumerate(lines) if "○ Staging" in line)
         await pilot.click(offset=(lines[y].index("Staging"), y))
-        lines = (await settled(pilot)).splitlines()
+        lines = (await wait_until_idle(pilot)).splitlines()
         assert shown(app).work.is_saved, "the first click only previews"
         y = next(i for i, line in enumerate(lines) if "▸ ○ Staging" in line)
         await pilot.click(offset=(lines[y].index("Staging"), y))
         assert shown(app).work.design.goals.environment == "staging"
-        lines = (await settled(pilot)).splitlines()
+        lines = (await wait_until_idle(pilot)).splitlines()
         y = next(i for i, line in enumerate(lines) if "Availability target" in line)
         await pilot.click(offset=(lines[y].index("Availability target"), y))
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert current(app) == "availability-target"
         await pilot.click(offset=(lines[1].index("Cost") + 2, 1))
-        assert "Cost · $/month" in await settled(pilot)
+        assert "Cost · $/month" in await wait_until_idle(pilot)
 
 
 async def test_a_number_shows_what_its_neighbors_cost_and_moves_to_them(wizard: Wizard) -> None:
@@ -302,15 +302,15 @@ async def test_a_number_shows_what_its_neighbors_cost_and_moves_to_them(wizard: 
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.NODES, "pool-min@workers")
         lines = (
-            await until(pilot, lambda text: "+$" in text.partition("+ 9 nodes")[2])
+            await wait_for_screen(pilot, lambda text: "+$" in text.partition("+ 9 nodes")[2])
         ).splitlines()
         more = next(line for line in lines if "+ 9 nodes" in line)
         assert "+$" in more
         await pilot.click(offset=(more.index("9 nodes"), lines.index(more)))
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert shown(app).work.design.nodes.pools[0].min == 9
         shown(app).query_one(QuestionPane).action_nudge(-1)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert shown(app).work.design.nodes.pools[0].min < 9
 
 
@@ -320,7 +320,7 @@ async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizar
         await at(pilot, app, Step.WHAT_FOR, "environment")
         for key in ("tab", "up", "enter", *["tab"] * 3, *"250", "enter", *"30", "enter"):
             app.post_message(events.Key(key, key if len(key) == 1 else None))
-        await until(pilot, lambda text: "30 vCPUs" in text)
+        await wait_for_screen(pilot, lambda text: "30 vCPUs" in text)
         design = shown(app).work.design
         assert design.goals.environment == "production", "the arrow is for the next question"
         assert str(design.goals.availability_percent) == "99.5"
@@ -334,7 +334,7 @@ async def test_enter_leads_from_the_last_question_to_export(wizard: Wizard) -> N
         await at(pilot, app, Step.PLATFORM, "gitops")
         shown(app).query_one(QuestionPane).open_last_question()
         await pilot.press("enter")
-        await until(pilot, lambda text: "Before you deploy" in text)
+        await wait_for_screen(pilot, lambda text: "Before you deploy" in text)
         assert shown(app).look.view == "export", "past the offer to show more questions"
         await pilot.press("escape")
         assert shown(app).look.view == "decide"
@@ -346,7 +346,7 @@ async def test_steps_are_not_cut_where_they_have_room(wizard: Wizard) -> None:
         await pilot.press("left")
         for size in (WIDE, (80, 24)):
             await pilot.resize_terminal(*size)
-            text = await settled(pilot)
+            text = await wait_until_idle(pilot)
             for title in STEP_TITLES.values():
                 assert re.search(rf"^│ . {title}\s", text, re.MULTILINE), text
 
@@ -355,7 +355,7 @@ async def test_the_upgrade_plan_opens_and_closes(wizard: Wizard) -> None:
     app = wizard("2018-kops")
     async with app.run_test(size=(120, 40)) as pilot:
         await shown(app).run_action("upgrade")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Kubernetes upgrade plan" in text
         assert "Create a new cluster and migrate the applications." in text
         await pilot.press("escape")
@@ -368,51 +368,51 @@ async def test_each_plus_that_is_typed_ahead_counts(wizard: Wizard, field: str, 
     async with app.run_test(size=WIDE) as pilot:
         before = getattr(app.work.design.nodes.pools[0], field)
         shown(app).jump(f"nodes.pools[0].{field}")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("escape")
         for _ in range(6):
             app.post_message(Key("plus", "+"))
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert getattr(app.work.design.nodes.pools[0], field) == before + 6 * step
 
 
 async def test_q_in_a_text_answer_says_how_to_quit(wizard) -> None:
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         app.screen.open_question("name")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("q")
-        assert "press Esc and then q" in await settled(pilot)
+        assert "press Esc and then q" in await wait_until_idle(pilot)
         await pilot.press("escape")
-        assert "Space edit" in await settled(pilot)
+        assert "Space edit" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 
 async def test_a_key_that_is_typed_ahead_of_its_screen_waits_for_it(wizard) -> None:
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         app.push_screen(DesignScreen(app.work, app.opening))
         await app.run_action("view('bill')", app.screen)
-        assert "Cost · $/month" in await settled(pilot)
+        assert "Cost · $/month" in await wait_until_idle(pilot)
 
 
 async def test_a_timer_that_mounts_a_widget_after_quitting_is_no_crash(wizard) -> None:
     app = wizard(None)
     async with app.run_test(size=(80, 24)) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         screen = app.screen
         screen.call_next(app.action_interrupt)
         screen.call_next(screen.mount, OptionList())  # as the preview of the start screen does
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert (app.crash, app.return_value) == (None, WizardResult(ExitCode.INTERRUPTED))
 
 
 async def test_a_key_that_follows_quitting_does_nothing(wizard) -> None:
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         screen = app.screen
         app.action_interrupt()
         assert not await app.run_action("write", screen)

@@ -5,6 +5,7 @@ from textual.content import Content
 from textual.widgets import OptionList
 
 from advisor.tui.widgets.detail_list import Detailed, DetailRow
+from tools.wizard_screen import wait_for_screen
 
 
 class ListApp(App):
@@ -28,6 +29,6 @@ async def test_the_cursor_stays_in_view_when_longer_details_shorten_the_list():
         detailed.show(Content(""), rows)
         detailed.take_focus()
         await pilot.press(*["down"] * 6)
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert (options.highlighted, options.size.height) == (6, 4)
         assert options.scroll_y <= 6 < options.scroll_y + options.size.height

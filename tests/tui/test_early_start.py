@@ -29,9 +29,9 @@ from advisor.tui.widgets.requirement_settings import (
     label_values,
 )
 from tests.support.new_design import build_answers
-from tests.support.screen import settled
 from tests.tui.test_new_design import User, app, context, searches  # noqa: F401
 from tests.unit.recommend.sessions import get_context
+from tools.wizard_screen import wait_until_idle
 
 # ruff: noqa: F811
 
@@ -234,7 +234,7 @@ async def test_an_early_click_opens_its_design_once(early, store, before, clicks
         await user.press(after)
         may_load.set()
         await user.wait_for("1 Design")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.work.design.name == "eks-standard"
     assert handled == ["enter", *after.split()]
 
@@ -325,7 +325,7 @@ async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     may_load.set()
     with pytest.raises(AdvisorError):
         async with app.run_test() as pilot:
-            await settled(pilot)
+            await wait_until_idle(pilot)
     assert app.crash is problem
 
 
@@ -351,7 +351,7 @@ async def test_a_cluster_nearby_is_shown_without_interrupting(app, keys, is_samp
         await user.press(keys, then="What do you need?")
         may_find.set()
         await app.workers.wait_for_complete()
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await user.wait_for(expected)
         if keys:
             assert isinstance(app.screen, NewDesignScreen)

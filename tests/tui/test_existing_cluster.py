@@ -23,8 +23,8 @@ from advisor.tui.screens.upgrade_plan import build_upgrade_plan_dialog
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
-from tests.support.screen import settled, until, wait_for_problems
 from tests.support.step_scripts import read_scripts
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -63,15 +63,17 @@ async def test_a_tag_selects_the_environment_and_an_upgrade_plan_admits_pending_
     opening = prepare()
     app = AdvisorApp(opening)
     async with app.run_test(size=(120, 40)) as pilot:
-        await until(pilot, lambda text: 'Staging is selected because of the tag "env: stg"' in text)
+        await wait_for_screen(
+            pilot, lambda text: 'Staging is selected because of the tag "env: stg"' in text
+        )
         await pilot.press("enter")
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         assert app.work.design.goals.environment == "staging"
         for is_pending in (False, True):
             if is_pending:
                 app.work.apply({"control_plane.logs": ["api"]}, "Logs")
             await app.push_screen(build_upgrade_plan_dialog(app.work, opening, None))
-            text = await until(pilot, lambda text: "Kubernetes upgrade plan" in text)
+            text = await wait_for_screen(pilot, lambda text: "Kubernetes upgrade plan" in text)
             assert ("leaves out your pending changes" in text) is is_pending
             await pilot.press("escape")
 
@@ -80,18 +82,22 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
     Path("shop.yaml").write_text(original := ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
     app = AdvisorApp(prepare())
     async with app.run_test(size=(120, 40)) as pilot:
-        assert "What is shop used for?" in await until(pilot, lambda text: "used for" in text)
+        assert "What is shop used for?" in await wait_for_screen(
+            pilot, lambda text: "used for" in text
+        )
         await pilot.press("p")
-        text = await wait_for_problems(pilot)
+        text = await wait_until_idle(pilot)
         assert app.work.is_saved, "quitting now asks nothing"
         assert "▸ ! An AZ outage stops workloads" in text
         assert "-    availabilityZones: [eu-west-1a]" in text
         assert app.screen.views.problems.list.rows[-2].symbol[0] == "$", "savings come last"
         await pilot.press("enter", "w")
-        await until(pilot, lambda text: "Write this change to shop.yaml?" in text)
+        await wait_for_screen(pilot, lambda text: "Write this change to shop.yaml?" in text)
         assert Path("shop.yaml").read_text() == original
         await pilot.press("a")
-        text = await until(pilot, lambda text: "shop  written" in text and "open problems" in text)
+        text = await wait_for_screen(
+            pilot, lambda text: "shop  written" in text and "open problems" in text
+        )
         assert app.work.is_saved, "the files hold everything, so quitting asks nothing"
         assert "STO-009" not in {finding.rule for finding in app.work.evaluation.findings.fired}
         in_tab = re.search(r"2 Problems ▲(\d+)", text)[1]
@@ -111,18 +117,22 @@ async def test_an_outage_keeps_its_row_until_its_fix_is_known_to_work(prepare):
     Path("shop.yaml").write_text(ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
     app = AdvisorApp(prepare())
     async with app.run_test(size=(120, 40)) as pilot:
-        await until(pilot, lambda text: "used for" in text)
+        await wait_for_screen(pilot, lambda text: "used for" in text)
         await pilot.press("p")
-        assert caveat not in await wait_for_problems(pilot)
+        assert caveat not in await wait_until_idle(pilot)
         await pilot.press("enter")
-        text = await until(pilot, lambda text: f"▸ ? {caveat}" in text)
+        text = await wait_for_screen(pilot, lambda text: f"▸ ? {caveat}" in text)
         assert "Set: Total CPU requests" in text
         await pilot.press("w")
-        await until(pilot, lambda text: "Write this change" in text and f"▲ {caveat}" in text)
+        await wait_for_screen(
+            pilot, lambda text: "Write this change" in text and f"▲ {caveat}" in text
+        )
         await pilot.press("escape", "2")
         load = {"pods": 4, "cpu_requests_vcpus": 0.5, "memory_requests_gib": 1}
         app.work.apply({f"workload.{name}": value for name, value in load.items()}, "Load")
-        await until(pilot, lambda text: "Problems, worst first" in text and caveat not in text)
+        await wait_for_screen(
+            pilot, lambda text: "Problems, worst first" in text and caveat not in text
+        )
 
 
 async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsaved(prepare):
@@ -133,25 +143,29 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         waiver = {"rule": "CP-009", "reason": "A toy", "who": "Grace", "until": "2027-01-31"}
         app.work.apply({"nodes.pools[web].max": 9, "waivers": [waiver]}, "Edit")
         await pilot.press("w")
-        await until(pilot, lambda text: "Write this change" in text)
+        await wait_for_screen(pilot, lambda text: "Write this change" in text)
         await pilot.press("a")
-        text = await until(pilot, lambda text: "Written:" in text and "cannot hold" in text)
+        text = await wait_for_screen(
+            pilot, lambda text: "Written:" in text and "cannot hold" in text
+        )
         assert "● changes that the files cannot hold" in text
 
 
 async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
     app = AdvisorApp(prepare(environment="production"))
     async with app.run_test(size=(120, 40)) as pilot:
-        assert "What it takes" in await wait_for_problems(pilot)
+        assert "What it takes" in await wait_until_idle(pilot)
         await pilot.press("enter", "enter")
         assert app.work.is_saved
         await pilot.press("enter", "p", "1")  # the nodes can be spread, but the NAT gateway stays
         assert app.work.design.network.nat.mode == "single"
-        assert re.search(r"Network +!1", await settled(pilot))
+        assert re.search(r"Network +!1", await wait_until_idle(pilot))
         await pilot.press("2")
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("enter", "e", "w")
-        text = await until(pilot, lambda text: "⏎ Write" in text and "HighlyAvailable" in text)
+        text = await wait_for_screen(
+            pilot, lambda text: "⏎ Write" in text and "HighlyAvailable" in text
+        )
         assert "Not applied to a running cluster" in text
 
 
@@ -160,21 +174,25 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
     async with app.run_test(size=(80, 24)) as pilot:
         app.work.apply({"nodes.pools[web].max": 9}, "More nodes")
         await pilot.press("w")
-        await until(pilot, lambda text: "⏎ Write" in text)
+        await wait_for_screen(pilot, lambda text: "⏎ Write" in text)
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 7"))
         await pilot.press("enter")
-        assert "max: 7 in the files, 9 here" in await until(pilot, lambda text: "Both you" in text)
+        assert "max: 7 in the files, 9 here" in await wait_for_screen(
+            pilot, lambda text: "Both you" in text
+        )
         await pilot.press("k")
-        dialog = await until(pilot, lambda text: "maxSize: 9" in text)
+        dialog = await wait_for_screen(pilot, lambda text: "maxSize: 9" in text)
         assert "nothing was written" in dialog
         assert re.search(r"1\. Resize the node groups.*\n.* eksctl scale nodegroup", dialog)
         await pilot.press("enter")
-        await until(pilot, lambda text: "Written:" in text)
+        await wait_for_screen(pilot, lambda text: "Written:" in text)
         assert "maxSize: 9" in Path("shop.yaml").read_text()
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 11"))
-        await until(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
+        await wait_for_screen(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
         assert app.screen.shown.design.nodes.pools[0].max == 11
-        assert "1. Resize the node" in await until(pilot, lambda text: "Written:" not in text)
+        assert "1. Resize the node" in await wait_for_screen(
+            pilot, lambda text: "Written:" not in text
+        )
     assert "--nodes-max 9" in read_scripts(app.format_rollouts())
 
 
@@ -183,9 +201,9 @@ async def test_plain_commands_can_be_copied_from_the_dialog(prepare):
     async with app.run_test(size=(80, 24)) as pilot:
         app.work.apply({"control_plane.endpoint.private": True}, "Private endpoint")
         await pilot.press("w")
-        await until(pilot, lambda text: "⏎ Write" in text)
+        await wait_for_screen(pilot, lambda text: "⏎ Write" in text)
         await pilot.press("y", "enter")
-        await until(pilot, lambda text: "Written:" in text)
+        await wait_for_screen(pilot, lambda text: "Written:" in text)
     assert app.clipboard.startswith("eksctl utils update-cluster-vpc-config")
     assert textwrap.indent(app.clipboard, "  ") in app.format_rollouts()
 

@@ -15,8 +15,8 @@ from advisor.rules import RuleBook
 from advisor.store.origins import save_original_file
 from advisor.tui.screens.export_preview import build_export_preview
 from tests.support.dates import TODAY
-from tests.support.screen import settled
 from tests.tui.test_new_design import User
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 WIDE = (120, 40)
 
@@ -168,7 +168,7 @@ async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
         below = ids[ids.index(page.current_row.id) + 1]
         page.action_move(1)
         page.show()
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert page.current_row.id == below
 
 
@@ -244,9 +244,9 @@ async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
         await user.press("enter", then="apiVersion: kops.k8s.io")
         assert app.clipboard.startswith("# Cluster ha-kops for kops")
         await app.screen.run_action("enlarge")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         app.focused.scroll_end(animate=False)
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         assert all(line[:100] in screen for line in app.clipboard.splitlines()[-20:])
 
 
@@ -270,7 +270,7 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, sto
     changed = paths.replace(design, {"name": "mine", "origin": {"tool": "eksctl", **kept}})
     app = wizard(source=LoadedDesign(InputKind.SAVED, changed, store.save("mine", changed)))
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         text = build_export_preview(app.work, "eksctl").ready.export.text
     assert text.endswith("# ours\n")
     assert "name: mine" in text
@@ -286,7 +286,7 @@ async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, ca
     design = imported.design
     app = wizard(source=LoadedDesign(InputKind.FILE, design, None, imported, "shop.yaml", text))
     async with app.run_test(size=WIDE) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         app.work.apply({"nodes.pools[web].instance_types": ["m7i.large"]}, "Newer instances")
         user = await open_export(pilot)
         screen = await user.wait_for("changes to shop.yaml")

@@ -12,8 +12,8 @@ from advisor.model.document import write_design
 from advisor.tui.app import AdvisorApp
 from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.screens.design import DesignScreen
-from tests.support.screen import settled
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import wait_until_idle
 
 Wizard = Callable[..., AdvisorApp]
 
@@ -58,13 +58,13 @@ async def test_a_file_is_found_by_its_first_letters(wizard: Wizard) -> None:
     app = wizard(None)
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.press("o")
-        assert f"In {Path.cwd()}"[:60] in await settled(pilot)
+        assert f"In {Path.cwd()}"[:60] in await wait_until_idle(pilot)
         await pilot.press("s", "tab", "enter")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "✖" in text, "what is wrong stands below the line"
         assert "shop-broken.yaml" in text, "and the line is still there"
         type_text(app, "c")
         await pilot.press("tab", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert app.screen.work.design.name == "ha-kops"

@@ -18,9 +18,9 @@ from advisor.store.recovery import RecoveryStore
 from advisor.tui.picture.addresses import render_address_plan
 from advisor.tui.start_items import list_start_items
 from advisor.tui.subnet_needs import describe_subnet_needs
-from tests.support.screen import wait_for_problems
 from tests.tui.test_new_design import app, context, searches  # noqa: F401
 from tests.tui.test_route_screens import Walker
+from tools.wizard_screen import wait_until_idle
 
 # ruff: noqa: F811
 
@@ -63,7 +63,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
             line.plain.startswith("The maximum size fits only with all AZs up.") for line in lines
         )
         await user.press("2")
-        assert "…" not in (await wait_for_problems(pilot)).partition("╰")[0]
+        assert "…" not in (await wait_until_idle(pilot)).partition("╰")[0]
         app.work.answer(get_question("vpc"), "vpc-0a")
         assert user.design.network.vpc_cidr == CIDR
         assert "a VPC with space for a /26" in build_address_table(user.design, catalog).shortage

@@ -11,7 +11,7 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
-from tests.support.screen import settled, until, wait_for_problems
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 CLUSTER = """\
 apiVersion: eksctl.io/v1alpha5
@@ -39,7 +39,7 @@ def open_cluster(opening):
 
 async def select_rule(pilot, rule):
     pilot.app.screen.views.problems.select(rule)
-    return await wait_for_problems(pilot)
+    return await wait_until_idle(pilot)
 
 
 def join_lines(text):
@@ -49,7 +49,7 @@ def join_lines(text):
 async def test_each_row_does_what_it_offers(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:
-        text = await wait_for_problems(pilot)
+        text = await wait_until_idle(pilot)
         rows = app.screen.views.problems.list.rows
         problems = sum(row.symbol[0] in "✖!▲◆" for row in rows)
         shown = sum(line[4] in "✖!▲◆" for line in text.splitlines()[5:9])
@@ -59,19 +59,19 @@ async def test_each_row_does_what_it_offers(prepare):
         assert "No automatic fix: cluster.yaml" in text
         assert "⏎ Explain" in text
         await pilot.press("enter")
-        text = await until(pilot, lambda text: "Esc: close" in text)
+        text = await wait_for_screen(pilot, lambda text: "Esc: close" in text)
         assert text.count("An attacker who") == 1
         assert "Esc: close" in text
         assert "w Write" not in text, "the key does nothing in a dialog"
         await pilot.press("escape")
-        assert "w Write" in await settled(pilot)
+        assert "w Write" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
         upgrade = next(row for row in rows if row.problem and row.problem.needs_upgrade)
         await select_rule(pilot, upgrade.findings[0].rule)
         target = upgrade.problem.saving.candidate.values["kubernetes.version"]
         await pilot.press("enter")
-        text = await until(pilot, lambda text: "Recommendation" in text)
+        text = await wait_for_screen(pilot, lambda text: "Recommendation" in text)
         assert f"Kubernetes 1.33 -> {target} " in text
         plan = app.screen.query_one("VerticalScroll > *")
         summary = plan.render().plain.partition("\nDetails\n")[0]
@@ -84,25 +84,31 @@ async def test_each_row_does_what_it_offers(prepare):
 async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         await select_rule(pilot, "SEC-007")
-        text = await until(pilot, lambda text: "drain and delete the old one." in join_lines(text))
+        text = await wait_for_screen(
+            pilot, lambda text: "drain and delete the old one." in join_lines(text)
+        )
         assert "…" not in text
         assert text.count("Check that") == 1
         await pilot.press("enter")
-        text = await until(pilot, lambda text: "Make the change" in text)
+        text = await wait_for_screen(pilot, lambda text: "Make the change" in text)
         assert "Session Manager works, if you need a shell on the nodes." in join_lines(text)
         await pilot.press("escape")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.work.is_saved
         await pilot.press("enter", "enter")
-        assert "pending changes" in await until(pilot, lambda text: "pending changes" in text)
+        assert "pending changes" in await wait_for_screen(
+            pilot, lambda text: "pending changes" in text
+        )
 
         app.work.apply({"security.secrets_encryption": True}, "Not in the file")
         await pilot.press("w")
-        await until(pilot, lambda text: "Write this change" in text)
+        await wait_for_screen(pilot, lambda text: "Write this change" in text)
         await pilot.press("enter")
-        text = await until(pilot, lambda text: "files cannot hold" in text.splitlines()[0])
+        text = await wait_for_screen(
+            pilot, lambda text: "files cannot hold" in text.splitlines()[0]
+        )
         assert "● changes that the files cannot hold" in text
     assert "allow: false" in Path("cluster.yaml").read_text()
 
@@ -120,11 +126,11 @@ def test_a_replaced_node_group_is_renamed_however_the_file_was_opened(prepare, r
 async def test_the_preview_of_an_option_has_the_new_name_of_a_node_group(prepare):
     app = AdvisorApp(prepare("cluster.yaml"))
     async with app.run_test(size=(120, 40)) as pilot:
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         app.work.apply({"nodes.pools[apps].instance_types": ["m6a.xlarge"]}, "Other type")
         await select_rule(pilot, "STO-020")
         await pilot.press("enter")
-        text = await until(pilot, lambda text: "Preview: Enabled" in text)
+        text = await wait_for_screen(pilot, lambda text: "Preview: Enabled" in text)
         assert "apps-2 m6a.xlarge" in text
 
 

@@ -17,11 +17,11 @@ from advisor.tui.platform_line import name_platform
 from advisor.tui.startup import prepare_wizard
 from advisor.tui.summary import render_summary
 from tests.support.dates import TODAY
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 
 async def check_frame(pilot) -> str:
-    text, screen = await settled(pilot), pilot.app.screen
+    text, screen = await wait_until_idle(pilot), pilot.app.screen
     keys = re.split(r"\s{2,}", text.splitlines()[-1].strip())
     assert 2 <= len(keys) <= 8, text
     assert keys[-1] == screen.query_one("MainButton", Button).label.plain, text
@@ -68,9 +68,9 @@ async def test_the_button_runs_the_main_action_under_its_custom_key(wizard, stor
     store.save("shop", presets.load("dev"))
     app = wizard(None, keys={"start.open": "f5"})
     async with app.run_test() as pilot:
-        assert "f5 Open" in await settled(pilot)
+        assert "f5 Open" in await wait_until_idle(pilot)
         await pilot.click("MainButton")
-        assert "shop  saved" in await until(pilot, lambda text: "shop  saved" in text)
+        assert "shop  saved" in await wait_for_screen(pilot, lambda text: "shop  saved" in text)
 
 
 @pytest.mark.slow
@@ -79,9 +79,11 @@ async def test_many_warnings_share_one_toast(opening):
     warnings = tuple(f"Not read: module.m{number}." for number in range(9))
     app = AdvisorApp(replace(context, source=replace(context.source, warnings=warnings)))
     async with app.run_test(size=(120, 40), notifications=True) as pilot:
-        assert (await until(pilot, lambda text: "Not read" in text)).count("Not read") == 1
+        assert (await wait_for_screen(pilot, lambda text: "Not read" in text)).count(
+            "Not read"
+        ) == 1
         await pilot.press("slash", *"notes on the input", "enter")
-        assert "module.m8" in await until(pilot, lambda text: "module.m8" in text)
+        assert "module.m8" in await wait_for_screen(pilot, lambda text: "module.m8" in text)
 
 
 @pytest.mark.parametrize("preset", ["dev", "ha-kops", "eks-standard"])

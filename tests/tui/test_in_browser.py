@@ -17,7 +17,7 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.support.exported_folders import answer_preset
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 SIZE = (120, 40)
 
@@ -51,11 +51,11 @@ async def test_exports_are_downloaded(
     before = set(tmp_path.iterdir())
     async with wizard(preset).run_test(size=SIZE) as pilot:
         await pilot.press("4")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("w")
-        assert "Name the cluster" in await settled(pilot)
+        assert "Name the cluster" in await wait_until_idle(pilot)
         await pilot.press("enter")
-        await until(pilot, lambda _: name in delivered)
+        await wait_for_screen(pilot, lambda _: name in delivered)
     assert set(tmp_path.iterdir()) == before
     assert {"README.md", "change.sh"} <= set(ZipFile(BytesIO(delivered[name])).namelist())
 
@@ -71,7 +71,7 @@ async def test_a_patch_comes_with_its_script(delivered, tmp_path, monkeypatch):
     async with app.run_test(size=SIZE) as pilot:
         app.work.apply({"control_plane.logs": ["api"]}, "Fewer logs")
         await pilot.press("w")
-        await until(pilot, lambda text: "Sent to your browser" in text)
+        await wait_for_screen(pilot, lambda text: "Sent to your browser" in text)
     assert list(delivered) == ["eks-standard.patch", "eks-standard-change.sh"]
     script = delivered["eks-standard-change.sh"].decode()
     assert "apply edit.tfplan" in script

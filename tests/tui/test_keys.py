@@ -8,7 +8,7 @@ import pytest
 
 from advisor.tui.app import AdvisorApp
 from advisor.tui.keys import build_keymap, list_key_commands
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 SIZE = (120, 40)
 
@@ -54,11 +54,11 @@ def test_a_letter_or_digit_means_the_same_on_every_screen() -> None:
 async def test_a_key_of_a_removed_view_opens_its_successor(wizard) -> None:
     app = wizard(keys={"view": {"findings": "ctrl+f"}, "view.bill": "F5"})
     async with app.run_test(size=SIZE) as pilot:
-        assert "f5 Cost" in await settled(pilot)
+        assert "f5 Cost" in await wait_until_idle(pilot)
         await pilot.press("3")
         assert app.screen.look.view == "decide"
         await pilot.press("ctrl+f")
-        assert "Problems, worst first" in await settled(pilot)
+        assert "Problems, worst first" in await wait_until_idle(pilot)
 
 
 def test_a_key_of_a_removed_action_without_a_successor_gets_a_note() -> None:
@@ -136,7 +136,7 @@ async def test_a_wrong_entry_is_named_in_a_sentence(
 async def test_the_wizard_tells_what_it_left_out(wizard: Callable[..., AdvisorApp]) -> None:
     app = wizard(keys={"design.undoo": "x"})
     async with app.run_test(size=SIZE, notifications=True) as pilot:
-        assert "Ignoring keys.design.undoo" in await until(
+        assert "Ignoring keys.design.undoo" in await wait_for_screen(
             pilot, lambda text: "Ignoring keys" in text
         )
 
@@ -153,14 +153,16 @@ async def test_the_search_knows_every_key_of_the_design(
 ) -> None:
     app = wizard()
     async with app.run_test(size=SIZE) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         offered = {each.title: each for each in app.get_system_commands(app.screen)}
         groups = ("view", "design", "step", "question", "export", "finding", "problem")
         named = {each.what for each in list_key_commands() if each.id.split(".")[0] in groups}
         # Those that have nothing to do at the first question.
         assert named - NEED_A_CONTEXT <= set(offered)
         offered["All scenarios"].callback()
-        assert "Failure scenarios of" in await until(pilot, lambda text: "scenarios of" in text)
+        assert "Failure scenarios of" in await wait_for_screen(
+            pilot, lambda text: "scenarios of" in text
+        )
 
 
 @pytest.mark.slow
@@ -168,7 +170,7 @@ async def test_the_search_knows_every_key_of_the_design(
 async def test_paging_a_list_that_has_no_layout_yet_does_nothing(wizard, action) -> None:
     app = wizard()
     async with app.run_test(size=SIZE) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         steps = app.screen.query_one("#rail")  # hidden until it gets the focus
         await steps.run_action(action)
         assert steps.highlighted == 0

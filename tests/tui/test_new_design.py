@@ -15,8 +15,8 @@ from advisor.tui.widgets import recommendations
 from tests.support.dates import TODAY
 from tests.support.manifest_folders import write_files
 from tests.support.open_needs import write_unmodeled_workload
-from tests.support.screen import screen_text, settled
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 MAX_KEYS = 35
 PLACEHOLDER = re.compile(r"YOUR-|example[-.]com|203\.0\.113\.")
@@ -35,12 +35,9 @@ class User:
         self.pilot, self.app, self.keys = pilot, pilot.app, 0
 
     async def wait_for(self, text, *, without="\0"):
-        for _ in range(300):  # enough for a search on a busy machine
-            screen = screen_text(self.app)
-            if text in screen and without not in screen:
-                return screen
-            await self.pilot.pause(0.1)
-        pytest.fail(f"Expected {text!r} without {without!r} in:\n{screen}")
+        return await wait_for_screen(
+            self.pilot, lambda screen: text in screen and without not in screen
+        )
 
     async def press(self, keys, *, then="", without="\0"):
         self.keys += len(keys.split())
@@ -49,7 +46,7 @@ class User:
 
     async def type(self, text):
         type_text(self.app, text)
-        await self.pilot.pause()
+        await wait_for_screen(self.pilot)
 
     @property
     def export(self):
@@ -58,11 +55,10 @@ class User:
     async def wait_for_export(self):
         """Return the Export page once all of its comparisons have arrived."""
         await self.wait_for("─ Export ─")
-        for _ in range(600):
-            if self.export.is_complete and self.export.has_focus_within:
-                return await settled(self.pilot)
-            await self.pilot.pause(0.05)
-        pytest.fail(f"The comparisons did not finish:\n{screen_text(self.app)}")
+        screen = await wait_until_idle(self.pilot)
+        assert self.export.is_complete
+        assert self.export.has_focus_within
+        return screen
 
     async def move_to(self, row_id):
         """Move to a row of the Export page, and count the keys, with one to open its section."""
@@ -74,7 +70,7 @@ class User:
         assert self.export.current_row.id == row_id
         ids = [row.id for row in self.export.rows if row.id]
         self.keys += abs(ids.index(row_id) - ids.index(start)) + (not was_listed)
-        await self.pilot.pause()
+        await wait_for_screen(self.pilot)
 
     async def choose_row(self, row):
         """Move down from the first design to the one whose line contains ``row``."""

@@ -15,8 +15,8 @@ from advisor.tui.nodes.wording import list_group_cells
 from advisor.tui.screens.node_group_form import NodeGroupForm
 from advisor.tui.widgets.node_bars import render_bar
 from advisor.tui.widgets.nodes_layout import NodesLayout
-from tests.support.screen import settled
 from tests.unit.recommend.sessions import get_context
+from tools.wizard_screen import wait_until_idle
 
 SMALL = (80, 24)
 WORKERS = {"name": "workers", "kind": "managed-node-group", "instance_types": ["m6i.xlarge"]}
@@ -161,16 +161,16 @@ def test_each_type_that_looks_cheaper_than_the_recommended_one_has_a_reason(buil
 async def open_nodes(pilot, *keys):
     pilot.app.screen.jump("nodes.pools")
     for key in keys:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press(key)
-    return await settled(pilot)
+    return await wait_until_idle(pilot)
 
 
 async def submit_form(pilot, **texts):
     for name, text in texts.items():
         pilot.app.screen.query_one(f"#field-pool-{name}").value = text
     await pilot.press("enter")
-    return await settled(pilot)
+    return await wait_until_idle(pilot)
 
 
 @pytest.mark.slow
@@ -179,7 +179,7 @@ async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
     async with app.run_test(size=SMALL) as pilot:
         assert "● workers" in await open_nodes(pilot)
         await pilot.press("enter")
-        assert "Access, tags and account" in await settled(pilot)
+        assert "Access, tags and account" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 

@@ -13,12 +13,12 @@ from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.open_design import OpenDesign
 from advisor.tui.screens.start import StartChosen
 from advisor.tui.start_items import StartItem, StartItemKind
-from tests.support.screen import screen_text
 from tests.tui.test_new_design import User
 from tests.tui.test_shortlist import open_suggestion
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
 from tests.unit.recommend.test_budgets import suggest
+from tools.wizard_screen import screen_text
 
 DIALOG = "Switch to another tool?"
 

@@ -8,7 +8,7 @@ from advisor.tui.picture import build_picture, render_picture
 from advisor.tui.picture.part_questions import locate_part_question
 from advisor.tui.picture.targets import TARGET
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.screen import screen_segments, settled, wait_for_problems
+from tools.wizard_screen import screen_segments, wait_until_idle
 
 
 @pytest.mark.parametrize(
@@ -66,20 +66,20 @@ def read_backgrounds(app, y):
 async def test_the_pointer_highlights_a_part_and_a_click_opens_its_question(wizard):
     app = wizard(short_path=True)
     async with app.run_test(size=(120, 40)) as pilot:
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         nat, total = find_place(screen, "│ NAT"), find_place(screen, "│ Total")
         plain = read_backgrounds(app, nat[1])
         await pilot.hover(offset=nat)
-        assert "Click to open NAT gateways" in await settled(pilot)
+        assert "Click to open NAT gateways" in await wait_until_idle(pilot)
         assert read_backgrounds(app, nat[1]) != plain
         await pilot.hover(offset=total)
         await pilot.click(offset=total)
-        assert await settled(pilot) == screen
+        assert await wait_until_idle(pilot) == screen
         assert read_backgrounds(app, nat[1]) == plain
         await pilot.click(offset=nat)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.screen.query_one(QuestionPane).current.key == "nat"
         await pilot.press("2")
-        await pilot.click(offset=find_place(await wait_for_problems(pilot), "│ workers"))
-        assert "Esc back to Problems" in await settled(pilot)
+        await pilot.click(offset=find_place(await wait_until_idle(pilot), "│ workers"))
+        assert "Esc back to Problems" in await wait_until_idle(pilot)
         assert app.screen.query_one(QuestionPane).current.key == "pools"

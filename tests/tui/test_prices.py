@@ -16,7 +16,7 @@ from tests.support import price_list_server as aws
 from tests.support.dates import TODAY
 from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import PriceListServer, price_list_server, sign_in
-from tests.support.screen import screen_text, settled, until
+from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -53,22 +53,22 @@ def layers(app: AdvisorApp) -> set[PriceLayer]:
 
 async def open_refresh(pilot) -> None:
     await pilot.app.run_action("refresh_prices")
-    assert "⏎ Refresh" in await until(pilot, lambda text: "⏎ Refresh" in text)
+    assert "⏎ Refresh" in await wait_for_screen(pilot, lambda text: "⏎ Refresh" in text)
 
 
 async def test_new_prices_are_in_the_bill_at_once(server: PriceListServer, app: AdvisorApp) -> None:
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.press("3")
-        before = await settled(pilot)
+        before = await wait_until_idle(pilot)
         await open_refresh(pilot)
         await pilot.press("enter")
-        shown = await until(pilot, lambda text: "Prices loaded" in text)
+        shown = await wait_for_screen(pilot, lambda text: "Prices loaded" in text)
         assert "Refresh AWS prices for eu-central-1" in shown
         assert "100%" in shown
         await pilot.press("enter")
-        after = await until(pilot, lambda text: "Refresh AWS prices" not in text)
+        after = await wait_for_screen(pilot, lambda text: "Refresh AWS prices" not in text)
         assert after != before
-        await until(pilot, lambda _: PriceLayer.REFRESHED in layers(app))
+        await wait_for_screen(pilot, lambda _: PriceLayer.REFRESHED in layers(app))
         assert PriceLayer.REFRESHED in layers(app)
         assert app.work
         assert app.work.session.is_saved, "prices are no change of the design"
@@ -80,7 +80,7 @@ async def test_aws_is_not_called_before_confirmation(
     async with app.run_test(size=(80, 24)) as pilot:
         await open_refresh(pilot)
         await pilot.press("escape")
-        await until(pilot, lambda text: "Refresh AWS prices" not in text)
+        await wait_for_screen(pilot, lambda text: "Refresh AWS prices" not in text)
     assert not server.calls
 
 
@@ -91,9 +91,9 @@ async def test_it_can_be_stopped_and_goes_on_later(
     async with app.run_test(size=(80, 24)) as pilot:
         await open_refresh(pilot)
         await pilot.press("enter")
-        await until(pilot, lambda text: "Esc: stop" in text)
+        await wait_for_screen(pilot, lambda text: "Esc: stop" in text)
         await pilot.press("escape")
-        await until(pilot, lambda text: "Refresh AWS prices" not in text)
+        await wait_for_screen(pilot, lambda text: "Refresh AWS prices" not in text)
         assert layers(app) == {PriceLayer.BUNDLED}
         assert not list(prices_folder().glob("*.json"))
 
@@ -105,12 +105,12 @@ async def test_without_permission_the_statement_is_shown_and_prices_serve_on(
     async with app.run_test(size=(120, 40)) as pilot:
         await open_refresh(pilot)
         await pilot.press("enter")
-        shown = await until(pilot, lambda text: "AWS denied access" in text)
+        shown = await wait_for_screen(pilot, lambda text: "AWS denied access" in text)
         flat = " ".join(shown.split())
         assert "pricing:GetProducts" in flat
         assert "⏎ Close" in flat
         await pilot.press("enter")
-        await until(pilot, lambda text: "AWS denied access" not in text)
+        await wait_for_screen(pilot, lambda text: "AWS denied access" not in text)
         assert layers(app) == {PriceLayer.BUNDLED}
 
 
@@ -126,6 +126,6 @@ async def test_without_credentials_one_clear_answer(
     async with app.run_test(size=(80, 24)) as pilot:
         await open_refresh(pilot)
         await pilot.press("enter")
-        shown = await until(pilot, lambda text: "⏎ Close" in text)
+        shown = await wait_for_screen(pilot, lambda text: "⏎ Close" in text)
         assert "Cannot authenticate to AWS" in shown
         assert "Traceback" not in screen_text(app)

@@ -11,8 +11,8 @@ from advisor.tui.app import AdvisorApp
 from advisor.tui.problems.remedies import use_design_remedies
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
-from tests.support.screen import settled, wait_for_problems
 from tests.tui.test_problems import open_problems
+from tools.wizard_screen import wait_until_idle
 
 ONE_AZ = """\
 apiVersion: eksctl.io/v1alpha5
@@ -36,24 +36,24 @@ async def test_the_problems_of_a_file_agree_with_their_fixes_and_questions(tmp_p
     context = api.Context.create(at=TODAY, home=tmp_path / "home")
     app = AdvisorApp(prepare_wizard(context, str(tmp_path / "orders.yaml"), InputOptions()))
     async with app.run_test(size=(80, 24)) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("p")  # the cluster is for production
         assert "Unknown: set" in await open_problems(pilot, "AZ-004")
         await pilot.press("enter")
-        assert "AZ down: down ->" in await wait_for_problems(pilot)
+        assert "AZ down: down ->" in await wait_until_idle(pilot)
         await open_problems(pilot, "SEC-007")
         await pilot.press("enter")
-        dialog = await settled(pilot)
+        dialog = await wait_until_idle(pilot)
         assert dialog.count("SSH access to the nodes of") == dialog.count("of apps ends") == 1
         await pilot.press("c")
         await open_problems(pilot, "STO-020")
         await pilot.press("enter")
-        question = await settled(pilot)
+        question = await wait_until_idle(pilot)
         assert "is not installed, as far as the imported files show" in question
         assert "▸ ○ Enabled" in question
         await open_problems(pilot, "CP-009")
         await pilot.press("enter")
-        assert "Enabled (open to any IP)" in await settled(pilot)
+        assert "Enabled (open to any IP)" in await wait_until_idle(pilot)
 
 
 @pytest.mark.parametrize(("origin", "names_key"), [(None, False), ("eksctl", True)])

@@ -28,9 +28,9 @@ from advisor.tui.open_design import OpenDesign
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
-from tests.support.screen import settled, wait_for_problems
 from tests.tui.typing_text import type_text
 from tests.unit.rules.engine_fixtures import write_rule
+from tools.wizard_screen import wait_until_idle
 
 SMALL, USUAL = (80, 24), (120, 40)
 UNTIL = (TODAY + timedelta(days=90)).isoformat()
@@ -111,9 +111,9 @@ def design_of(app: AdvisorApp) -> Any:
 async def open_problems(pilot: Pilot[Any], rule: str = "") -> str:
     """Show the finished list, with the cursor on the row of ``rule``."""
     await pilot.press("2")
-    await wait_for_problems(pilot)
+    await wait_until_idle(pilot)
     pilot.app.screen.views.problems.select(rule)
-    return await settled(pilot)
+    return await wait_until_idle(pilot)
 
 
 @pytest.mark.slow
@@ -126,10 +126,10 @@ async def test_enter_applies_the_previewed_fix_and_undo_takes_it_back(wizard: Wi
         assert "Preview: with the fix" in text
         assert "x Waive" in text
         await pilot.press("enter")
-        assert "No backup of etcd" not in await wait_for_problems(pilot)
+        assert "No backup of etcd" not in await wait_until_idle(pilot)
         assert design_of(app).etcd.backup.enabled
         await pilot.press("u")
-        assert "No backup of etcd" in await wait_for_problems(pilot)
+        assert "No backup of etcd" in await wait_until_idle(pilot)
         assert design_of(app) == before
 
 
@@ -150,11 +150,11 @@ async def test_a_fix_that_adds_an_error_gives_way_to_the_question(wizard: Wizard
         before = design_of(app)
         assert "No automatic fix: the fix would cause" in await open_problems(pilot, "CP-903")
         await pilot.press("question_mark")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "CP-903 Three control planes" in text
         assert "Waive" in text
         await pilot.press("escape", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert design_of(app) == before
 
 
@@ -164,14 +164,14 @@ async def test_a_finding_is_waived_and_the_waiver_removed(wizard: Wizard) -> Non
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("x")
-        assert "still be rejected by kops" in await settled(pilot)
+        assert "still be rejected by kops" in await wait_until_idle(pilot)
         type_text(app, "A toy")
         await pilot.press("enter")
-        assert f"Waived until {UNTIL} (Ada: A toy)" in await wait_for_problems(pilot)
+        assert f"Waived until {UNTIL} (Ada: A toy)" in await wait_until_idle(pilot)
         (waiver,) = design_of(app).waivers
         assert waiver.model_dump() == waived(until=UNTIL) | {"who": "Ada"}
         await pilot.press("x")
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         assert not design_of(app).waivers
 
 
@@ -180,7 +180,7 @@ async def test_a_waived_finding_still_stands_in_the_way_of_an_export(wizard: Wiz
     app = wizard(etcd__backup__enabled=False, waivers=[waived()])
     async with app.run_test(size=USUAL) as pilot:
         await pilot.press("4")
-        assert "✖ No backup of etcd" in await settled(pilot)
+        assert "✖ No backup of etcd" in await wait_until_idle(pilot)
 
 
 @pytest.mark.slow
@@ -189,21 +189,21 @@ async def test_an_invalid_waiver_is_rejected_in_place(wizard: Wizard) -> None:
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("x", "enter")
-        assert "✖ Reason: this field is required" in await settled(pilot)
+        assert "✖ Reason: this field is required" in await wait_until_idle(pilot)
         type_text(app, "A toy")
         await pilot.press("tab")
         type_text(app, "x" * 201)
         await pilot.press("tab")
         type_text(app, "soon")
         await pilot.press("enter")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "expected at most 200 characters" in text
         assert "expected a date such as 2027-06-30" in text
         type_text(app, "Ada")
         await pilot.press("tab")
         type_text(app, "2026-11-21")
         await pilot.press("enter")
-        assert f"the date is in the past; expected {TODAY} or later" in await settled(pilot)
+        assert f"the date is in the past; expected {TODAY} or later" in await wait_until_idle(pilot)
         await pilot.press("escape")
         assert not design_of(app).waivers
 
@@ -215,9 +215,9 @@ async def test_an_expired_waiver_is_named_and_renewed_in_a_tiny_terminal(wizard:
         assert "The waiver expired on 2026-11-21 (Grace: A toy)" in await open_problems(pilot)
         await pilot.press("x")
         await pilot.resize_terminal(40, 12)
-        assert "Reason  A toy" in await settled(pilot)
+        assert "Reason  A toy" in await wait_until_idle(pilot)
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert [(w.who, w.until) for w in design_of(app).waivers] == [("Grace", UNTIL)]
 
 
@@ -227,9 +227,9 @@ async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("pagedown", "pagedown")
-        assert "▸ ~ The waiver of CP-001 matches no finding" in await settled(pilot)
+        assert "▸ ~ The waiver of CP-001 matches no finding" in await wait_until_idle(pilot)
         await pilot.press("x")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert not design_of(app).waivers
 
 
@@ -243,7 +243,7 @@ async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: 
         await pilot.press("slash")
         type_text(app, "NET-904")
         await pilot.press("enter")
-        text = await wait_for_problems(pilot)
+        text = await wait_until_idle(pilot)
         assert "NET-904 Too many name lookups" in text
         assert "x Waive" not in text
         await pilot.press("x")
@@ -266,7 +266,7 @@ async def test_a_broken_rule_can_be_neither_fixed_nor_waived(
         await open_problems(pilot, "ADV-000")
         assert "a rule file is invalid" in app.screen.views.problems.current.problem.no_fix_reason
         await pilot.press("x")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert not design_of(app).waivers
 
@@ -280,7 +280,7 @@ async def test_the_first_click_previews_and_the_second_fixes(wizard: Wizard) -> 
         await pilot.click(offset=place)
         assert not design_of(app).etcd.backup.enabled
         await pilot.click(offset=place)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert design_of(app).etcd.backup.enabled
 
 
@@ -289,9 +289,9 @@ async def test_an_az_fails_and_escape_restores_it_before_it_leaves(wizard: Wizar
     async with wizard().run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("z")
-        assert "✖ eu-central-1a is down" in await settled(pilot)
+        assert "✖ eu-central-1a is down" in await wait_until_idle(pilot)
         await pilot.press("escape")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "1a is down" not in text
         assert "Problems, worst first" in text
 
@@ -302,13 +302,13 @@ async def test_a_question_returns_to_the_list_and_home_moves_the_cursor(wizard: 
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("end")
-        assert "▸ ? 1 rule was not checked" in await settled(pilot)
+        assert "▸ ? 1 rule was not checked" in await wait_until_idle(pilot)
         await pilot.press("home", "right")
-        assert "Esc back to Problems" in await settled(pilot)
+        assert "Esc back to Problems" in await wait_until_idle(pilot)
         await pilot.press("escape")
-        assert "▸ ✖ No backup of etcd" in await settled(pilot)
+        assert "▸ ✖ No backup of etcd" in await wait_until_idle(pilot)
         await pilot.press("right", "home", "enter")
-        assert "Problems, worst first" in await settled(pilot)
+        assert "Problems, worst first" in await wait_until_idle(pilot)
         assert design_of(app).etcd.backup.enabled
 
 
@@ -343,9 +343,9 @@ async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -
     async with app.run_test(size=SMALL) as pilot:
         assert "Architecture" not in await open_problems(pilot, "CP-903")
         app.work.apply({"etcd.backup.enabled": False}, "No backup")
-        assert "▸ ✖ No backup of etcd" in await wait_for_problems(pilot)
+        assert "▸ ✖ No backup of etcd" in await wait_until_idle(pilot)
         await pilot.press("z")
-        assert "╭✖1a╮" in await settled(pilot), "a failed AZ brings the picture back"
+        assert "╭✖1a╮" in await wait_until_idle(pilot), "a failed AZ brings the picture back"
 
 
 @pytest.mark.slow(except_first=True)
@@ -357,5 +357,5 @@ async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lin
     async with app.run_test(size=SMALL) as pilot:
         await open_problems(pilot)
         await pilot.press("enter")
-        assert ("Make the change" in await settled(pilot)) is asks
+        assert ("Make the change" in await wait_until_idle(pilot)) is asks
         assert design_of(app).etcd.backup.enabled is not asks

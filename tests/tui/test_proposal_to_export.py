@@ -7,7 +7,7 @@ import pytest
 
 from advisor.__main__ import main
 from tests.contract.test_estimate_matches_export import find_differences
-from tests.support.screen import until
+from tools.wizard_screen import wait_for_screen
 
 
 @pytest.mark.slow
@@ -32,9 +32,9 @@ async def test_the_cheapest_proposal_in_zurich(
 
     source = opening(None).load("p-cheapest")
     async with wizard(None, source=source).run_test(size=(80, 24)) as pilot:
-        await until(pilot, lambda text: "/month" in text)
+        await wait_for_screen(pilot, lambda text: "/month" in text)
         await pilot.press("3")
-        screen = await until(pilot, lambda text: "Cost · " in text)
+        screen = await wait_for_screen(pilot, lambda text: "Cost · " in text)
         rows = pilot.app.screen.query_one("#bill").rows
     assert f"${total}/month" in screen
     formulas = "\n".join(row.note for row in rows if row.label.plain.startswith(instance_type))

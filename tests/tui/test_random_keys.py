@@ -30,7 +30,7 @@ from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import price_list_server, sign_in
-from tests.support.screen import until
+from tools.wizard_screen import wait_for_screen
 
 STARTS = (None, "ha-kops", "eks-standard", "2018-kops", "shop.yaml", "infra", "new-recommended")
 SIZES = ((80, 24), (120, 40), (60, 16), (200, 60))
@@ -145,7 +145,8 @@ async def test_random_keys_before_the_engine_cause_no_error(
     async with app.run_test(size=SIZES[seed % len(SIZES)]) as pilot:
         await _type(pilot, islice(keys, 15), typed)
         may_load.set()
-        await until(pilot, lambda text: "$" in text)
+        # One of the keys that waited for the engine may quit.
+        await wait_for_screen(pilot, lambda text: "$" in text or app.return_value is not None)
         await _type(pilot, keys, typed)
         app.action_interrupt()
     assert app.crash is None, typed
@@ -165,7 +166,7 @@ async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, 
     async with app.run_test(size=SIZES[seed]) as pilot:
         for move in dice.choices(moves, k=100 if request.config.getoption("exhaustive") else 20):
             await _type(pilot, iter(move.split()), typed)
-            await pilot.pause()
+            await wait_for_screen(pilot)
             if app.work is not None:
                 app.work.storage.discard_changes()
                 app.work.session.mark_saved()

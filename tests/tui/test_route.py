@@ -17,8 +17,8 @@ from advisor.tui.questions import AnswerStatus, build_question
 from advisor.tui.route_screens import find_first_question
 from advisor.tui.step_questions import QuestionFilter, build_step_questions
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.screen import settled, until
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 WIDE = (120, 40)
 
@@ -37,13 +37,13 @@ def reopen(wizard, store):
 async def test_enter_alone_walks_a_saved_design_to_export_and_the_panes_stay(reopen):
     app, asked, regions = reopen(), [], set()
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         while app.screen.look.view == "decide":
             assert get_question_key(app) not in asked
             asked.append(get_question_key(app))
             regions.add(app.screen.query_one("#results").region)
             await pilot.press("enter")
-            await pilot.pause()
+            await wait_for_screen(pilot)
         assert app.work.is_saved
     assert 10 <= len(asked) <= 15
     assert "tool" not in asked
@@ -55,10 +55,10 @@ async def test_enter_continues_after_a_text_that_ends_its_step(wizard):
     app = wizard("eks-standard", short_path=True)
     async with app.run_test(size=WIDE) as pilot:
         app.screen.jump("load_balancing.domain")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         type_text(app, "apps.acme.test")
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.work.design.load_balancing.domain == "apps.acme.test"
         assert app.screen.look.step == "nodes"
 
@@ -69,20 +69,20 @@ async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reop
     async with app.run_test(size=WIDE) as pilot:
         before = app.work.design.nodes.pools
         app.screen.query_one("#decide").add_node_group()
-        await pilot.pause()
+        await wait_for_screen(pilot)
         await pilot.press("g")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         *others, gpu = app.work.design.nodes.pools
         assert (tuple(others), gpu.min, gpu.taints[0].key) == (before, 0, "nvidia.com/gpu")
         assert get_question_key(app) == "pools"
         await pilot.press("s")
-        assert "shop  saved" in await until(pilot, lambda text: "shop  saved" in text)
+        assert "shop  saved" in await wait_for_screen(pilot, lambda text: "shop  saved" in text)
         completed = app.screen.look.completed
     app = reopen()
     async with app.run_test(size=WIDE) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert (get_question_key(app), app.screen.look.sight.pool) == ("pools", "gpu")
         assert app.screen.look.completed == completed
 
@@ -100,7 +100,7 @@ async def test_a_failed_prefetch_is_dropped(wizard, monkeypatch):
     monkeypatch.setattr(previews, "iter_previews", fail_for_the_next_question)
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        await until(pilot, lambda _: bool(failed))
+        await wait_for_screen(pilot, lambda _: bool(failed))
         await pilot.press("down", "space")
         assert failed
         assert (app.crash, app.work.design.goals.environment) == (None, "staging")
@@ -158,16 +158,16 @@ def test_the_border_leads_to_the_rest(catalog, question, screen, typed, width, e
 @pytest.mark.slow
 async def test_the_advanced_questions_bring_their_list(wizard):
     async with wizard(short_path=True).run_test(size=WIDE) as pilot:
-        route = await settled(pilot)
+        route = await wait_until_idle(pilot)
         assert "Answers:" not in route
         assert "✓ Survive an AZ outage: met" in route
         await pilot.press("m")
-        listed = await settled(pilot)
+        listed = await wait_until_idle(pilot)
         assert "Answers: Requirements" in listed
         assert "m fewer questions" in listed
         assert listed.count("Survive an AZ outage") == 1
         await pilot.press("m")
-        assert await settled(pilot) == route
+        assert await wait_until_idle(pilot) == route
 
 
 @pytest.mark.parametrize(

@@ -1,6 +1,5 @@
 """The route of a new design with the real rules: every screen, and a newcomer's tasks on it."""
 
-import asyncio
 import re
 from contextlib import asynccontextmanager
 
@@ -18,8 +17,8 @@ from advisor.tui.questions import AnswerStatus, QuestionKind
 from advisor.tui.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.dates import TODAY
-from tests.support.screen import settled
 from tests.tui.test_new_design import User
+from tools.wizard_screen import wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -37,12 +36,7 @@ class Walker(User):
         return self.app.work.design
 
     async def read(self):
-        """Return the screen once its previews are complete."""
-        await self.pilot.pause()
-        async with asyncio.timeout(120):
-            while not self.pane.state.previews.is_complete:
-                await self.pilot.pause(0.05)
-        return await settled(self.pilot)
+        return await wait_until_idle(self.pilot)
 
     async def open(self, question):
         self.app.screen.open_question(question)
@@ -51,7 +45,7 @@ class Walker(User):
     async def enter(self, text):
         await self.type(text)
         await self.pilot.press("enter")
-        return await settled(self.pilot)
+        return await wait_until_idle(self.pilot)
 
     async def choose(self, value):
         distance = [each.value for each in self.pane.current.choices].index(
@@ -123,7 +117,7 @@ async def test_route(start, screens, answers, tool, limit):
                 await user.choose(answers.pop(pane.current.key))
             else:
                 await user.press("enter")
-                await settled(user.pilot)
+                await wait_until_idle(user.pilot)
             assert len(seen) <= limit
             assert is_new or pane.current.screen != seen[-1], "Enter must lead on"
         assert (user.app.screen.look.view, answers) == ("export", {})
@@ -245,7 +239,7 @@ async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
         await user.press("u", then="1u")
         await user.press("escape space", then="u Undo")
         await user.press("u u")
-        await settled(user.pilot)
+        await wait_until_idle(user.pilot)
         assert user.design.network.nat.mode == "per-zone"
 
 

@@ -3,14 +3,14 @@
 from textual.content import Content
 
 from advisor.tui.widgets.row_page import PageRow, Source
-from tests.support.screen import settled
+from tools.wizard_screen import wait_until_idle
 
 
 async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.press("3")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         page = app.screen.query_one("#bill")
         about = Content("A note.\n" * 25 + "The last note.")
         source = Source("Commands", "true\n" * 99, "shell")
@@ -20,28 +20,28 @@ async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
         ]
         page.query_one(".page-about").styles.height = 9
         page.show_rows(Content("Rows"), rows, app.work.evaluation)
-        assert "PgDn more" in await settled(pilot)
+        assert "PgDn more" in await wait_until_idle(pilot)
         await pilot.press(*["pagedown"] * 4)
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         assert "The last note." in screen
         assert "PgDn more" not in screen
         await pilot.press(*["pageup"] * 4)
-        assert "PgDn more" in await settled(pilot)
+        assert "PgDn more" in await wait_until_idle(pilot)
         await pilot.press("down")
-        assert "PgDn more" not in await settled(pilot)
+        assert "PgDn more" not in await wait_until_idle(pilot)
 
 
 async def test_a_long_prose_preview_has_a_hint_until_its_end(wizard):
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
         await pilot.press("3")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         source = Source("In full", "A step.\n" * 25 + "The last step.")
         row = PageRow("steps", Content("Steps"), source=lambda: source)
         page = app.screen.query_one("#bill")
         page.query_one(".page-about").styles.height = 9
         page.show_rows(Content("Rows"), [row], app.work.evaluation)
-        assert "PgDn more" in await settled(pilot)
+        assert "PgDn more" in await wait_until_idle(pilot)
         await pilot.press(*["pagedown"] * 4)
-        screen = await settled(pilot)
+        screen = await wait_until_idle(pilot)
         assert ("The last step." in screen, "PgDn more" in screen) == (True, False)

@@ -13,7 +13,7 @@ from advisor.session import apply_changes
 from advisor.store.designs import ReadOnlyStore
 from advisor.store.records import POSITION_RECORD, WRITE_BACK_RECORD, read_record, write_record
 from advisor.store.recovery import RecoveryStore
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 SHOP = apply_changes(presets.load("eks-standard"), {"name": "shop"})
 TEXT = "# Approved in May\n" + write_design(SHOP).replace("\nnodes:", "\n# Load-tested\nnodes:")
@@ -120,9 +120,9 @@ def test_restoring_replaces_no_design(designs, store):
 async def test_a_deletion_is_undone_at_once_or_after_a_restart(wizard, store):
     async with wizard(None).run_test() as pilot:
         await pilot.press("right", *"web", "enter")
-        assert "Cluster name" in await until(pilot, lambda text: "Cluster name" in text)
+        assert "Cluster name" in await wait_for_screen(pilot, lambda text: "Cluster name" in text)
         await pilot.press("x")
-        assert "u Undo delete" in await settled(pilot)
+        assert "u Undo delete" in await wait_until_idle(pilot)
         await pilot.press("u")
         assert store.names() == ["web"]
         await pilot.press("x")
@@ -139,10 +139,10 @@ async def test_a_copy_with_one_nat_gateway_shows_what_the_saving_risks(wizard, s
     app = wizard(None)
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.press("d", *"lean", "enter")
-        await until(pilot, lambda text: "lean  saved" in text)
+        await wait_for_screen(pilot, lambda text: "lean  saved" in text)
         app.work.apply({"network.nat.mode": "single"}, "NAT gateways")
         await pilot.press("3", "s", "c", "enter")
-        text = await until(pilot, lambda text: "Answers that differ" in text)
+        text = await wait_for_screen(pilot, lambda text: "Answers that differ" in text)
     assert "Choose shop." in text
     assert "lean would save $" in text
     assert "✖ workloads down" in text
@@ -154,12 +154,12 @@ async def test_unsaved_changes_go_into_the_copy(wizard, store):
     app = wizard(None)
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.press("enter", "3")
-        assert "d Duplicate" in await settled(pilot)
+        assert "d Duplicate" in await wait_until_idle(pilot)
         app.work.apply({"network.nat.mode": "single"}, "NAT gateways")
         await pilot.press("d")
-        assert "⏎ Confirm" in await settled(pilot)
+        assert "⏎ Confirm" in await wait_until_idle(pilot)
         await pilot.click("MainButton")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("u")
         assert app.work.origin == app.work.design.name == "shop-copy"
     assert store.text("shop") == TEXT
@@ -170,5 +170,5 @@ async def test_unsaved_changes_go_into_the_copy(wizard, store):
 async def test_read_only_mode_offers_no_change(wizard, store):
     async with wizard(None, read_only=True, store=ReadOnlyStore(store.root)).run_test() as pilot:
         await pilot.press("x", "right")
-        assert "Rename" not in await settled(pilot)
+        assert "Rename" not in await wait_until_idle(pilot)
     assert store.names() == ["shop"]

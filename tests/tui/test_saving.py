@@ -19,8 +19,8 @@ from advisor.tui import WizardContext, WizardResult, require_terminal, run
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.screens.start import StartScreen
-from tests.support.screen import screen_text, settled, until
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 Wizard = Callable[..., AdvisorApp]
 WIDE = (120, 40)
@@ -33,7 +33,7 @@ async def change(pilot: Pilot[WizardResult]) -> None:
 
 async def save_as(pilot: Pilot[WizardResult]) -> None:
     await pilot.app.run_action("save_as")
-    await until(pilot, lambda text: "Save the design" in text)
+    await wait_for_screen(pilot, lambda text: "Save the design" in text)
 
 
 async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: DesignStore) -> None:
@@ -41,10 +41,10 @@ async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: Desig
     async with app.run_test(size=WIDE) as pilot:
         await change(pilot)
         await pilot.press("s")
-        assert "my-ha-kops" in await settled(pilot), "the name proposed"
+        assert "my-ha-kops" in await wait_until_idle(pilot), "the name proposed"
         type_text(app, "prod")
         await pilot.press("enter")
-        assert "prod  saved" in await settled(pilot)
+        assert "prod  saved" in await wait_until_idle(pilot)
     saved = store.load("prod").design
     assert saved.goals.environment == "staging"
     assert saved.name == "prod"
@@ -59,7 +59,7 @@ async def test_a_saved_design_is_saved_again_without_a_question(
     app = wizard(source=open_design("mine", store))
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("up", "up", "enter", "s")
-        assert "not saved" not in await settled(pilot)
+        assert "not saved" not in await wait_until_idle(pilot)
     assert store.load("mine").design.goals.environment == "production"
     assert len(store.versions("mine")) == 1
 
@@ -84,14 +84,14 @@ async def test_another_design_is_not_overwritten_unasked(
         await save_as(pilot)
         type_text(app, "taken")
         await pilot.press("enter")
-        assert "already exists" in await settled(pilot)
+        assert "already exists" in await wait_until_idle(pilot)
         await pilot.press("c")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert store.load("taken").design.name == "dev"
         await save_as(pilot)
         type_text(app, "taken")
         await pilot.press("enter", "r")
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert store.load("taken").design.name == "taken"
 
 
@@ -102,7 +102,7 @@ async def test_a_concurrent_change_is_not_lost(wizard: Wizard, store: DesignStor
     async with app.run_test(size=WIDE) as pilot:
         store.save("shared", presets.load("eks-auto"), overwrite=True)
         await pilot.press("up", "up", "enter", "s")
-        assert "changed outside this session" in await settled(pilot)
+        assert "changed outside this session" in await wait_until_idle(pilot)
     assert store.load("shared").design.name == "eks-auto"
     assert any("conflict" in name for name in store.names())
 
@@ -112,7 +112,7 @@ async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("q")
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert app.return_value == WizardResult()
 
 
@@ -127,9 +127,9 @@ async def test_leaving_unsaved_work_asks(
     async with app.run_test(size=WIDE) as pilot:
         await change(pilot)
         await pilot.press("q")
-        assert "This design has unsaved changes" in await settled(pilot)
+        assert "This design has unsaved changes" in await wait_until_idle(pilot)
         await pilot.press(key)
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert (app.return_value is not None) == left
         assert app.work is not None
         assert app.work.is_saved is False
@@ -143,7 +143,7 @@ async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await change(pilot)
         await pilot.press("q", "s", "enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert app.return_value == WizardResult()
     assert store.names() == ["my-ha-kops"]
 
@@ -154,7 +154,7 @@ async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: Des
     async with app.run_test(size=WIDE) as pilot:
         await change(pilot)
         await pilot.press("ctrl+c")
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert app.return_value == WizardResult(ExitCode.INTERRUPTED)
     (recovery,) = RecoveryStore(store.root).pending()
     assert recovery.design().goals.environment == "staging"
@@ -174,13 +174,13 @@ async def test_unsaved_work_is_offered_first_and_recovered(
         assert "Unsaved work" in text
         assert text.index("mine") < text.index("eks-standard")
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert "not saved" in screen_text(app)
         assert app.work is not None
         assert app.work.origin == "mine"
         await pilot.press("s", "enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
     assert store.names() == ["mine"]
     assert RecoveryStore(store.root).pending() == []
 
@@ -192,7 +192,7 @@ async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignSt
     left.write(paths.replace(presets.load("dev"), {"workload.pods": 77}), origin="mine")
     left.close()
     async with wizard(None).run_test(size=WIDE) as pilot:
-        text = await until(pilot, lambda text: "→ 77 pods" in text)
+        text = await wait_for_screen(pilot, lambda text: "→ 77 pods" in text)
         assert "just now: Size in pods" in text
 
 
@@ -204,7 +204,7 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStor
     app = wizard(None)
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("x", "d")
-        assert "Unsaved work" not in await settled(pilot)
+        assert "Unsaved work" not in await wait_until_idle(pilot)
     assert RecoveryStore(store.root).pending() == []
 
 
@@ -220,7 +220,7 @@ async def test_a_broken_design_is_listed_with_its_problem(
         assert "bad" in text
         assert "unknown key" in text
         await pilot.press("enter")
-        assert "Cannot open bad" in await settled(pilot)
+        assert "Cannot open bad" in await wait_until_idle(pilot)
         await pilot.press("escape")
         assert isinstance(app.screen, StartScreen)
 
@@ -234,10 +234,10 @@ async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> N
         await pilot.press("o")
         type_text(app, str(path))
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
         await pilot.press("o")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, StartScreen)
 
 
@@ -257,7 +257,7 @@ async def test_the_file_of_another_tool_is_opened_by_its_path(
         await pilot.press("o")
         type_text(app, str(path))
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert app.work is not None
         assert app.work.design.name == "theirs"
@@ -277,7 +277,7 @@ async def test_a_defect_in_a_handler_reaches_the_caller(
             await change(pilot)
             monkeypatch.setattr(DesignScreen, "action_more", broken)
             await pilot.press("m")
-            await pilot.pause()
+            await wait_for_screen(pilot)
 
     with pytest.raises(ZeroDivisionError):
         await provoke()
@@ -305,7 +305,7 @@ def test_a_terminal_without_a_cursor_is_refused(term: str, monkeypatch: pytest.M
 async def test_interrupt_while_a_screen_opens_is_no_crash(wizard):
     app = wizard()
     async with app.run_test() as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         opened = app.push_screen(DesignScreen(app.work, app.opening))
         app.action_interrupt()
         await opened
@@ -316,7 +316,7 @@ async def test_interrupt_while_a_screen_opens_is_no_crash(wizard):
 async def test_an_edit_that_was_queued_before_ctrl_c_is_recovered(wizard) -> None:
     app = wizard()
     async with app.run_test() as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         app.action_interrupt()
         app.work.apply({"workload.pods": 77}, "Pods")
     (recovery,) = app.opening.recoveries.pending()

@@ -15,7 +15,7 @@ from textual.widgets import Input
 
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -37,7 +37,7 @@ async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, si
         assert isinstance(app.screen, DesignScreen)
         for question in ("zone-count", "control-plane-count", "etcd-topology", "nat", "vpc"):
             app.screen.open_question(question)
-            assert await settled(pilot) == screens(name=question), question
+            assert await wait_until_idle(pilot) == screens(name=question), question
 
 
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
@@ -46,7 +46,7 @@ async def test_every_view(wizard: Wizard, screens: SnapshotAssertion, size: Size
     async with app.run_test(size=size) as pilot:
         for key, view in (("2", "problems"), ("3", "bill"), ("a", "scenarios")):
             await pilot.press(key)
-            assert await settled(pilot) == screens(name=view), view
+            assert await wait_until_idle(pilot) == screens(name=view), view
 
 
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
@@ -54,13 +54,13 @@ async def test_the_start_screen(wizard: Wizard, screens: SnapshotAssertion, size
     app = wizard(None)
     async with app.run_test(size=size) as pilot:
         await pilot.press("down")
-        await until(pilot, _previewed)
-        text = await settled(pilot)
+        await wait_for_screen(pilot, _previewed)
+        text = await wait_until_idle(pilot)
         assert text == screens(name="start")
         assert "Open a file" in text
         assert "2016-true-ha" not in text
         await pilot.press(*["down"] * 6, "enter")
-        assert "2016-single-master" in await settled(pilot)
+        assert "2016-single-master" in await wait_until_idle(pilot)
 
 
 def _previewed(text: str) -> bool:
@@ -71,20 +71,20 @@ def _previewed(text: str) -> bool:
 async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
-        before = await settled(pilot)
+        before = await wait_until_idle(pilot)
         await pilot.resize_terminal(80, 24)
-        narrow = await settled(pilot)
+        narrow = await wait_until_idle(pilot)
         assert "/month   ✓ Survive an AZ outage: met" in narrow, "the panel has become a line"
         await pilot.resize_terminal(64, 20)
-        assert "● Production" in await settled(pilot)
+        assert "● Production" in await wait_until_idle(pilot)
         await pilot.resize_terminal(40, 12)
-        tiny = await settled(pilot)
+        tiny = await wait_until_idle(pilot)
         assert "needs at least 60 x 16" in tiny
         assert "Production" not in tiny
         await pilot.resize_terminal(*USUAL)
-        assert await settled(pilot) == before
+        assert await wait_until_idle(pilot) == before
         await pilot.press("down", "down", "space")
-        assert "● Development" in await settled(pilot)
+        assert "● Development" in await wait_until_idle(pilot)
 
 
 async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> None:
@@ -92,25 +92,25 @@ async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> No
     async with app.run_test(size=USUAL) as pilot:
         assert app.work is not None
         before = app.work.design
-        shown = await settled(pilot)
+        shown = await wait_until_idle(pilot)
         await pilot.resize_terminal(40, 12)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("down", "enter", "right_square_bracket", "3", "c", "s", "slash")
-        assert "needs at least 60 x 16" in await settled(pilot)
+        assert "needs at least 60 x 16" in await wait_until_idle(pilot)
         assert app.work.design == before
         await pilot.resize_terminal(*USUAL)
-        assert await settled(pilot) == shown
+        assert await wait_until_idle(pilot) == shown
 
 
 @pytest.mark.parametrize("size", [(59, 40), (120, 15)], ids="{0[0]}x{0[1]}".format)
 async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size) -> None:
     app = wizard()
     async with app.run_test(size=size) as pilot:
-        assert "needs at least 60 x 16" in await settled(pilot)
+        assert "needs at least 60 x 16" in await wait_until_idle(pilot)
         await pilot.press("question_mark")
-        assert "Keys" in await settled(pilot)
+        assert "Keys" in await wait_until_idle(pilot)
         await pilot.press("escape", "q")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert app.return_value is not None
 
 
@@ -120,11 +120,11 @@ async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
         await pilot.press("down", "enter", "q")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.resize_terminal(40, 12)
-        assert "Discard changes" in await settled(pilot)
+        assert "Discard changes" in await wait_until_idle(pilot)
         await pilot.press("d")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert app.return_value is not None
 
 
@@ -133,12 +133,12 @@ async def test_every_screen_takes_keys_again_after_it_was_too_small(wizard: Wiza
         app = wizard(preset)
         async with app.run_test(size=USUAL) as pilot:
             await pilot.press(*keys)
-            await settled(pilot)
+            await wait_until_idle(pilot)
             before = app.focused
             assert before is not None
             await pilot.resize_terminal(40, 12)
-            await settled(pilot)
+            await wait_until_idle(pilot)
             assert app.focused is None
             await pilot.resize_terminal(*USUAL)
-            await settled(pilot)
+            await wait_until_idle(pilot)
             assert app.focused is before, app.screen

@@ -17,7 +17,7 @@ from advisor.tui.early_start import is_near_exported_folder
 from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL
 from tests.support.root_module import write_module
-from tests.support.screen import settled, until
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 
 def prepare(tmp_path, monkeypatch):
@@ -30,9 +30,9 @@ def prepare(tmp_path, monkeypatch):
 async def test_an_environment_is_listed_and_opens_with_its_values(tmp_path, monkeypatch):
     app = AdvisorApp(prepare(tmp_path, monkeypatch))
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         await app.workers.wait_for_complete()
-        await until(pilot, lambda text: "Clusters in this folder" in text)
+        await wait_for_screen(pilot, lambda text: "Clusters in this folder" in text)
         listed = app.screen.query_one(OptionList)
         assert [option.id for option in listed.options if option.id][1:3] == [
             "cluster:prod",
@@ -40,7 +40,7 @@ async def test_an_environment_is_listed_and_opens_with_its_values(tmp_path, monk
         ]
         assert listed.highlighted_option.id.startswith("propose:"), "the cursor does not jump"
         await pilot.press("down", "enter")
-        assert "used for?" in await until(pilot, lambda text: "used for?" in text)
+        assert "used for?" in await wait_for_screen(pilot, lambda text: "used for?" in text)
         assert app.work.session.design.nodes.pools[0].desired == 40
 
 
@@ -65,15 +65,15 @@ async def test_five_clusters_are_listed_by_name_and_fixtures_are_folded(tmp_path
     opening = prepare_wizard(api.Context.create(home=tmp_path / "home"), None, InputOptions())
     app = AdvisorApp(opening)
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         await app.workers.wait_for_complete()
-        await until(pilot, lambda text: "Clusters in this folder" in text)
-        text = await settled(pilot)
+        await wait_for_screen(pilot, lambda text: "Clusters in this folder" in text)
+        text = await wait_until_idle(pilot)
         assert re.findall(r"team-(\d)", text) == [*"01234"]
         assert "Show 2 more clusters" in text
         assert "a-fixture" not in text
         await pilot.press(*["down"] * 6, "enter")
-        assert re.findall(r"team-(\d)", await settled(pilot)) == [*"0123456"]
+        assert re.findall(r"team-(\d)", await wait_until_idle(pilot)) == [*"0123456"]
 
 
 @pytest.mark.parametrize(
@@ -108,8 +108,8 @@ async def test_an_export_says_that_its_design_file_was_read(tmp_path, monkeypatc
     opening = prepare_wizard(api.Context.create(home=tmp_path / "home"), None, InputOptions())
     app = AdvisorApp(opening)
     async with app.run_test(size=(120, 40)) as pilot:
-        await pilot.pause()
+        await wait_for_screen(pilot)
         await app.workers.wait_for_complete()
-        await until(pilot, lambda text: "Clusters in this folder" in text)
+        await wait_for_screen(pilot, lambda text: "Clusters in this folder" in text)
         await pilot.press("down")
-        assert "Read from infra/cluster.design.yaml" in await settled(pilot)
+        assert "Read from infra/cluster.design.yaml" in await wait_until_idle(pilot)

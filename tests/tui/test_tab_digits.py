@@ -13,8 +13,8 @@ from advisor.tui.decision.frame import render_question_keys
 from advisor.tui.questions import build_question
 from advisor.tui.widgets import tab_digits
 from advisor.tui.widgets.tab_digits import MAX_PAUSE_SECONDS, TabDigits, list_leaving_digits
-from tests.support.screen import settled
 from tests.tui.test_route_screens import Walker
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def answer_pods(wizard, monkeypatch):
         app = wizard("eks-standard")
         async with app.run_test(size=(120, 40)) as pilot:
             user = Walker(pilot)
-            await pilot.pause()
+            await wait_for_screen(pilot)
             await user.open("pods")
             await user.press("2 4 0 enter")
             await user.read()
@@ -80,7 +80,7 @@ def answer_pods(wizard, monkeypatch):
 @pytest.mark.slow
 async def test_tab_keys_work_after_an_answer_and_after_a_return(answer_pods):
     async with answer_pods() as user:
-        before, screen = user.design, await settled(user.pilot)
+        before, screen = user.design, await wait_until_idle(user.pilot)
         assert "4 Export" in screen
         assert "Space edit" in screen
         await user.press("4", then="─ Export ─")
@@ -119,7 +119,7 @@ async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, 
         user = Walker(pilot)
         await user.press("slash")
         await user.type(title)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await user.press("enter", then=f"▸ {title}")
         await user.enter(text)
         answered = user.design

@@ -20,7 +20,7 @@ from advisor.tui.theme import (
     THEMES,
     derive_theme_variables,
 )
-from tests.support.screen import screen_segments, settled
+from tools.wizard_screen import screen_segments, wait_until_idle
 
 SIZE = (120, 40)
 LEAST, LEAST_IDLE = 4.5, 3.0
@@ -39,9 +39,9 @@ STATES = {
 async def drawn(app: AdvisorApp, keys: tuple[str, ...]) -> list[tuple[int, str, Style]]:
     """Row, text and style of everything on the screen after ``keys``."""
     async with app.run_test(size=SIZE) as pilot:
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press(*keys)
-        await settled(pilot)
+        await wait_until_idle(pilot)
         return [each for each in screen_segments(app) if re.search(r"\w", each[1])]
 
 

@@ -18,6 +18,7 @@ from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.tour import Tour
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import wait_until_idle
 
 SMALL, WIDE = (80, 24), (120, 40)
 
@@ -38,7 +39,7 @@ def start(tmp_path, monkeypatch):
         app = AdvisorApp(prepare_wizard(context, reference, InputOptions(), **options))
         async with app.run_test(size=size) as pilot:
             tour = Tour(pilot)
-            await tour.wait()
+            await wait_until_idle(tour.pilot)
             yield tour
 
     return open_wizard
@@ -48,7 +49,7 @@ async def pick(tour, *names):
     await tour.press("c", records=False)
     for name in names:
         type_text(tour.app, name)
-        await tour.wait()
+        await wait_until_idle(tour.pilot)
         await tour.press("space ctrl+u", records=False)
     return await tour.press("enter")
 
@@ -137,7 +138,7 @@ async def test_problems_of_a_file(start, screens):
         await tour.press("question_mark")
         await tour.press("escape", records=False)
         problems.select("CP-011")
-        await tour.wait()
+        await wait_until_idle(tour.pilot)
         await tour.press("enter")
         await tour.press("m", records=False)
         await tour.press("4")
@@ -168,7 +169,7 @@ async def test_questions(start, screens):
     async with start("eks-standard") as tour:
         for question in ("zone-count", "vpc", "protocols", "ingress"):
             tour.app.screen.open_question(question)
-            await tour.wait()
+            await wait_until_idle(tour.pilot)
             await tour.press("down")
         tour.app.screen.open_question("nat")
         await tour.resize(*WIDE)

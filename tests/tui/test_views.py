@@ -26,8 +26,8 @@ from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.detail_list import Detailed
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.dates import TODAY
-from tests.support.screen import screen_text, settled, until, wait_for_problems
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 pytestmark = pytest.mark.slow
 
@@ -39,13 +39,13 @@ async def test_a_finding_leads_to_its_question(wizard: Wizard) -> None:
     app = wizard("2016-single-master")
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("2")
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         app.screen.views.problems.select("ETCD-901")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "ETCD-901" in text
         assert "What to do about it." in text, "the first finding is explained"
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         screen = app.screen
         assert isinstance(screen, DesignScreen)
         assert screen.look.step is Step.ETCD
@@ -59,10 +59,10 @@ async def test_a_finding_on_pools_opens_the_question_of_a_pool(wizard: Wizard) -
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("2")
-        await wait_for_problems(pilot)
+        await wait_until_idle(pilot)
         app.screen.views.problems.select("NODE-903")
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         current = app.screen.query_one(QuestionPane).current
         assert current is not None
         assert current.key == "pool-min@workers"
@@ -73,14 +73,14 @@ async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("slash")
         type_text(app, "nat")
-        text = await until(pilot, lambda text: "NAT data processing" in text)
+        text = await wait_for_screen(pilot, lambda text: "NAT data processing" in text)
         assert "NAT gateways" in text
         assert "NET-902" not in text, "it has no such word"
         assert "Questions" not in text, "ranked results have no section headings"
         type_text(app, "nat gateways")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         await pilot.press("enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         question = app.screen.query_one(QuestionPane).current
         assert question
         assert question.key == "nat"
@@ -92,7 +92,7 @@ async def test_the_search_lists_actions_and_questions_first(wizard: Wizard, cata
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("slash")
         type_text(app, query)
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Add a node group" in text.partition(" passed ")[0]
 
 
@@ -100,13 +100,13 @@ async def test_the_scenario_table_leads_with_scenarios(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("a")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Workload downtime" in text
         assert text.index("An AZ is down (required)") < text.index("Workload downtime")
         assert "from assumed failure rates" in text
         assert not re.search(r"99\.\d+%|[Tt]arget", text)
         await pilot.press(*["down"] * len(list(app.work.evaluation.scenarios)))
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Region outage" in text
         assert "Evidence: assumed" in text
 
@@ -129,14 +129,14 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
         )
     )
     async with app.run_test(size=WIDE) as pilot:
-        text = await wait_for_problems(pilot)
+        text = await wait_until_idle(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert app.screen.look.view == "problems"
         assert "EKSCTL-" in text, "what is wrong with the file itself"
         assert app.work is not None
         app.work.apply({"nodes.pools[workers].max": 15}, "More nodes")
         await pilot.press("4")
-        assert "+    maxSize: 5" in await until(pilot, lambda text: "maxSize: 5" in text)
+        assert "+    maxSize: 5" in await wait_for_screen(pilot, lambda text: "maxSize: 5" in text)
         app.work.storage.close_keeping_recovery()
         (left,) = RecoveryStore(store.root).pending()
         assert load_original_file(left.design(), None, store.folder).text is not None
@@ -146,9 +146,11 @@ async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("4", "w")
-        assert "Name the cluster" in await until(pilot, lambda text: "Name the cluster" in text)
+        assert "Name the cluster" in await wait_for_screen(
+            pilot, lambda text: "Name the cluster" in text
+        )
         await pilot.press("enter")
-        await until(pilot, lambda text: "Export for kops" in text)
+        await wait_for_screen(pilot, lambda text: "Export for kops" in text)
         type_text(app, "/no/x.yaml")
         await pilot.press("enter")
         assert "Folder /no does not exist." in screen_text(app)
@@ -160,7 +162,7 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Compare" in text
         assert "No winner." in text
         assert "Compared with ha-kops, 2018-kops costs $" in text
@@ -173,7 +175,7 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c", "down", "enter")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "What differs" in text
         assert "2 variants of ha-kops" in text
         assert "AWS-managed" in text
@@ -182,9 +184,9 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
 async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizard) -> None:
     async with wizard().run_test(size=WIDE) as pilot:
         await pilot.press("c")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         await pilot.press("space")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "[x] " in text
         assert "Type to filter" in text
 
@@ -197,7 +199,7 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         rows = app.screen.query_one(Detailed)
         await pilot.press("end")
         for _ in range(30):
@@ -206,12 +208,12 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
                 break
             await pilot.press("up")
         await pilot.resize_terminal(120, 70)
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Changing a running cluster from ha-kops to 2018-kops" in text
         assert re.search("✖ .* ONE-002", text)
         assert "restore a backup" in row.detail.plain
         await pilot.press("enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
 
 
@@ -221,10 +223,12 @@ async def test_the_design_in_work_is_not_offered_as_its_own_match(
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c")
-        assert "[ ] ha-kops  " not in await settled(pilot)
+        assert "[ ] ha-kops  " not in await wait_until_idle(pilot)
         await pilot.press("escape", "down", "enter", "c")
         type_text(app, "ha-kops")
-        assert "[ ] ha-kops  " in await settled(pilot), "what has been changed since the preset?"
+        assert "[ ] ha-kops  " in await wait_until_idle(pilot), (
+            "what has been changed since the preset?"
+        )
 
 
 async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
@@ -235,9 +239,9 @@ async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
     app = AdvisorApp(opening(None, source=source))
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c")
-        assert "[ ] mine  " not in await settled(pilot)
+        assert "[ ] mine  " not in await wait_until_idle(pilot)
         await pilot.press("escape", "down", "enter", "c")
-        assert "[ ] mine  " in await settled(pilot)
+        assert "[ ] mine  " in await wait_until_idle(pilot)
 
 
 async def test_what_was_read_from_another_tool_is_called_so(
@@ -246,7 +250,7 @@ async def test_what_was_read_from_another_tool_is_called_so(
     source = LoadedDesign(InputKind.FILE, presets.load("ha-kops"), None)
     app = AdvisorApp(opening(None, source=source))
     async with app.run_test(size=WIDE) as pilot:
-        title = (await settled(pilot)).splitlines()[0]
+        title = (await wait_until_idle(pilot)).splitlines()[0]
         assert "ha-kops  imported" in title
         assert "preset" not in title
 
@@ -257,9 +261,9 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        await until(pilot, lambda text: "Answers that differ" in text)
+        await wait_for_screen(pilot, lambda text: "Answers that differ" in text)
         await pilot.press("down", "enter")
-        await pilot.pause()
+        await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert isinstance(app.focused, QuestionPane)
 
@@ -268,11 +272,11 @@ async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> 
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("question_mark")
-        text = await settled(pilot)
+        text = await wait_until_idle(pilot)
         assert "Field: goals.environment" in text
         assert "Source:" in text
         await pilot.press("end")
-        assert "Compare" in await settled(pilot)
+        assert "Compare" in await wait_until_idle(pilot)
         await pilot.press("escape")
         assert isinstance(app.screen, DesignScreen)
 
@@ -287,10 +291,10 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
         assert isinstance(app.screen, DesignScreen)
         app.screen.jump("nodes.pools[workers].purchase")
         mixed = "40% On-Demand, 60% Reserved Instances, 1 year"
-        shown = await until(pilot, lambda text: mixed in text)
+        shown = await wait_for_screen(pilot, lambda text: mixed in text)
         assert f"● {mixed}" in shown
         await pilot.press("up", "enter")
-        await settled(pilot)
+        await wait_until_idle(pilot)
         assert app.work
 
 
@@ -298,8 +302,8 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
 async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wizard, tab) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        tabs = (await settled(pilot)).splitlines()[1]
+        tabs = (await wait_until_idle(pilot)).splitlines()[1]
         await pilot.click(offset=(tabs.index(tab), 1))
-        await settled(pilot)
+        await wait_until_idle(pilot)
         view = "bill" if tab == "Cost" else tab.lower()
         assert app.screen.query_one(f"#{view}") in app.focused.ancestors_with_self

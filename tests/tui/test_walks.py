@@ -14,8 +14,8 @@ from advisor.model import paths
 from advisor.rules import RuleBook
 from advisor.tui.field_lookup import locate_question
 from tests.support.dates import TODAY
-from tests.support.screen import until
 from tests.tui.typing_text import type_text
+from tools.wizard_screen import wait_for_screen
 
 pytestmark = pytest.mark.slow
 
@@ -39,14 +39,14 @@ class User:
 
     async def press(self, keys, *, then):
         await self.pilot.press(*keys.split())
-        screen = await until(self.pilot, lambda text: then in text)
+        screen = await wait_for_screen(self.pilot, lambda text: then in text)
         assert then in screen, screen
         return screen
 
     async def type(self, text):
-        await until(self.pilot, lambda _: isinstance(self.app.focused, Input))
+        await wait_for_screen(self.pilot, lambda _: isinstance(self.app.focused, Input))
         type_text(self.app, text)
-        await self.pilot.pause()
+        await wait_for_screen(self.pilot)
 
     async def enter(self, text, *, then):
         await self.type(text)
@@ -81,7 +81,9 @@ class User:
         return await self.press("enter", then=then)
 
     async def write_export(self, folder, name=None):
-        assert "placeholder" not in await until(self.pilot, lambda text: "placeholder" not in text)
+        assert "placeholder" not in await wait_for_screen(
+            self.pilot, lambda text: "placeholder" not in text
+        )
         await self.press("w", then="Name the cluster" if name else "Export for")
         if name:
             await self.enter(name, then="Export for")

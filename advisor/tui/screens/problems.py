@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, ClassVar, Final
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Vertical, VerticalScroll
+from textual.containers import Vertical
 from textual.content import Content
 from textual.widgets import Static
 
@@ -50,6 +50,7 @@ from advisor.tui.timers import call_after
 from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
 from advisor.tui.widgets.problem_list import ProblemList
+from advisor.tui.widgets.scroll_pane import ScrollPane
 from advisor.tui.widgets.summary import SummaryPane
 
 if TYPE_CHECKING:
@@ -86,7 +87,7 @@ class ProblemsView(Vertical):
         self.picture = PreviewPicture(work.quick_evaluation, widget_id="fix-picture")
         self._summary = SummaryPane(work.quick_evaluation, with_findings=False)
         self._text = Static()
-        self._change = VerticalScroll(self._text, id="change", classes="pane", can_focus=False)
+        self._change = ScrollPane(self._text, id="change", classes="pane")
         self._searched: Evaluation | None = None
         self._listed: Evaluation | None = None
         """The evaluation that the rows belong to."""
@@ -109,12 +110,6 @@ class ProblemsView(Vertical):
     def take_focus(self) -> None:
         """Move the focus to the list."""
         self.screen.set_focus(self.list)
-
-    @property
-    def is_busy(self) -> bool:
-        """Whether the list or the preview is still being computed."""
-        is_listed = self._work.is_evaluated and self._searched is self._work.quick_evaluation
-        return bool(self._search or self._timer or (self.display and not is_listed))
 
     @property
     def current(self) -> ProblemRow | None:
@@ -299,7 +294,6 @@ class ProblemsView(Vertical):
         self._change.border_title = Content(title)
         self._text.update(Content("\n\n").join(part for part in parts if part))
         self._change.display = any(parts)
-        self.call_after_refresh(self._draw_scroll_hint)
 
     def _render_warnings(self, row: ProblemRow) -> Content:
         if row.problem is None:
@@ -314,11 +308,8 @@ class ProblemsView(Vertical):
         return not warnings or (width > 0 and len(warnings.wrap(width)) <= height)
 
     def on_resize(self) -> None:
-        """Fit the diff and its scroll hint to the new size."""
+        """Fit the diff to the new size."""
         self.call_after_refresh(self._draw_preview)
-
-    def _draw_scroll_hint(self) -> None:
-        self._change.border_subtitle = "PgDn more" if self._change.max_scroll_y else ""
 
     def _check_current_fix(self) -> None:
         self._timer = None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from asyncio import Handle
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -13,7 +14,6 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Horizontal
 from textual.message import Message
-from textual.timer import Timer
 from textual.widgets import OptionList, Static
 
 from advisor import __version__, presets
@@ -91,7 +91,7 @@ class StartScreen(WizardScreen[None]):
         self._start, self._saved_designs = opening, designs
         self._details: StartPreview | None = None
         self._list = StartList()
-        self._timer: Timer | None = None
+        self._timer: Handle | None = None
         self._clusters = clusters
         self._open_folds: set[str] = set()
         self._last_deleted: str | None = None
@@ -243,8 +243,8 @@ class StartScreen(WizardScreen[None]):
         event.stop()
         self.refresh_bindings()
         if self._timer is not None:
-            self._timer.stop()
-        self._timer = self.set_timer(_PREVIEW_SECONDS, self._preview)
+            self._timer.cancel()
+        self._timer = call_after(self, _PREVIEW_SECONDS, self._preview)
 
     def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
         """Open the selected item."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from asyncio import Handle
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
@@ -10,7 +11,6 @@ from textual.app import ComposeResult
 from textual.containers import Horizontal, Vertical
 from textual.content import Content
 from textual.message import Message
-from textual.timer import Timer
 
 from advisor.actions.new_design import (
     NewDesignAnswers,
@@ -29,6 +29,7 @@ from advisor.report.wording.controls import describe_regulated_cost
 from advisor.report.wording.scenarios import describe_result, name_failure
 from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.theme import MUTED, WARNING
+from advisor.tui.timers import call_after
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.columns import wrap_columns
 from advisor.tui.widgets.suggestions import SuggestionPane
@@ -75,7 +76,7 @@ class Recommendations(Vertical):
         self._summary: SummaryPane | None = None
         self._answers: NewDesignAnswers | None = None
         self._suggestions: Suggestions | None = None
-        self._timer: Timer | None = None
+        self._timer: Handle | None = None
         self._search: BackgroundSearch | None = None
         self._is_stale = True
         """Whether the list belongs to earlier answers."""
@@ -123,7 +124,7 @@ class Recommendations(Vertical):
             return
         self._list.show_status("Searching…")
         if is_typing:
-            self._timer = self.set_timer(_TYPING_PAUSE_SECONDS, self._start_search)
+            self._timer = call_after(self, _TYPING_PAUSE_SECONDS, self._start_search)
         else:
             self._start_search()
 
@@ -146,7 +147,7 @@ class Recommendations(Vertical):
     def stop_search(self) -> None:
         """Stop the search, if one is running or about to start."""
         if self._timer is not None:
-            self._timer.stop()
+            self._timer.cancel()
         if self._search is not None:
             self._search.stop()
         self._timer = self._search = None

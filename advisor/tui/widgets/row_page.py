@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Horizontal, Vertical, VerticalScroll
+from textual.containers import Horizontal, Vertical
 from textual.content import Content
 from textual.geometry import Region
 from textual.widgets import OptionList, Static
@@ -15,8 +15,8 @@ from textual.widgets import OptionList, Static
 from advisor.tui.summary import align_right
 from advisor.tui.theme import CURSOR, MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
-from advisor.tui.widgets.borders import set_border_subtitle
 from advisor.tui.widgets.detail_list import ReadingList
+from advisor.tui.widgets.scroll_pane import ScrollPane
 from advisor.tui.widgets.source_view import SourceView
 from advisor.tui.widgets.summary import SummaryPane
 from advisor.tui.wrapping import wrap_text
@@ -60,27 +60,6 @@ class PageRow(NamedTuple):
 def build_heading(title: str, value: Content = _NOTHING) -> PageRow:
     """Build the heading of a section."""
     return PageRow("", Content.styled(title, "bold $text-primary"), value)
-
-
-class _AboutPane(VerticalScroll, can_focus=False):
-    """The text about a row. Its border says when more of the text follows."""
-
-    def on_mount(self) -> None:
-        """Keep the hint up to date with the text, the size and the scroll position."""
-        for name in ("virtual_size", "show_vertical_scrollbar", "scroll_y"):
-            self.watch(self, name, self.on_resize, init=False)
-
-    def on_resize(self) -> None:
-        """Draw the hint once the text is laid out."""
-        self.call_after_refresh(self._draw_hint)
-
-    @property
-    def has_more(self) -> bool:
-        """Whether text follows below the visible part."""
-        return self.scroll_y < self.max_scroll_y
-
-    def _draw_hint(self) -> None:
-        set_border_subtitle(self, Content("PgDn more" if self.has_more else ""))
 
 
 class RowPage(Horizontal):
@@ -132,7 +111,7 @@ class RowPage(Horizontal):
         self._list = ReadingList(compact=True)
         self._frame = Vertical(self._list, classes="page-rows pane")
         self._text = Static()
-        self._about = _AboutPane(self._text, classes="page-about pane")
+        self._about = ScrollPane(self._text, classes="page-about pane")
         self._picture = ArchitecturePicture(classes="pane")
         self._pictured: tuple[Evaluation, Evaluation] | None = None
         self._summary = SummaryPane(evaluation)
