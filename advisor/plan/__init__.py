@@ -97,6 +97,11 @@ costs add up to the cost of the whole plan.
 """
 
 
+def _build_nat_facts(design: Design, _: Catalog) -> Mapping[str, Any]:
+    count = network.count_nat_gateways(design) if has_known_instances(design) else 0
+    return {"nat_gateways": count}
+
+
 FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     *FACT_BUILDERS,
     capacity_facts,
@@ -110,6 +115,7 @@ FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     build_local_volume_facts,
     build_ingress_facts,
     build_failover_facts,
+    _build_nat_facts,
     build_egress_path_facts,
     build_endpoint_connection_facts,
     build_load_balancer_subnet_facts,

@@ -420,7 +420,6 @@ def build_resource_count_facts(resources: Resources) -> Facts:
     instances = resources.of(ResourceKind.INSTANCE)
     plane = (ResourceRole.CONTROL_PLANE, ResourceRole.ETCD, ResourceRole.API)
     return {
-        "nat_gateways": resources.count(ResourceKind.NAT_GATEWAY),
         "nat_gb": sum(u.amount for r in resources for u in r.usage if u.meter is Meter.NAT_GB),
         "load_balancers": resources.count(ResourceKind.LOAD_BALANCER, ResourceRole.INGRESS),
         "public_ipv4_addresses": resources.count(ResourceKind.PUBLIC_IPV4)

@@ -89,12 +89,21 @@ def _subnet_names(planned: list[PlannedSubnet]) -> list[str]:
     return names
 
 
+def _count_zones_per_gateway(design: Design) -> int:
+    """A regional gateway is billed, and holds an address, in each AZ that it serves."""
+    return len(zones_in_use(design)) if nat_zones(design) == (None,) else 1
+
+
+def count_nat_gateways(design: Design) -> int:
+    """Return the number of billed NAT gateways, without reading what their traffic depends on."""
+    created = len(nat_zones(design)) * _count_zones_per_gateway(design)
+    return created + count_imported_nat_gateways(design)
+
+
 def _plan_nat_gateways(design: Design, _: Catalog) -> list[Resource]:
     """Return the NAT gateways with their traffic and Elastic IP addresses."""
     zones = nat_zones(design)
-    regional = zones == (None,)
-    # A regional gateway is billed, and holds an address, in each AZ that it serves.
-    width = len(zones_in_use(design)) if regional else 1
+    width = _count_zones_per_gateway(design)
     found = []
     for i, zone in enumerate(zones):
         name = f"nat-{zone}" if zone else REGIONAL_NAT
