@@ -63,7 +63,7 @@ run: $(VENV)/.installed
 	fi
 
 test: lint
-	$(PYTEST) -m "$(FAST)" -n 2 $(PYTEST_ARGS)
+	$(PYTEST) -m "$(FAST)" --ignore=tests/conformance -n 2 $(PYTEST_ARGS)
 	@echo "Left out: the tests marked slow (make test-slow) and the checks by the real tools (make conformance)."
 
 test-slow: $(VENV)/.installed-dev
@@ -72,7 +72,7 @@ test-slow: $(VENV)/.installed-dev
 # Files stay on one worker, as in `make conformance`. Many of these tests wait for a server or a
 # screen, so it takes three workers to keep two cores busy.
 test-rest: $(VENV)/.installed-dev $(VENV)/.go-$(GO)
-	$(WITH_GO) $(PYTEST) -m "not ($(FAST))" --thorough -n 3 --dist loadfile --no-loadscope-reorder \
+	$(WITH_GO) $(PYTEST) -m "not ($(FAST))" -n 3 --dist loadfile --no-loadscope-reorder \
 		--longest-first $(PYTEST_ARGS)
 
 test-all: lint

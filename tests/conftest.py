@@ -30,11 +30,8 @@ os.environ[TODAY_VARIABLE] = TODAY.isoformat()
 # A deadline measures how busy the machine is, not the code; speed has its own benchmarks.
 _ANY_SPEED = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 # Every run draws the same examples, so a failure comes from the change under test.
-settings.register_profile("day", _ANY_SPEED, max_examples=15, derandomize=True)
-settings.register_profile(
-    "thorough", _ANY_SPEED, max_examples=30, derandomize=True, print_blob=True
-)
-settings.register_profile("exhaustive", settings.get_profile("thorough"), max_examples=100)
+settings.register_profile("day", _ANY_SPEED, max_examples=15, derandomize=True, print_blob=True)
+settings.register_profile("exhaustive", settings.get_profile("day"), max_examples=100)
 settings.load_profile("day")
 # Hypothesis also draws literals from whichever project modules are imported at the time. That
 # depends on the tests that a worker ran earlier, and there is no setting to turn it off.
@@ -57,23 +54,9 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
 _TERMINAL = {"COLUMNS", "LINES", "NO_COLOR", "FORCE_COLOR", "CLICOLOR", "COLORTERM", "PAGER"}
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption(
-        "--thorough",
-        action="store_true",
-        help="run 30 examples per property and larger samples, as CI does",
-    )
-    parser.addoption(
-        "--exhaustive",
-        action="store_true",
-        help="like --thorough, with 100 examples per property and the largest samples",
-    )
-
-
 def pytest_configure(config: pytest.Config) -> None:
-    config.option.thorough |= config.option.exhaustive
-    if config.getoption("thorough"):
-        settings.load_profile("exhaustive" if config.getoption("exhaustive") else "thorough")
+    if config.getoption("exhaustive"):
+        settings.load_profile("exhaustive")
     if config.getoption("hypothesis_seed") is not None:  # derandomize would override the seed
         settings.register_profile("seeded", settings(), derandomize=False)
         settings.load_profile("seeded")

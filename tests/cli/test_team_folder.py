@@ -122,6 +122,7 @@ def test_a_clone_exports_the_same_bytes_and_has_the_authors_total(team, target):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(pods=["60"])
 @pytest.mark.parametrize("target", TARGETS)
 @pytest.mark.parametrize("pods", ["60", "600"])
 def test_a_derived_design_has_one_price_and_keeps_its_nodes(team, target, pods):
@@ -533,6 +534,7 @@ def test_a_folder_whose_workload_has_shrunk_is_offered_other_nodes(team):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.sample(seed=[0, 1])
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("target", TARGETS)
 def test_one_export_repairs_the_merge_of_two_changes(team, target, seed):

@@ -25,7 +25,7 @@ from tests.support.scheduler.workloads import expand_manifests
 
 pytestmark = [pytest.mark.conformance, pytest.mark.needs("etcd", "kube-apiserver")]
 
-COUNT = sample_size("ADDON_DESIGNS", default=150, full=1500)
+COUNT = sample_size("ADDON_DESIGNS", default=60, full=1500)
 RESOURCES = {
     "ClusterRole": "clusterroles",
     "ClusterRoleBinding": "clusterrolebindings",

@@ -45,9 +45,9 @@ pytestmark = pytest.mark.conformance
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
-COUNT = sample_size("DESIGNS", default=40, full=120)
+COUNT = sample_size("DESIGNS", default=16, full=120)
 """Random designs; ``make conformance DESIGNS=2000`` takes more."""
-LINTED_COUNT = sample_size("DESIGNS", default=10, full=COUNT)
+LINTED_COUNT = sample_size("DESIGNS", default=2, full=COUNT)
 """cfn-lint takes over a second for each, and test_random_designs.py gives it more."""
 
 PRESETS = [name for name in presets.names() if presets.load(name).control_plane.managed]

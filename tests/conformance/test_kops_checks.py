@@ -1,8 +1,7 @@
 """Our verdict on kops manifests against that of the code of kops 1.36.2, or else 1.37.0.
 
-The example of each check, and mutants of good manifests. Two oracles side by side took a minute for
-470 manifests, warm. The variable KOPS_MUTANTS asks for more mutants (2000), KOPS_MUTANTS_SEED for
-others. Needs Go and, for the first build, the module proxy.
+The example of each check, and mutants of good manifests. KOPS_MUTANTS sets the number of mutants,
+and KOPS_MUTANTS_SEED draws others. Needs Go and, for the first build, the module proxy.
 """
 
 from __future__ import annotations
@@ -23,13 +22,14 @@ from advisor.catalog import bundled
 from advisor.formats.importing.file_checks import CheckOutcome
 from advisor.formats.kops.checks import validate_manifests
 from advisor.formats.kops.checks.catalogue import ENTRIES
+from tests.conformance.sample_sizes import sample_size
 from tests.support.go_oracles import build_oracle, locate_kops_source, select_kops_release
 from tests.support.kops_check_cases import CASES
 from tests.support.kops_clusters import BASES, Manifests
 from tests.support.kops_mutants import mutants, text
 
 CATALOG = bundled()
-COUNT = int(os.environ.get("KOPS_MUTANTS", "60"))
+COUNT = sample_size("KOPS_MUTANTS", default=20, full=60)
 SEED = int(os.environ.get("KOPS_MUTANTS_SEED", "36"))
 SIDE_BY_SIDE: Final = min(4, os.cpu_count() or 1)
 

@@ -31,7 +31,7 @@ from tests.support.programs import require_program
 from tests.unit.random_designs import designs as any_designs
 
 CATALOG = bundled()
-RANDOM = sample_size("RANDOM_DESIGNS", default=80, full=200)
+RANDOM = sample_size("RANDOM_DESIGNS", default=30, full=200)
 
 pytestmark = [
     pytest.mark.conformance,

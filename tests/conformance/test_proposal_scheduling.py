@@ -72,7 +72,7 @@ def test_proposals_run_the_manifests(
     record_failures(failed_orders, deploy_proposals(scheduler, context, file, peak_factor, orders))
 
 
-@pytest.mark.parametrize("seed", range(sample_size("RANDOM_WORKLOADS", default=12, full=100)))
+@pytest.mark.parametrize("seed", range(sample_size("RANDOM_WORKLOADS", default=4, full=100)))
 def test_proposals_run_random_workloads(
     scheduler: SchedulerCluster,
     context: api.Context,

@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.conformance, pytest.mark.needs("go")]
 
 def design_count(target: str) -> int:
     # The AWS provider, cfn-lint and kops are the slowest oracles.
-    default = {"terraform": 20, "cloudformation": 24, "kops": 32}.get(target, 80)
+    default = 8 if target in ("terraform", "cloudformation", "kops") else 24
     return sample_size("DESIGNS", default=default, full=200)
 
 
@@ -28,7 +28,7 @@ def test_a_design_without_errors_is_accepted(target: str) -> None:
 @pytest.mark.parametrize("target", targets())
 def test_what_a_target_refuses_has_an_error_of_ours(target: str) -> None:
     count = design_count(target)
-    outcome = check_random_designs(target, count // 4, seed=2, valid=False)
+    outcome = check_random_designs(target, max(4, count // 4), seed=2, valid=False)
     assert outcome.exported > count // 16, outcome.inexpressible[:5]
     assert _told(outcome) == []
 

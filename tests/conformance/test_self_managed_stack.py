@@ -39,6 +39,7 @@ __all__ = ["oracle"]
 pytestmark = pytest.mark.conformance
 
 CATALOG = bundled()
+LINTED_COUNT = sample_size("RANDOM_DESIGNS", default=3, full=15)
 RANDOM = sample_size("RANDOM_DESIGNS", default=30, full=60)
 
 
@@ -75,7 +76,7 @@ def test_cfn_lint_has_nothing_to_say(name: str) -> None:
 
 def test_cfn_lint_has_nothing_to_say_to_random_designs() -> None:
     found = {}
-    for name, design in islice(drawn().items(), max(10, RANDOM // 4)):
+    for name, design in islice(drawn().items(), LINTED_COUNT):
         text = export("cloudformation", design, CATALOG).text
         problems = cfn_lint(re.sub(r"\b(vpc|subnet|nat)-0123\b", r"\1-0123456789abcdef0", text))
         if problems:

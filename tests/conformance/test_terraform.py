@@ -161,7 +161,8 @@ def test_the_applied_export_passes_check_and_can_be_taken_over(
     write_export_directory(export_design(name), root)
     with run_opentofu() as tofu:  # a new account: variants of a preset use the same names
         (root / "plan.json").write_text(json.dumps(tofu.plan(root)), "utf-8")
-        (root / "state.json").write_text(json.dumps(tofu.apply(root, "tfplan")), "utf-8")
+        tofu.apply(root, "tfplan")
+        (root / "state.json").write_text(tofu.run(root, "show", "-json").stdout, "utf-8")
         planned_errors = list_check_errors(root / "plan.json")
         for file in ("plan.json", "state.json", "terraform.tfstate"):
             assert_imports_as((root / file).read_text("utf-8"), design)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from advisor import api
 from advisor.formats.writing import Export
 from advisor.versions import parse_major_minor
+from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.go_oracles import select_kops_release
 from tests.support.old_manifests import old_manifests
@@ -36,12 +38,10 @@ def test_kops_takes_every_step_that_it_can_run(tmp_path: Path) -> None:
     # kops 1.37 dropped Kubernetes 1.31, and the Classic Load Balancer of manifests before 1.22.
     oldest, first_manifest = {"1.36": ("1.31", 20), "1.37": ("1.32", 23)}[select_kops_release()]
     files = _steps(tmp_path, "pinned", KOPS_1_30, oldest)
+    minors, networks = (first_manifest, 26, 29), ("calico", "cilium", "amazonvpc")
+    starts = set(product(minors, networks) if FULL else zip(minors, networks, strict=True))
     for old in old_manifests():
-        if old.minor in (first_manifest, 26, 29) and old.network in (
-            "calico",
-            "cilium",
-            "amazonvpc",
-        ):
+        if (old.minor, old.network) in starts:
             files |= _steps(tmp_path, old.name.replace(" ", "-"), old.text, oldest)
     refused = {k: v.message for k, v in oracles.kops(files, tmp_path).items() if not v.accepted}
     assert not refused

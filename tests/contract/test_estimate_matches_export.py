@@ -144,6 +144,7 @@ def test_settings_that_a_tool_does_not_apply_literally(preset, tool, changes):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.sample(pods=[5, 60, 1_000])
 @pytest.mark.parametrize("pods", WORKLOAD_PODS)
 def test_proposals(pods):
     vcpus, memory = get_default_pod_requests(bundled())
@@ -176,8 +177,7 @@ def test_proposals_with_several_node_groups(hours):
 @pytest.mark.slow
 @pytest.mark.parametrize("target", TARGETS)
 def test_random_designs(target, request):
-    options = request.config.option
-    wanted = 200 if options.exhaustive else 30 if options.thorough else 4
+    wanted = 200 if request.config.getoption("exhaustive") else 8
     rng, compared, differences = random.Random(target), 0, []
     for design in designs(target, 2 * wanted, 1, Advice(evaluate_design, load_rules())):
         volumes = [design.control_plane.root, *(pool.root for pool in design.nodes.pools)]

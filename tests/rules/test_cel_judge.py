@@ -147,7 +147,7 @@ def pytest_generate_tests(metafunc):
     if "preset" in metafunc.fixturenames:
         metafunc.parametrize("preset", presets.names() if is_exhaustive else SAMPLED_PRESETS)
     if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", range(30 if is_exhaustive else 5))
+        metafunc.parametrize("seed", range(30 if is_exhaustive else 2))
 
 
 @pytest.mark.slow

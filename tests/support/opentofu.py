@@ -96,11 +96,10 @@ class OpenTofu:
         self.run(root, "plan", "-out=tfplan", *options)
         return json.loads(self.run(root, "show", "-json", "tfplan").stdout)
 
-    def apply(self, root: Path, *options: str) -> dict[str, Any]:
-        """Apply a root module; return the state as ``tofu show -json`` prints it."""
+    def apply(self, root: Path, *options: str) -> None:
+        """Initialize and apply a root module."""
         self.run(root, "init")
         self.run(root, "apply", "-auto-approve", "-parallelism=30", *options)
-        return json.loads(self.run(root, "show", "-json").stdout)
 
     def plan_together(self, root: Path, names: Sequence[str], region: str) -> list[dict[str, Any]]:
         """Plan the named subdirectories as modules of one root; return the JSON log messages.

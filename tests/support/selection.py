@@ -1,4 +1,4 @@
-"""A pytest plug-in that applies ``slow(except_first=True)`` and selects and orders tests for CI."""
+"""A pytest plug-in that applies the markers ``slow`` and ``sample``, and orders tests for CI."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         help="start with the test files that take longest, so that all workers finish together",
     )
     parser.addoption(
-        "--every-second-case",
+        "--exhaustive",
         action="store_true",
-        help="run only the first, third and so on of a test's cases, except in conformance tests",
+        help="run 100 examples per property, every seed and size, and the largest samples",
     )
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]):
+    if not config.getoption("exhaustive"):
+        _keep_samples(config, items)
     _unmark_first_cases(items)  # before -m reads the markers
     yield
-    if config.getoption("every_second_case"):
-        _deselect_every_second_case(config, items)
     if config.getoption("longest_first"):
         _sort_longest_first(items)
 
@@ -59,18 +59,26 @@ def _unmark_first_cases(items: list[pytest.Item]) -> None:
                 item.own_markers.remove(marker)
 
 
-def _deselect_every_second_case(config: pytest.Config, items: list[pytest.Item]) -> None:
-    case_counts = Counter[str]()
+def _keep_samples(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Leave out the values of a parameter that ``sample(seed=[0, 3])`` does not list."""
     kept, left_out = [], []
     for item in items:
-        function = _get_function(item)
-        case_counts[function] += 1
-        if case_counts[function] % 2 or item.get_closest_marker("conformance"):
+        marker = item.get_closest_marker("sample")
+        samples = marker.kwargs if marker else {}
+        if all(item.callspec.params[name] in values for name, values in samples.items()):
             kept.append(item)
         else:
             left_out.append(item)
+    if lost := set(map(_name_target_case, left_out)) - set(map(_name_target_case, kept)):
+        raise pytest.UsageError(f"A sample keeps no case of: {', '.join(sorted(lost))}")
     items[:] = kept
     config.hook.pytest_deselected(items=left_out)
+
+
+def _name_target_case(item: pytest.Item) -> str:
+    parameters = item.callspec.params if hasattr(item, "callspec") else {}
+    targets = [str(parameters[name]) for name in ("target", "tool") if name in parameters]
+    return " ".join([_get_function(item), *targets])
 
 
 def _sort_longest_first(items: list[pytest.Item]) -> None:

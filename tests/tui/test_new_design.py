@@ -19,6 +19,7 @@ from tests.tui.typing_text import type_text
 from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
 MAX_KEYS = 35
+SEARCHES = {}
 PLACEHOLDER = re.compile(r"YOUR-|example[-.]com|203\.0\.113\.")
 VALUES = {
     "State store bucket": "s3://acme-state",
@@ -84,21 +85,22 @@ def context(catalog):
     return {"rules": rules, "evaluator": lambda design: evaluate(design, catalog, rules, TODAY)}
 
 
-@pytest.fixture(scope="module")
-def searches():
-    """The results by answers, so that tests with the same answers search once."""
-    return {}
+@pytest.fixture
+def searches(monkeypatch):
+    """The results by answers, so that all tests with the same answers search once."""
+
+    def suggest(answers, search_context, **_):
+        if answers not in SEARCHES:
+            SEARCHES[answers] = new_design.suggest_designs(answers, search_context)
+        return SEARCHES[answers]
+
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
+    return SEARCHES
 
 
 @pytest.fixture
 def app(wizard, context, searches, monkeypatch, tmp_path):
-    def suggest(answers, search_context, **_):
-        if answers not in searches:
-            searches[answers] = new_design.suggest_designs(answers, search_context)
-        return searches[answers]
-
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     return wizard(None, short_path=True, **context)
 
 

@@ -7,20 +7,19 @@ import pytest
 
 from advisor import decisions, presets
 from advisor.decisions.decision import get_platform_key
-from advisor.evaluate import evaluate
 from advisor.inputs import open_design
 from advisor.model import paths
 from advisor.recommend.estimates import mark_default_estimates
-from advisor.rules import RuleBook
 from advisor.tui.field_lookup import find_finding_field
 from advisor.tui.questions import AnswerStatus, QuestionKind
 from advisor.tui.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane
-from tests.support.dates import TODAY
-from tests.tui.test_new_design import User
+from tests.tui.test_new_design import User, context, searches  # noqa: F401
 from tools.wizard_screen import wait_until_idle
 
 pytestmark = pytest.mark.slow
+
+# ruff: noqa: F811
 
 VPC = "vpc-0a1b2c3d4e5f67890"
 CUT = re.compile(r"…|([↑↓] |\+)\d+ more")
@@ -58,14 +57,8 @@ class Walker(User):
         return await self.read()
 
 
-@pytest.fixture(scope="module")
-def context(catalog):
-    rules = RuleBook.bundled(catalog)
-    return {"rules": rules, "evaluator": lambda design: evaluate(design, catalog, rules, TODAY)}
-
-
 @pytest.fixture
-def start(wizard, context, store):
+def start(wizard, context, searches, store):
     """Opens a saved design, or else the recommendation for the default requirements."""
 
     @asynccontextmanager

@@ -39,6 +39,7 @@ def route(request, catalog):
     return [(each, list(iter_previews(session, each, 0))[-1]) for each in written]
 
 
+@pytest.mark.sample(size=[SMALL])
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids=["80x24", "120x40"])
 def test_each_option_shows_both_sides_uncut(route, size):
     for question, previews in route:

@@ -31,7 +31,8 @@ def list_unreachable_conditions(source):
         elif isinstance(node, ast.Call) and ast.unparse(node.func) == "pytest.skip":
             is_unreachable = node not in skipped_unless_full
         elif isinstance(node, ast.Attribute):
-            is_unreachable = node.attr == "exhaustive" or ast.unparse(node) == "pytest.mark.skip"
+            is_marker = ast.unparse(node) in ("pytest.mark.skip", "pytest.mark.sample")
+            is_unreachable = is_marker or node.attr == "exhaustive"
         else:
             is_unreachable = isinstance(node, ast.Constant) and node.value == "exhaustive"
         if is_unreachable:
@@ -61,6 +62,7 @@ def test_no_conformance_test_depends_on_a_condition_that_no_target_meets():
         ("if not os.environ.get('SLOW'): pytest.skip()", False),
         ("pytest.mark.skipif('SLOW' not in os.environ)", False),
         ("pytestmark = pytest.mark.skip", False),
+        ("pytest.mark.sample(seed=[0])", False),
         ("count = 9 if config.option.exhaustive else 0", False),
         ("count = 9 if config.getoption('exhaustive') else 0", False),
     ],

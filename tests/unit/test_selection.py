@@ -20,6 +20,13 @@ def test_slow(): pass
 @pytest.mark.parametrize("case", "abc")
 def test_contract(case): pass
 """
+SWEEP = """
+@pytest.mark.slow(except_first=True)
+@pytest.mark.sample({})
+@pytest.mark.parametrize("target", ["kops", "eksctl"])
+@pytest.mark.parametrize("seed", range(2))
+def test_sweep(seed, target): pass
+"""
 ONE_TEST = "def test_it(): pass\n"
 
 
@@ -62,17 +69,26 @@ def test_conformance_files_lead_and_the_others_run_longest_first(tmp_path):
     assert list(dict.fromkeys(file for file, _ in tests)) == list(sources)
 
 
-def test_every_second_case_leaves_out_no_function(tmp_path):
-    sources = {"test_a.py": SAMPLE, "test_b.py": SAMPLE}
-    tests = collect_tests(tmp_path, sources, "--every-second-case")
-    kept = ["test_fast", "test_slow", "test_contract[a]", "test_contract[c]"]
-    assert tests == [[file, name] for file in sources for name in kept]
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize(
+    ("options", "cases"),
+    [
+        ([], ["1-kops", "1-eksctl"]),
+        (["-m", "not slow"], ["1-kops"]),
+        (["--exhaustive"], ["0-kops", "0-eksctl", "1-kops", "1-eksctl"]),
+    ],
+)
+def test_a_sample_keeps_its_seeds_for_every_target(tmp_path, options, cases):
+    tests = collect_tests(tmp_path, {"test_a.py": SWEEP.format("seed=[1]")}, *options)
+    assert [name for _, name in tests] == [f"test_sweep[{case}]" for case in cases]
 
 
-def test_conformance_tests_keep_all_their_cases(tmp_path):
-    sources = {"test_a.py": f"pytestmark = pytest.mark.conformance\n{SAMPLE}"}
-    tests = collect_tests(tmp_path, sources, "--every-second-case")
-    assert ["test_a.py", "test_contract[b]"] in tests
+@pytest.mark.slow
+@pytest.mark.parametrize("sample", ["seed=[2]", "target=['kops']"])
+def test_a_sample_that_loses_a_target_is_an_error(tmp_path, sample):
+    with pytest.raises(subprocess.CalledProcessError) as failure:
+        collect_tests(tmp_path, {"test_a.py": SWEEP.format(sample)})
+    assert "keeps no case of: test_a.py::test_sweep eksctl" in failure.value.stderr
 
 
 def test_the_longest_files_exist():

@@ -28,6 +28,8 @@ var (
 	asked = regexp.MustCompile(`(?m)^\s*kubernetesVersion: ["']?v?(1\.\d+(?:\.\d+)?)`)
 	entry = regexp.MustCompile(`(?m)^- name: (v[\d.]+).*\n(?:  .*\n)*`)
 	whole = *(*embedded)(unsafe.Pointer(&checksums)).files
+	// The lists of releases that kops takes only if the manifest names them.
+	optional = regexp.MustCompile(`^(?:k8s-(1\.\d+)|(?:containerd|runc)-(1\.[127]\.|2\.[01]\.))`)
 )
 
 // narrow leaves the checksums of the Kubernetes releases in the manifest, and of the programs that
@@ -42,7 +44,10 @@ func narrow(manifest string) {
 	}
 	left := slices.Clone(whole)
 	for i, file := range left {
-		if strings.HasPrefix(file.name, "k8s-") {
+		series := optional.FindStringSubmatch(file.name)
+		if series != nil && !strings.Contains(manifest+strings.Join(releases, " "), series[1]+series[2]) {
+			left[i].data = ""
+		} else if strings.HasPrefix(file.name, "k8s-") {
 			left[i].data = entry.ReplaceAllStringFunc(file.data, func(found string) string {
 				version := entry.FindStringSubmatch(found)[1] + "."
 				if slices.ContainsFunc(releases, func(each string) bool { return strings.HasPrefix(version, each) }) {

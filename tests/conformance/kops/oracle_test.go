@@ -73,6 +73,9 @@ func TestOracle(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
+	// Nothing uses the cluster's keys, and longer ones take a third of the time.
+	t.Setenv("GODEBUG", "rsa1024min=0")
+	t.Setenv("KOPS_RSA_PRIVATE_KEY_SIZE", "512")
 	debug.SetGCPercent(500) // a quarter of the time, for some memory
 	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: nameServer}
 	http.DefaultClient.Transport = web{}

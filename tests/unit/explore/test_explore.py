@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import cache
 from itertools import product
 from math import prod
@@ -32,7 +33,9 @@ from advisor.explore.pareto import ObjectivePoint, keep_non_dominated
 from advisor.explore.search import list_error_and_warning_rules
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.vocabulary import NatMode
 from advisor.plan.other_regions import plan_all_regions
+from advisor.plan.resources import ResourceKind
 from advisor.rules import RuleBook
 from advisor.rules.packs import read_pack
 from tests.support.dates import TODAY
@@ -73,6 +76,7 @@ def every_design(
             yield compute_objectives(found)
 
 
+@pytest.mark.sample(seed=range(5))
 @pytest.mark.parametrize("seed", range(15))
 def test_no_design_beats_the_front(seed: int) -> None:
     chance = random.Random(seed)
@@ -106,6 +110,7 @@ def best_of_all(its: DesignSearch, judgement: SearchContext | None = None) -> li
     return [point.figures for point in keep_non_dominated(ObjectivePoint(*each) for each in every)]
 
 
+@pytest.mark.sample(seed=[0])
 @pytest.mark.parametrize("seed", range(3))
 def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, seed: int) -> None:
     design = presets.load(("eks-standard", "ha-kops")[seed % 2])
@@ -123,6 +128,28 @@ def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, see
     some = search(now, knobs, its)
     assert best_of_all(some, its) == [found.figures for found in some.front()]
     assert (some.exact, some.untabled) == (True, ("rules/T-001",))
+
+
+def test_a_single_nat_gateway_is_ruled_out_once_and_not_design_by_design() -> None:
+    design = paths.replace(presets.load("eks-standard"), {"goals.survive_zone_loss": False})
+    fired_rules = []
+
+    def record(variant: Design) -> Evaluation:
+        evaluation = by().evaluate(variant)
+        fired_rules.extend(list_error_and_warning_rules(evaluation))
+        return evaluation
+
+    found = replace(by(), evaluate=record).search(by().evaluate(design))
+    assert found.front()
+    assert "NET-021" in fired_rules
+    assert "NET-021" not in found.untabled
+
+
+@given(designs())
+def test_the_rules_count_the_nat_gateways_of_the_plan(design: Design) -> None:
+    for mode in NatMode:
+        planned = plan.build(paths.replace(design, {"network.nat.mode": mode.value}), bundled())
+        assert planned.facts["nat_gateways"] == planned.resources.count(ResourceKind.NAT_GATEWAY)
 
 
 @given(designs())

@@ -1,6 +1,7 @@
 """A budget selects from one list of designs, and says what would reach it."""
 
 import random
+from functools import cache
 from itertools import pairwise
 
 import pytest
@@ -22,6 +23,7 @@ from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
 
 
+@cache
 def suggest(environment, pods, budget, region="us-east-1", **more):
     answers = build_answers(
         Environment(environment), pods, budget, region, NetworkAccess.PUBLIC, **more
@@ -41,6 +43,7 @@ def get_total(row):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(seed=[0])
 @pytest.mark.parametrize("seed", range(4))
 def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapest_row(seed):
     luck = random.Random(seed)

@@ -31,7 +31,8 @@ SPOT_SETTINGS = ("capacityType: SPOT", "CapacityType: SPOT", "spot: true", '= "S
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
         is_exhaustive = metafunc.config.getoption("exhaustive")
-        metafunc.parametrize("seed", range(24 if is_exhaustive else 4))
+        # These have each kind of network, and the last one has manifests.
+        metafunc.parametrize("seed", range(24) if is_exhaustive else [1, 2, 3])
 
 
 @pytest.fixture

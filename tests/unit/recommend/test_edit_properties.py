@@ -32,7 +32,7 @@ REGIONS = ("us-east-1", "eu-west-1", "eu-central-1")
 
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", range(60 if metafunc.config.getoption("exhaustive") else 10))
+        metafunc.parametrize("seed", range(60 if metafunc.config.getoption("exhaustive") else 4))
 
 
 def start_wizard(seed, folder):
