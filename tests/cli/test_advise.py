@@ -239,6 +239,7 @@ def test_as_json(run: Run, weave: Path) -> None:
     assert data["file_errors"] == []
 
 
+@pytest.mark.slow
 def test_a_finding_by_name(run: Run, weave: Path) -> None:
     del weave
     done = run("advise", "weave.yaml", "--rule", "CP-033")
@@ -246,6 +247,7 @@ def test_a_finding_by_name(run: Run, weave: Path) -> None:
     assert "Findings to fix manually" in done.err
 
 
+@pytest.mark.slow
 def test_errors_that_need_a_decision_are_left(run: Run, tmp_path: Path) -> None:
     text = CLUSTER.replace("    kops.k8s.io/cluster: ha-kops\n", "    team: a\n", 1)
     (tmp_path / "left.yaml").write_text(text)
@@ -282,6 +284,7 @@ def test_refusals(run: Run, weave: Path, arguments: list[str], says: str) -> Non
     assert says in done.err
 
 
+@pytest.mark.slow
 def test_what_a_live_cluster_cannot_do_in_one_step_is_said(run: Run, tmp_path: Path) -> None:
     old = tmp_path / "old.yaml"
     old.write_text(
@@ -431,6 +434,7 @@ def test_a_group_that_runs_gets_another_one_beside_it(run: Run, tmp_path: Path) 
     assert change["how"] == "needs a new group of machines beside the old one"
 
 
+@pytest.mark.slow
 def test_an_image_of_ones_own_stays_with_its_system(run: Run, tmp_path: Path) -> None:
     _group(
         tmp_path,

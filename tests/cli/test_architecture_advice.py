@@ -59,6 +59,7 @@ def test_advice_names_the_risks_that_production_would_report(run, rule):
     assert not replace(unknown, findings=tuple(risks)).fails("advice")
 
 
+@pytest.mark.slow
 def test_another_environment_or_a_redundant_cluster_has_no_advice(run):
     assert list_risks(check(SPOT, "development")) == []
     assert list_risks(check(EKSCTL + "vpc: {nat: {gateway: HighlyAvailable}}\n")) == []

@@ -18,6 +18,7 @@ from advisor.store.designs import DesignStore
 from tests.cli.conftest import DESIGN, Run
 
 
+@pytest.mark.slow
 def test_answers_from_a_pipe_that_ends_early_are_saved(run: Run, home: Path) -> None:
     done = run("ask", "dev", stdin="staging\n")
     assert done.code == ExitCode.OK
@@ -96,6 +97,7 @@ def test_ctrl_c_saves_what_was_answered(
     assert DesignStore(home).load("my-dev").design.goals.environment is Environment.STAGING
 
 
+@pytest.mark.slow
 def test_nonsense_is_refused_and_asked_again(run: Run, home: Path) -> None:
     done = run("ask", "dev", stdin="banana\n99\n\x1b[2J\nstaging\ns\n")
     assert '"banana" is not a valid answer. Type a number from 1 to' in done.out
@@ -118,6 +120,7 @@ def test_a_question_explains_itself_and_one_can_go_back(run: Run, home: Path) ->
     assert DesignStore(home).load("my-dev").design.goals.environment is Environment.PRODUCTION
 
 
+@pytest.mark.slow
 def test_q_saves_nothing(run: Run, home: Path) -> None:
     done = run("ask", "dev", stdin="staging\nq\n")
     assert done.code == ExitCode.OK
@@ -146,6 +149,7 @@ def test_an_answer_is_understood_as_it_is_shown(run: Run, home: Path, word: str)
     assert DesignStore(home).load("prod").design.goals.availability_percent == 99
 
 
+@pytest.mark.slow
 def test_a_file_is_changed_in_place(run: Run, tmp_path: Path, home: Path) -> None:
     (tmp_path / "a.yaml").write_text(DESIGN, encoding="utf-8")
     assert run("ask", "a.yaml", stdin="staging\ns\n").code == ExitCode.OK

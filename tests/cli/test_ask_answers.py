@@ -46,6 +46,7 @@ def test_a_value_is_not_an_option_number(run, home):
     assert design.control_plane.count == 3
 
 
+@pytest.mark.slow
 def test_the_order_of_answers_does_not_matter(run, home):
     answers = ("control-plane-count=5", "etcd-members=3", "etcd-topology=dedicated")
     _, design = ask(run, home, "eks-standard", *answers, flags=())
@@ -60,6 +61,7 @@ def test_a_fixed_question_is_not_asked_and_holds_against_typed_answers(run, home
     assert not design.control_plane.managed
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("answers", "message"),
     [
@@ -111,6 +113,7 @@ def test_recommended_does_not_replace_an_imported_cluster(run, home, tmp_path):
     assert "Availability Zones" not in text, "fewer AZs may break a requirement that is not known"
 
 
+@pytest.mark.slow
 def test_a_piped_workload_keeps_the_node_counts(run, home):
     _, design = ask(run, home, "dev", flags=(), stdin="\n" * 6 + "40\ns\n")
     assert design.workload.cpu_requests_vcpus == 40

@@ -82,6 +82,7 @@ def test_piping_twice_the_pods(run, home, tmp_path, is_saved, typed_vcpus, vcpus
     assert (workload.cpu_requests_vcpus, workload.east_west_gb_month) == (vcpus, traffic_gb)
 
 
+@pytest.mark.slow
 def test_the_file_states_its_architecture_and_what_was_given(file):
     tree = yaml.safe_load(file.read_text(encoding="utf-8"))
     assert tree["network"]["nat"] == {"mode": "per-zone"}
@@ -90,7 +91,7 @@ def test_the_file_states_its_architecture_and_what_was_given(file):
     assert tree["origin"]["given"] == ["goals.environment", "workload.pods", "placement.region"]
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("options", ["--recommended --keep-answers", "--recommended"])
 def test_ten_times_the_pods_give_the_design_that_starts_with_them(ask, options):
     design, text = ask("pods=600", options=options)
@@ -210,6 +211,7 @@ def test_contradicting_answers_name_both(ask):
     assert "load-balancer=nlb" in text
 
 
+@pytest.mark.slow
 def test_an_answer_can_be_a_field_path(ask):
     answers = {
         "control_plane.endpoint.public_cidrs": ("198.51.100.0/24",),
@@ -225,6 +227,7 @@ def test_an_answer_can_be_a_field_path(ask):
     assert '"no_such_field" does not exist' in text
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("old", "new"),
     [

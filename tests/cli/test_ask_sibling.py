@@ -65,6 +65,7 @@ def test_the_name_ends_with_the_environment(name):
     assert suggest_sibling_name(Design(name=name), Environment.STAGING) == "shop-staging"
 
 
+@pytest.mark.slow
 def test_it_asks_for_its_own_answers_and_names_those_that_stay_open(run, store):
     before = store.text("shop")
     done = run("ask", "shop", "--sibling", "staging:0.3", stdin="444455556666\n\n\n\n\n\n")
@@ -132,6 +133,7 @@ staging:
 """
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("options", "account", "tags"),
     [
@@ -155,6 +157,7 @@ def test_a_sibling_gets_the_defaults_of_its_environment(
     assert (".k8s-advisor-defaults.yaml" in done.err) is bool(account)
 
 
+@pytest.mark.slow
 def test_a_tag_that_names_the_environment_follows_it(run, store):
     tags = {"Environment": "Production", "env": "prod", "STAGE": "PRD", "team": "prod", "tier": "1"}
     store.save("live", paths.replace(load("eks-standard"), {"name": "live", "account.tags": tags}))
@@ -165,6 +168,7 @@ def test_a_tag_that_names_the_environment_follows_it(run, store):
     assert "development:" in (store.root / "defaults.yaml").read_text()
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("staging", "client", "claim"),
     [
@@ -195,6 +199,7 @@ def test_a_registry_in_the_original_s_account_is_named(owner, is_named):
     assert "from the account" not in describe_sibling(original, original)
 
 
+@pytest.mark.slow
 def test_the_environment_tag_of_the_original_s_defaults_is_renamed(run, store, tmp_path):
     tags = {"env": "live", "pager": "night"}
     (tmp_path / ".k8s-advisor-defaults.yaml").write_text(

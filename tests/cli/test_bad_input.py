@@ -177,6 +177,7 @@ def test_an_empty_folder_is_no_design(run: Run, tmp_path: Path) -> None:
     assert "No cluster configuration files found in clusters" in done.err
 
 
+@pytest.mark.slow
 def test_a_folder_is_no_file(run: Run, tmp_path: Path) -> None:
     (tmp_path / "a.yaml").mkdir()
     done = run("check", "a.yaml")

@@ -163,6 +163,7 @@ def test_unsuitable_bill_is_refused_with_its_cause(compare, text, cause):
     assert (result.code, cause in " ".join(result.err.split())) == (2, True), result.err
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("day", "nat_hours", "is_saved"),
     [("16", "56.16", False), ("01", "56.16", False), ("01", "112.32", True)],
@@ -414,6 +415,7 @@ def test_a_load_balancer_that_the_design_sets_stays(compare):
     assert "load_balancing.count" not in usage["measured_usage"]
 
 
+@pytest.mark.slow
 def test_the_saved_message_has_fractions_of_a_gigabyte(run, compare):
     run("new", "shop", "--preset", "eks-standard")
     logs = ("AmazonCloudWatch", "EUC1-VendedLog-Bytes", "3", 5)

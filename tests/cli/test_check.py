@@ -96,6 +96,7 @@ def test_settings_say_when_check_fails_and_the_option_overrules_them(run: Run, h
     assert run("check", "ha-kops", "--fail-on", "error").code == ExitCode.OK
 
 
+@pytest.mark.slow
 def test_the_day_changes_the_answer(run: Run) -> None:
     design = "name: a\nprovisioner: {tool: eksctl}\nkubernetes: {version: '1.34'}\n"
     design += "control_plane: {managed: true, support_type: extended}\n"
@@ -246,6 +247,7 @@ def test_each_cluster_of_a_folder_is_evaluated(run: Run, form: str) -> None:
         assert "clusters/toys.yaml" in done.out
 
 
+@pytest.mark.slow
 def test_a_comparison_shows_the_lower_downtime_of_a_warm_standby_region(run: Run) -> None:
     changes = {
         "name": "standby",

@@ -53,6 +53,7 @@ def list_catalog_ids(book):
     return [name for entry in list_catalog(book) for name in (entry.id, *entry.aliases)]
 
 
+@pytest.mark.slow
 def test_every_id_has_exactly_one_entry(book):
     known = list_catalog_ids(book)
     assert len(known) == len(set(known))
@@ -101,6 +102,7 @@ def test_a_check_shows_its_finding_in_a_file(run):
     assert other["verdict"] == "not-reported"
 
 
+@pytest.mark.slow
 def test_mcp_explains_and_finds_checks(run):
     from advisor.mcp.tools import AdvisorTools
 
@@ -111,6 +113,7 @@ def test_mcp_explains_and_finds_checks(run):
     assert "CFN-007" in [match.id for match in tools.search_rules("circular dependency").rules]
 
 
+@pytest.mark.slow
 def test_rules_lists_and_finds_checks(run):
     listed = run("rules", "list", "--area", "file").out
     assert {"TF-012", "KOPS-059", "K8S-005"} <= set(listed.split())

@@ -157,6 +157,7 @@ def test_a_comparison_lists_the_issuer_as_an_answer(run):
     assert "OIDC client ID" in rest
 
 
+@pytest.mark.slow
 def test_the_missing_issuer_is_no_argument_against_oidc():
     session = Session(presets.load("eks-standard"), get_context().evaluate)
     advice = session.advise(get_question("authentication"))

@@ -127,6 +127,7 @@ def test_a_known_finding_on_another_node_group_is_new(run: Run) -> None:
     assert run("compare", "--base", "HEAD", "shop.yaml", "--fail-on", "never").code == 0
 
 
+@pytest.mark.slow
 def test_an_irreversible_change_of_a_design_is_named(run: Run) -> None:
     commit({"prod.yaml": DESIGN})
     write({"prod.yaml": DESIGN.replace("10.0.0.0/16", "10.1.0.0/16")})
@@ -196,6 +197,7 @@ def test_clusters_in_one_file_are_matched_by_name(run: Run) -> None:
     }
 
 
+@pytest.mark.slow
 def test_every_finding_of_a_new_file_is_new(run: Run) -> None:
     write({"new.yaml": EKSCTL})
     done = run("compare", "--base", "HEAD", "new.yaml", "--fail-on", "warning")
@@ -214,6 +216,7 @@ def test_a_deleted_file_or_folder_passes(run: Run) -> None:
     assert "infra/ was deleted." in done.out
 
 
+@pytest.mark.slow
 def test_a_broken_base_is_reported_without_the_temporary_folder(run: Run) -> None:
     commit({"prod.yaml": "name: [\n"})
     write({"prod.yaml": DESIGN})
@@ -228,6 +231,7 @@ def test_a_path_in_neither_version_is_an_error(run: Run) -> None:
     assert "Cannot find a cluster at ha-kops, now or at HEAD." in done.err
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "base", ["", "--all", "nope", "HEAD..HEAD", "^HEAD", "HEAD:shop.yaml", "a\nb"]
 )
@@ -266,6 +270,7 @@ def test_a_long_comment_is_shortened(run: Run, monkeypatch: pytest.MonkeyPatch, 
     assert "to fit the comment size limit" in output
 
 
+@pytest.mark.slow
 def test_user_text_stays_text_in_the_comment(run: Run) -> None:
     commit({"prod.yaml": DESIGN})
     write({"prod.yaml": f'{DESIGN}title: "<b>@team</b>\\n# [a](b)"\n'})
@@ -517,6 +522,7 @@ managedNodeGroups:
 """
 
 
+@pytest.mark.slow
 def test_a_finding_that_the_running_cluster_keeps_is_not_resolved(run: Run) -> None:
     commit({"shop.yaml": TWO_ZONES})
     write({"shop.yaml": TWO_ZONES + "vpc: {nat: {gateway: HighlyAvailable}}\n"})
@@ -542,6 +548,7 @@ Resources:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edited", "risk"),
     [

@@ -166,6 +166,7 @@ def test_a_proposal_names_each_missed_control_only_if_it_is_regulated():
     assert regulated_cost_data(CONTEXT.evaluate(design)) == {}
 
 
+@pytest.mark.slow
 def test_a_markdown_comment_has_the_table_while_it_fits(cluster, monkeypatch):
     def render(context):
         return render_markdown_comment([describe_result(api.check(api.load(cluster, context)))])

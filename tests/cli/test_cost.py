@@ -48,6 +48,7 @@ def test_csv_of_several_designs_is_one_table(run: Run) -> None:
     assert "design" not in {row["design"] for row in rows}, "the header comes once"
 
 
+@pytest.mark.slow
 def test_views_do_not_share_remembered_answers(run: Run) -> None:
     month = run("cost", "-v", "dev").out
     year = run("cost", "-v", "dev", "--per", "year").out
@@ -70,7 +71,7 @@ def test_a_design_under_another_load(run: Run) -> None:
     assert own["outlook"]["capacity"]["nodes_needed"] == 4
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("option", "says"),
     [

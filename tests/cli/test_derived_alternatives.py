@@ -64,6 +64,7 @@ def test_explore_offers_no_spot_to_a_design_that_rules_it_out(run, tmp_path):
     assert ("Auto Mode" in text, "Spot" in text) == (True, False)
 
 
+@pytest.mark.slow
 def test_compare_counts_the_nodes_of_all_groups_in_one_row(run, proposed, tmp_path):
     cheapest = save(proposed.proposals.fitting[0].design, tmp_path / "cheapest.yaml")
     text = run("compare", save(proposed.recommended, tmp_path / "shop.yaml"), cheapest).out
@@ -83,6 +84,7 @@ def test_a_new_spot_node_pool_falls_back_to_on_demand():
         assert values["karpenter.sh/capacity-type"] == ["spot", "on-demand"]
 
 
+@pytest.mark.slow
 def test_propose_shows_the_price_of_the_spare_nodes(proposed):
     text = " ".join(summarize_proposals(proposed, Screen(), name=None).split())
     spare = int(re.search(r"Spare capacity for an AZ outage is \$(\d+)", text)[1])

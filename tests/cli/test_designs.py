@@ -144,6 +144,7 @@ def test_an_export_goes_to_stdout_and_what_gets_lost_to_stderr(run: Run, tmp_pat
     assert (tmp_path / "d.yaml").read_text(encoding="utf-8") == named.replace("c.yaml", "d.yaml")
 
 
+@pytest.mark.slow
 def test_what_kops_would_refuse_is_not_exported_unless_forced(run: Run) -> None:
     done = run("export", "kops", "2018-kops")
     assert done.code == ExitCode.FINDINGS

@@ -107,6 +107,7 @@ def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_
     assert "Adapt preBootstrapCommands" in said
 
 
+@pytest.mark.slow
 def test_an_upgrade_warns_before_it_resets_self_managed_addons(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(CONFIG)
     output = run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk").out

@@ -73,6 +73,7 @@ def test_recommendations_keep_the_azs_and_the_egress(run, tmp_path, preset):
     assert_stays(DesignStore().load("a").design, api.read_vpc([file]))
 
 
+@pytest.mark.slow
 def test_custom_networking_follows_the_pod_subnets(run, tmp_path):
     options = ("--vpc-file", save_replies(tmp_path), "--no-input")
     run("ask", "eks-standard", "--name", "a", *options)

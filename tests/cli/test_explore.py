@@ -64,6 +64,7 @@ def test_a_preset_is_not_changed_in_place(run: Run) -> None:
     assert run("check", "mine").code in (0, 1)
 
 
+@pytest.mark.slow
 def test_what_was_found_before_ctrl_c_is_shown(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     search = Exploration.trade_offs
 
@@ -182,6 +183,7 @@ def test_a_budget_that_nothing_meets(run: Run) -> None:
     assert "Without a budget, the recommendation is" in " ".join(done.out.split())
 
 
+@pytest.mark.slow
 def test_a_new_design_has_the_machines_that_its_load_takes(run: Run) -> None:
     assert run("new", "shop", "--preset", "eks-standard", "--workload", "large").code == 0
     assert "Undersized" not in run("cost", "shop", "--workload", "large").out

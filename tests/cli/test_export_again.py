@@ -75,6 +75,7 @@ def test_each_region_whose_files_change_gets_its_steps(tmp_path):
     assert "To create" not in changed
 
 
+@pytest.mark.slow
 def test_unchanged_design_changes_no_file(tmp_path):
     export_to(tmp_path, "eksctl")
     before = read_readme(tmp_path), (tmp_path / RECORD).read_text()
@@ -140,6 +141,7 @@ def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target, upda
     assert update in read_steps(tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("target", "changes"),
     [
@@ -158,6 +160,7 @@ def test_another_cluster_is_named(tmp_path):
     assert "name: eks-standard -> other" in export_to(tmp_path, "terraform", {"name": "other"})
 
 
+@pytest.mark.slow
 def test_new_version_points_to_upgrade(tmp_path):
     export_to(tmp_path, "kops", {"kubernetes.version": "1.34"})
     output = export_to(tmp_path, "kops", {"kubernetes.version": "1.35"})
@@ -175,6 +178,7 @@ def test_edit_of_a_file_that_the_export_does_not_change_is_kept(tmp_path):
         assert network.read_text() == edited
 
 
+@pytest.mark.slow
 def test_folder_without_a_recorded_design_is_updated(tmp_path):
     export_to(tmp_path, "kops")
     record = json.loads((tmp_path / RECORD).read_text())
@@ -183,7 +187,7 @@ def test_folder_without_a_recorded_design_is_updated(tmp_path):
     assert "m7i.2xlarge" in (tmp_path / "ha-kops.yaml").read_text()
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "size", "problem"),
     [

@@ -66,6 +66,7 @@ def test_the_coverage_report_lists_every_field_the_target_says_or_cannot_say(
     assert listed == {each.path for each in coverage if each.state is not State.INFORMS_ONLY}
 
 
+@pytest.mark.slow
 def test_names_of_a_design_are_no_markup_in_the_readme(run: Run, tmp_path: Path) -> None:
     design = tmp_path / "odd.yaml"
     text = run("designs", "show", "ha-kops").out

@@ -181,7 +181,7 @@ def test_two_documents_do_not_share_stdout(run: Run, bad: Path) -> None:
     assert read_design(Path("mended.yaml").read_text(), "x").etcd.backup.enabled
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["fix shop.yaml", "advise shop.yaml", "fix imported"])
 def test_a_rule_that_needs_the_environment_names_the_option(run: Run, command: str) -> None:
     Path("shop.yaml").write_text(
@@ -199,6 +199,7 @@ def test_a_rule_that_needs_the_environment_names_the_option(run: Run, command: s
     assert "1 edit that" in run(*arguments, "--environment", "production").err
 
 
+@pytest.mark.slow
 def test_zonal_shift_is_enabled_in_a_file_that_names_no_autoscaler(run: Run) -> None:
     Path("cluster.yaml").write_text(
         "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"

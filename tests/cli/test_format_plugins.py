@@ -32,6 +32,7 @@ def _installed(tmp_path, monkeypatch):
     sys.modules.pop("acme_format", None)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("reference", ["shop.yaml", "."])
 def test_check_reports_its_findings_and_none_about_unread_fields(run, reference):
     done = run("check", reference, "--format", "json")

@@ -111,6 +111,7 @@ def test_a_lower_bound_under_the_budget_does_not_pass_the_budget_rule():
     assert "GOAL-001" in {finding.rule for finding in api.check(api.load(partial)).not_evaluated}
 
 
+@pytest.mark.slow
 def test_a_node_pool_limit_gives_the_upper_end(text):
     output = text("cost", write_root("infra"))
     amount = output.partition("At the NodePool limits and maximum node count: $")[2]
@@ -164,6 +165,7 @@ def test_no_automatic_fix_is_promised_for_a_node_pool_file(text):
         assert "Automatic fix" not in output
 
 
+@pytest.mark.slow
 def test_a_comparison_shows_no_placeholder_for_an_unread_value(text):
     invalid = EKSCTL.replace("desiredCapacity: 10", 'desiredCapacity: "10"')
     output = text("compare", write("invalid.yaml", invalid), write("valid.yaml", EKSCTL))
@@ -175,6 +177,7 @@ def write_root_with_unset_count():
     return write_root("unset", main, "")
 
 
+@pytest.mark.slow
 def test_a_comparison_derives_nothing_from_an_unset_node_count(text):
     output = text(
         "compare", write_root("set", WITHOUT_KARPENTER, ""), write_root_with_unset_count()
@@ -184,16 +187,19 @@ def test_a_comparison_derives_nothing_from_an_unset_node_count(text):
     assert "pod count" not in output  # a guess on both sides, from the node count
 
 
+@pytest.mark.slow
 def test_an_unknown_scenario_names_the_variable_to_set(text):
     assert "set var.nodes" in text("whatif", write_root_with_unset_count())
 
 
+@pytest.mark.slow
 def test_a_daemon_set_does_not_stand_for_the_workload(cost):
     data = cost(write_root("infra"), "--load", write("agent.yaml", DAEMON_SET))
     assert data["lower_bound"]
     assert "nodes launched by Karpenter" in list_subjects(data)
 
 
+@pytest.mark.slow
 def test_pods_size_the_built_in_node_pool_of_auto_mode(cost):
     write("auto.yaml", EKSCTL.partition("managedNodeGroups")[0] + "autoModeConfig: {enabled: true}")
     web = DAEMON_SET.replace("DaemonSet", "Deployment").replace("cpu: 50m", "cpu: 3, memory: 9Gi")
@@ -215,6 +221,7 @@ def test_the_discovery_tag_alone_omits_no_nodes(cost):
     assert (data["gaps"], data["lower_bound"]) == ([], False)
 
 
+@pytest.mark.slow
 def test_a_fargate_profile_has_no_maximum_and_no_known_pods(text):
     assert "At maximum node count" in text("cost", write("nodes.yaml", EKSCTL))
     output = text("cost", write("fargate.yaml", EKSCTL + FARGATE))
@@ -275,6 +282,7 @@ Resources:
     ]
 
 
+@pytest.mark.slow
 def test_an_unread_module_without_charges_keeps_the_total_exact(cost):
     group = 'module "ssh" { source = "terraform-aws-modules/security-group/aws" }\n'
     data = cost(write_root("infra", WITHOUT_KARPENTER + group, ""))

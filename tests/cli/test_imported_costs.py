@@ -43,6 +43,7 @@ def total(text):
     )
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("vpc", "gateways"), [({}, 1), ({"nat": {"gateway": "HighlyAvailable"}}, 3)]
 )
@@ -78,6 +79,7 @@ def test_only_an_unused_gateway_is_called_idle(report, sections, idle):
     ) == idle
 
 
+@pytest.mark.slow
 def test_a_fully_private_cluster_pays_for_endpoints_but_not_for_internet_access(report):
     sections = {"privateCluster": {"enabled": True}, "managedNodeGroups": PRIVATE}
     text = report("cost", cloudWatch={"clusterLogging": {"enableTypes": ["api"]}}, **sections)
@@ -86,6 +88,7 @@ def test_a_fully_private_cluster_pays_for_endpoints_but_not_for_internet_access(
     assert "interface endpoint logs" not in report("cost", **sections)
 
 
+@pytest.mark.slow
 def test_an_eksctl_capability_is_billed(report):
     text = report("cost", capabilities=[{"name": "cd", "type": "ARGOCD"}])
     assert total(text) - total(report("cost")) == Decimal("21.90")
@@ -120,6 +123,7 @@ def test_capability_resources_are_billed(run, tmp_path, name, text):
     assert set(re.findall(r"EKS capability (\w+)", run("cost", "-v", name).out)) == {"kro"}
 
 
+@pytest.mark.slow
 def test_hybrid_nodes_and_karpenter_nodes_are_named_as_excluded(report):
     remote = {"remoteNodeNetworks": [{"cidrs": ["10.80.0.0/16"]}]}
     assert "EKS Hybrid Nodes fee ($0.02" in report("cost", remoteNetworkConfig=remote)
@@ -129,6 +133,7 @@ def test_hybrid_nodes_and_karpenter_nodes_are_named_as_excluded(report):
     assert "Karpenter" not in report("cost")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("name", "command"),
     [("gp3a", "prices refresh"), ("io2a", "prices refresh"), ("gp9", "create-volume help")],
@@ -190,6 +195,7 @@ module "ack" {
     assert "$3.65 EKS capability ack" in text
 
 
+@pytest.mark.slow
 def test_auto_mode_names_its_nodes_as_excluded_and_invents_none(run, tmp_path):
     config = """
 apiVersion: eksctl.io/v1alpha5

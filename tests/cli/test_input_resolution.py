@@ -34,6 +34,7 @@ def unwrapped(text):
     return " ".join(text.split())
 
 
+@pytest.mark.slow
 def test_a_folder_wins_over_a_preset(run):
     write_module(Path("dev"))
     done = run("check", "-v", "dev")
@@ -52,6 +53,7 @@ def test_reading_a_name_shared_with_a_saved_design_says_which_is_used(run):
     assert version_and_nodes(run, "infra") == ("1.35", 3)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "command", ["upgrade --step 1 --in-place", "advise --in-place", "fix", "ask"]
 )
@@ -82,6 +84,7 @@ def test_both_spellings_change_only_their_own_input(run, home):
     assert (INFRA / "main.tf").read_text() == upgraded
 
 
+@pytest.mark.slow
 def test_a_stale_plan_does_not_override_the_configuration(run):
     values = 'release = "1.36"\nsize = 40\n'
     write_module(INFRA, {"terraform.tfvars": values, "plan.json": plan_json("1.35", 12)})
@@ -171,6 +174,7 @@ def test_hidden_files_are_skipped(run):
     assert version_and_nodes(run, "infra/") == ("1.33", 3)
 
 
+@pytest.mark.slow
 def test_environment_variables_are_used_and_invalidate_the_cache(run, monkeypatch):
     write_module(INFRA)
     monkeypatch.setenv("TF_VAR_size", "12")
@@ -188,6 +192,7 @@ def test_environment_variables_have_their_declared_type(run, monkeypatch):
     assert version_and_nodes(run, "infra/") == ("1.33", 8)
 
 
+@pytest.mark.slow
 def test_a_root_module_can_be_exported_as_terraform(run):
     write_module(INFRA)
     done = run("export", "terraform", "infra/")
@@ -203,6 +208,7 @@ def test_mcp_rejects_a_module_outside_its_root(home, tmp_path, tool):
         getattr(tools, tool)("app")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("target", "readable"), [("name.txt", True), ("../../name.txt", False)])
 def test_mcp_includes_text_only_from_inside_its_root(home, tmp_path, target, readable):
     main = MAIN.replace('"billing"', f'file("${{path.module}}/{target}")')

@@ -75,6 +75,7 @@ def test_a_config_with_only_node_groups_adds_to_its_cluster(run, part):
     assert "name: jobs" in run("export", "eksctl", "design.yaml").out
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "other",
     [
@@ -100,6 +101,7 @@ def test_stacks_that_are_named_together_are_one_cluster(run):
     assert len(report["runs"][0]["results"]) == len(folder["runs"][0]["results"])
 
 
+@pytest.mark.slow
 def test_an_unrelated_template_is_named_and_fails_nothing(run):
     write({"eks/a.yaml": CLUSTER_STACK, "eks/b.yaml": NODE_STACK})
     write({"eks/pipeline.yaml": BROKEN_PIPELINE})
@@ -131,6 +133,7 @@ def test_cluster_option_selects_one_of_the_joined_files(run, name):
     assert f"+++ b/eks/{name}" in done.out
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("key", ["eks/{}", "eks#{}"])
 @pytest.mark.parametrize("inputs", [["eks"], ["./eks/cluster.yaml", "eks/jobs.yaml"]], ids=str)
 def test_a_baseline_of_separate_files_holds_for_the_joined_cluster(run, key, inputs):

@@ -45,6 +45,7 @@ def list_files(*folders: Path) -> set[Path]:
     return {path for path in paths if "cache" not in path.parts}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("folder", EXPECTED)
 @pytest.mark.parametrize(
     "command",
@@ -105,7 +106,7 @@ def test_other_front_ends_give_the_same_command(name: str) -> None:
     assert (raised.value.exit_code, raised.value.hint.endswith(COMMAND)) == (2, True)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", EXPECTED)
 def test_check_keeps_its_findings_and_adds_a_gap(run: Run, folder: str) -> None:
     done = run("check", "cluster.yaml", "--load", folder, "--format", "json")

@@ -90,6 +90,7 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     return run_command
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("command", ["check", "cost", "whatif --fail zone:b"])
 def test_unschedulable_workload_is_named_and_exits_1(run: Run, command: str) -> None:
     code, result = run(f"{command} cluster.yaml", LARGE)
@@ -131,6 +132,7 @@ def test_zone_outage_names_the_workload_and_prices_a_fix_for_every_zone(run: Run
     assert float(fix["monthly_usd"]) == pytest.approx(2 * (0.207 * 730 + 80 * 0.0952), rel=0.1)
 
 
+@pytest.mark.slow
 def test_fix_names_the_node_pool_limits_that_are_in_its_way(run: Run) -> None:
     limited = NODE_POOL | {"spec": NODE_POOL["spec"] | {"limits": {"cpu": 8}}}
     jvm = deployment(
@@ -158,6 +160,7 @@ def test_loaded_pods_replace_the_assumed_ingress_backends(run: Run) -> None:
     assert "behind-the-balancer" not in json.dumps(loaded)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("zone", "abc")
 def test_single_replicas_get_the_same_verdict_in_every_zone(run: Run, zone: str) -> None:
     wiki = deployment("wiki", volumes=[{"persistentVolumeClaim": {"claimName": "data"}}])
@@ -182,6 +185,7 @@ def test_node_pool_launches_a_node_for_the_large_pod(run: Run) -> None:
     assert (pools["default"]["nodes"], pools["default"]["node"]["vcpus"]) == (1, "8")
 
 
+@pytest.mark.slow
 def test_node_pools_beside_terraform_files_are_read(run: Run, tmp_path: Path) -> None:
     (tmp_path / "infra/karpenter").mkdir(parents=True)
     (tmp_path / "infra/main.tf").write_text(TERRAFORM)
@@ -246,12 +250,14 @@ def test_unknown_autoscaler_counts_with_the_maximum_size(run: Run, tmp_path: Pat
     assert "does not show an autoscaler" in outage["scheduling"]["unmodeled"][0]
 
 
+@pytest.mark.slow
 def test_daemonset_that_fills_the_nodes_is_the_cause(run: Run) -> None:
     agent = deployment("agent", containers=[container("6")]) | {"kind": "DaemonSet"}
     _, result = run("check cluster.yaml", agent, deployment("web"))
     assert "DaemonSets request all the CPU" in result["scheduling"]["pending"][0]["reason"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("known", "unknown"), [('["m6a.large"]', "instance_types"), ("= 2 # max", "max")]
 )
@@ -266,6 +272,7 @@ def test_unknown_node_groups_give_no_verdict(
     assert "WL-016" not in list_fired(result)
 
 
+@pytest.mark.slow
 def test_unknown_node_labels_may_match_any_selector(run: Run, tmp_path: Path) -> None:
     (tmp_path / "main.tf").write_text(TERRAFORM + NODE_GROUP.replace("{}  # labels", "var.unset"))
     _, result = run("check main.tf", deployment("web", nodeSelector={"role": "app"}))
@@ -281,6 +288,7 @@ def test_missing_node_group_is_priced(run: Run) -> None:
     assert float(fix["monthly_usd"]) == pytest.approx(2 * 0.414 * 730, rel=0.1)
 
 
+@pytest.mark.slow
 def test_larger_root_volume_is_the_fix_for_ephemeral_storage(run: Run) -> None:
     scratch = {"name": "main", "resources": {"requests": {"ephemeral-storage": "30Gi"}}}
     _, result = run("whatif cluster.yaml --fail zone:b", deployment("ci", 6, containers=[scratch]))
@@ -297,6 +305,7 @@ def test_node_pool_brings_no_findings_about_what_the_files_cannot_show(run: Run)
     assert result["scheduling"]["fits"]
 
 
+@pytest.mark.slow
 def test_groups_of_one_node_pool_share_its_limit(run: Run) -> None:
     node_pool = resource("NodePool", "default", "karpenter.sh", limits={"cpu": 40})
     by_architecture = (

@@ -93,6 +93,7 @@ def test_recommend_holds_answers_and_compares_the_options_asked_for(tools: Advis
     assert result.asked.recommended in [option.value for option in result.asked.options]
 
 
+@pytest.mark.slow
 def test_recommend_says_who_sets_up_each_option(tools: AdvisorTools) -> None:
     options = tools.recommend("eks-standard", "delivery", at=AT).asked.options
     setups = {option.value: (option.setup, bool(option.setup_note)) for option in options}
@@ -169,6 +170,7 @@ def test_terraform_text_is_read_within_the_root(tools: AdvisorTools) -> None:
         tools.cost(design_text=text, var_files=["../secret.yaml"])
 
 
+@pytest.mark.slow
 def test_a_rejected_export_has_text_only_if_forced(tools: AdvisorTools) -> None:
     rejected = tools.export("kops", "2018-kops")
     assert (rejected.text, bool(rejected.rejected)) == (None, True)
@@ -212,6 +214,7 @@ async def test_hints_name_arguments_instead_of_options(tools: AdvisorTools, root
     assert tools.check("infra", cluster="billing").clusters == ["prod", "qa"]
 
 
+@pytest.mark.slow
 def test_schemas_are_published(run: Run) -> None:
     done = run("schema", "mcp")
     assert json.loads(done.out) == build_response_schemas()

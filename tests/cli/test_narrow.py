@@ -60,6 +60,7 @@ def test_an_import_fits_a_terminal_of_40_columns(
     assert too_wide(said, 40) == []
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("stated", ["", "0", "wide"])
 def test_an_invalid_width_is_the_usual(
     run: Run, monkeypatch: pytest.MonkeyPatch, stated: str

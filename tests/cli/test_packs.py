@@ -39,6 +39,7 @@ def test_a_changed_pack_is_noticed(run: Run, team: Path) -> None:
     assert "rules/OURS-001" not in fired(run, "--rules", str(team))
 
 
+@pytest.mark.slow
 def test_a_folder_of_ones_own_is_always_there(run: Run, team: Path, home: Path) -> None:
     assert "my/OURS-001" not in fired(run)
     team.rename(home / "rules")
@@ -46,6 +47,7 @@ def test_a_folder_of_ones_own_is_always_there(run: Run, team: Path, home: Path) 
     assert "We left kops" in run("explain", "my/OURS-001").out
 
 
+@pytest.mark.slow
 def test_severities_of_ones_own(run: Run, home: Path) -> None:
     before = fired(run)
     assert before["CP-012"] == "advice"
@@ -56,6 +58,7 @@ def test_severities_of_ones_own(run: Run, home: Path) -> None:
     assert "CP-012" not in fired(run)
 
 
+@pytest.mark.slow
 def test_a_profile_for_one_check_and_for_all(run: Run, home: Path) -> None:
     everything = json.loads(run("check", "dev", "--format", "json").out)
     some = json.loads(run("check", "dev", "--format", "json", "--profile", "security").out)
@@ -90,6 +93,7 @@ def test_nothing_is_evaluated_without_a_pack_that_was_asked_for(
     assert fired(run)["ADV-000"] == "warning"  # what is always there stops nothing
 
 
+@pytest.mark.slow
 def test_rules_in_folders_of_folders(run: Run, team: Path, home: Path) -> None:
     mine = home / "rules" / "clusters" / "network"
     mine.parent.mkdir(parents=True)

@@ -85,6 +85,7 @@ def test_regions_of_saved_designs_are_the_default(
     assert list(cached(home)) == ["eu-west-1.json"]
 
 
+@pytest.mark.slow
 def test_offer_files_need_no_account(
     server: PriceListServer, run: Run, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -95,6 +96,7 @@ def test_offer_files_need_no_account(
     assert "eu-central-1.json" in cached(home)
 
 
+@pytest.mark.slow
 def test_without_credentials(
     server: PriceListServer, run: Run, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -108,6 +110,7 @@ def test_without_credentials(
     assert run("cost", "ha-kops").code == ExitCode.OK
 
 
+@pytest.mark.slow
 def test_without_permission(server: PriceListServer, run: Run) -> None:
     server.fail(aws.error("AccessDeniedException"), times=1000)
     done = run("prices", "refresh", *REGION)
@@ -115,6 +118,7 @@ def test_without_permission(server: PriceListServer, run: Run) -> None:
     assert '"Effect": "Allow"' in done.err
 
 
+@pytest.mark.slow
 def test_without_network(
     server: PriceListServer, run: Run, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -174,6 +178,7 @@ def test_status_before_any_refresh(run: Run) -> None:
     assert "No prices have been refreshed yet" in run("prices", "diff").err
 
 
+@pytest.mark.slow
 def test_status_names_damaged_prices(run: Run, home: Path) -> None:
     folder = home / "cache" / "prices"
     folder.mkdir(parents=True)

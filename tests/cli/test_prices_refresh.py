@@ -48,6 +48,7 @@ def test_every_rule_has_a_known_unit():
     assert {rule.unit for query in QUERIES for rule in query.rules} == set(FACTORS)
 
 
+@pytest.mark.slow(except_first=True)
 def test_waf_prices_are_read_per_month_and_per_million_requests(refresh):
     refresh("WAF")
     items = ("web_acl_month", "rule_month", "requests_million")
@@ -56,6 +57,7 @@ def test_waf_prices_are_read_per_month_and_per_million_requests(refresh):
     assert all("awswaf" in price.provenance.link for price in prices)
 
 
+@pytest.mark.slow(except_first=True)
 def test_a_monthly_fee_is_not_read_as_an_hourly_one(server, refresh):
     server.items = [item("AmazonEKS", "Compute", "AmazonEKS-Hours:perCluster", "73", "Months")]
     done = refresh("EKS")
@@ -95,6 +97,7 @@ def test_an_old_file_served_by_aws_is_current():
     assert OfferFileClient().backdate(part) == part
 
 
+@pytest.mark.slow(except_first=True)
 def test_refreshed_prices_link_to_aws(refresh):
     refresh("NAT")
     assert load_book().service("NAT", "gateway_hour").provenance.link == (
@@ -138,6 +141,7 @@ def test_govcloud_uses_offer_files_and_no_commercial_prices(server, run):
     assert book.service("KMS", "key_month") is None
 
 
+@pytest.mark.slow(except_first=True)
 def test_inter_region_rates_are_read_per_destination(refresh):
     refresh("DataTransfer")
     assert load_book().inter_region("eu-central-2").usd == Decimal("0.01")
@@ -182,6 +186,7 @@ def test_savings_plans_rates_are_read_for_linux_with_no_upfront(server, refresh)
     assert book.instance_savings_plan("m5.large", 1).discount_percent == 40
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "rates",
     [
@@ -210,6 +215,7 @@ def test_unavailable_savings_plans_rates_fail_only_when_requested(server, refres
     assert refresh("SavingsPlans").code == ExitCode.AWS
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("fault", [aws.no_json, aws.nothing_said])
 def test_a_malformed_savings_plans_response_is_reported(server, refresh, fault):
     server.fail(fault, times=9, when=is_savings_plans_request)
@@ -223,6 +229,7 @@ def test_a_mirror_may_lack_services_that_no_total_needs(server, run):
     assert "GuardDuty/eks_runtime" in done.err
 
 
+@pytest.mark.slow(except_first=True)
 def test_an_empty_reply_fails_and_is_asked_for_again(server, refresh):
     items, server.items = server.items, []
     assert refresh("NAT").code == ExitCode.AWS

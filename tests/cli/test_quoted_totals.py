@@ -73,11 +73,13 @@ def test_a_savings_plan_is_named_with_the_total_without_it(run, command):
     assert f"${on_demand:,}" in out or f"${on_demand:,.0f}" in out
 
 
+@pytest.mark.slow
 def test_upgrade_marks_the_cost_of_a_second_cluster_as_a_lower_bound(run):
     done = run("upgrade", write_cluster(), "--format", "json")
     assert json.loads(done.out)["effort"]["new_cluster_usd_lower_bound"] is True
 
 
+@pytest.mark.slow
 def test_sources_are_listed_on_request(run):
     assert "\n[1] " not in run("cost", "dev").out
     assert "\n[1] " in run("cost", "dev", "--sources").out

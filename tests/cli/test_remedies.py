@@ -97,6 +97,7 @@ def test_the_remedies_for_the_module_name_its_inputs(run, text, prefix):
     assert f"{prefix}endpoint_public_access_cidrs" in run("explain", "CP-009", "main.tf").out
 
 
+@pytest.mark.slow
 def test_the_remedies_for_a_resource_name_its_arguments(run):
     assert "`vpc_config.public_access_cidrs`" in read_remedies(run, RESOURCE)["CP-009"]
 
@@ -146,6 +147,7 @@ def test_explain_names_the_option_that_sets_the_environment(run):
     assert "--environment production" in " ".join(run("explain", "NODE-028", "main.tf").out.split())
 
 
+@pytest.mark.slow
 def test_a_release_in_a_manifest_is_reported_there_and_not_as_a_helm_release(run):
     Path("main.tf").write_text(MODULE.partition('resource "helm_release"')[0])
     Path("karpenter.yaml").write_text(ARGO_APPLICATION)

@@ -38,6 +38,7 @@ def file(tmp_path: Path) -> Path:
     return path
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("command", ["check", "cost", "availability"])
 def test_a_second_run_prints_the_cached_result(
     run: Run, file: Path, judged: list[str], command: str
@@ -70,6 +71,7 @@ def test_no_cache_neither_reads_nor_writes(
     assert len(judged) == 3
 
 
+@pytest.mark.slow
 def test_a_changed_file_is_evaluated_again(run: Run, file: Path, judged: list[str]) -> None:
     before = run("cost", "a.yaml")
     once = len(judged)
@@ -96,6 +98,7 @@ def test_another_day_is_evaluated_again(run: Run, file: Path, judged: list[str])
     assert len(judged) == 2
 
 
+@pytest.mark.slow
 def test_changed_settings_are_evaluated_again(
     run: Run, file: Path, judged: list[str], home: Path
 ) -> None:
@@ -152,6 +155,7 @@ def test_a_damaged_answer_is_worked_out_again(
     assert answer.read_bytes().endswith(whole.partition(b"\n")[2]), "and it is remembered again"
 
 
+@pytest.mark.slow
 def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(
     run: Run, file: Path, home: Path, judged: list[str]
 ) -> None:

@@ -91,6 +91,7 @@ REPORTS: dict[str, Callable[[], str]] = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", REPORTS)
 def test_report(name: str) -> None:
     file = GOLDEN / f"{name}.txt"

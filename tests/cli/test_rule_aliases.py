@@ -73,6 +73,7 @@ def test_explain(run: Run, name: str) -> None:
     assert CHECK in done.out
 
 
+@pytest.mark.slow(except_first=True)
 @either_id
 @pytest.mark.parametrize(("setting", "severities"), [("off", []), ("error", ["error"])])
 def test_severity_setting(

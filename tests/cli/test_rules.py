@@ -45,6 +45,7 @@ def test_schema(run: Run) -> None:
     assert json.loads(run("rules", "schema").out) == build_rule_json_schema()
 
 
+@pytest.mark.slow
 def test_a_new_rule_works_at_once(run: Run, tmp_path: Path) -> None:
     new = ("rules", "new", "GATE-001", "--title", "A gate: open", "--pack", "acme")
     assert run(*new).code == 0
@@ -92,6 +93,7 @@ def test_lint_notes_a_familiar_id(run: Run) -> None:
     assert "could be confused with the built-in rule ETCD-006" in run("rules", "lint", "acme").err
 
 
+@pytest.mark.slow
 def test_a_rule_by_name_is_tried(run: Run) -> None:
     done = run("rules", "test", "ETCD-006", "NET-021")
     assert (done.code, done.out) == (0, "")

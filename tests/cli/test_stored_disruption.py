@@ -9,6 +9,7 @@ from advisor.model.comments import write_keeping_comments
 from tests.cli.test_what_runs import build_job
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("start", "options", "changes"),
     [

@@ -66,6 +66,7 @@ def test_no_new_public_class_is_the_default(changes, is_default):
     )
 
 
+@pytest.mark.slow
 def test_a_preset_keeps_the_defaults_of_its_earlier_folder(tmp_path):
     def export_to_folder(changes):
         exported = export("eksctl", "eks-standard", changes)
@@ -78,6 +79,7 @@ def test_a_preset_keeps_the_defaults_of_its_earlier_folder(tmp_path):
     assert read_defaults(tmp_path / "cluster.design.yaml") == EARLIER
 
 
+@pytest.mark.slow
 def test_a_saved_copy_of_a_preset_keeps_them_too_unless_it_was_fixed(run, home, tmp_path):
     def save_copy():
         assert (
@@ -102,6 +104,7 @@ def test_a_saved_copy_of_a_preset_keeps_them_too_unless_it_was_fixed(run, home, 
     assert read_defaults(folder_file) == EARLIER | {PUBLIC_BY_DEFAULT: False}
 
 
+@pytest.mark.slow
 def test_an_import_keeps_the_defaults_of_its_design_and_of_its_folder(run, home, tmp_path):
     def read_scheme(folder):
         values = tmp_path / folder / f"addons/values/{CONTROLLER}.yaml"
@@ -140,6 +143,7 @@ def test_a_write_back_neither_writes_nor_replaces_the_defaults(run, home, tmp_pa
     assert read_defaults(file) == EARLIER
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tool", "is_kept"), [("kops", True), ("eksctl", False)])
 def test_another_cluster_does_not_inherit_the_defaults(run, home, tool, is_kept):
     run("ask", "ha-kops", "--name", "a", "--recommended", "--answer", "tool=kops")
@@ -203,6 +207,7 @@ INTERNAL = {"load_balancing.scheme": "internal"}
 TLS_POLICY = "load_balancing.tls_policy"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("stored", "answer", "retired"),
     [
@@ -218,6 +223,7 @@ def test_an_answer_puts_no_unused_default_into_effect(run, tmp_path, stored, ans
     assert read_defaults(file) == EARLIER | retired
 
 
+@pytest.mark.slow
 def test_an_internal_folder_gives_no_public_default_to_a_public_design(tmp_path):
     for changes in (EARLIER | INTERNAL, {}):
         exported = replace(export("eksctl", "eks-standard", changes), holds_design=True)

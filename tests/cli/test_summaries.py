@@ -127,12 +127,14 @@ def test_suggested_commands_work_as_pasted(
         assert run(*arguments).code in (0, 1), arguments
 
 
+@pytest.mark.slow
 def test_no_command_is_suggested_for_standard_input(run: Run) -> None:
     output = run("check", "-", stdin=EKSCTL).out
     assert "NODE-013" in output
     assert list_commands(output) == []
 
 
+@pytest.mark.slow
 def test_a_command_in_the_details_stays_on_one_line(run: Run) -> None:
     assert re.search(
         r"kubectl get pods .* jq .*\.metadata\.name'\n", run("check", "shop.yaml", "-v").out
@@ -157,6 +159,7 @@ def test_color_needs_a_terminal_and_is_not_served_from_the_cache(
     assert run("check", "shop.yaml").out == plain
 
 
+@pytest.mark.slow
 def test_the_cache_keeps_summary_and_details_apart(run: Run) -> None:
     summary, details = run("cost", "eks-standard").out, run("cost", "eks-standard", "-v").out
     assert "without a commitment: $" in " ".join(summary.lower().split())

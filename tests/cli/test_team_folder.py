@@ -104,7 +104,7 @@ def propose(team, *options):
     return read_design((team.root / "author/designs/p-recommended.yaml").read_bytes(), "p")
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("target", TARGETS)
 def test_a_clone_exports_the_same_bytes_and_has_the_authors_total(team, target):
     team.start(target)
@@ -143,7 +143,7 @@ def test_a_derived_design_has_one_price_and_keeps_its_nodes(team, target, pods):
     assert not [pool for pool in nodes if f'"{pool.name}" are replaced' in said]
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("target", TARGETS)
 def test_one_answer_changes_only_the_lines_that_depend_on_it(team, target):
     team.start(target)
@@ -158,6 +158,7 @@ def test_one_answer_changes_only_the_lines_that_depend_on_it(team, target):
             assert digest.sub(b"", data).split() == digest.sub(b"", expected).split(), name
 
 
+@pytest.mark.slow
 def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -180,6 +181,7 @@ def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):
     assert "needs -o" in team.say("export", "eksctl", "infra", "--dry-run", code=2)
 
 
+@pytest.mark.slow
 def test_every_command_says_when_the_design_and_the_files_differ(team):
     team.start("eksctl")
     total = team.total("infra")
@@ -191,7 +193,7 @@ def test_every_command_says_when_the_design_and_the_files_differ(team):
     assert "has changed since" not in team.export()
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("target", "file"),
     [("eksctl", "shop.yaml"), ("kops", "shop.yaml"), ("cloudformation", "shop.yaml"),
@@ -211,7 +213,7 @@ def test_a_hand_edit_of_the_files_is_priced_and_named(team, target, file):
     assert (FOLDER / file).read_text() == edited
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(("preset", "target"), PRESET_TARGETS)
 def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, preset, target):
     team.start(target, answer_preset(preset))
@@ -222,6 +224,7 @@ def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, pres
     assert folder.evaluation.bill.total == design.evaluation.bill.total
 
 
+@pytest.mark.slow
 def test_fix_points_to_the_design_for_what_the_files_do_not_show(team):
     team.start("eksctl", answer_preset("eks-standard", {"security.image_scanning": False}))
     rules = {f.rule for f in api.load(DESIGN).evaluation.findings.fired}
@@ -230,12 +233,14 @@ def test_fix_points_to_the_design_for_what_the_files_do_not_show(team):
     assert f"k8s-advisor fix infra/{DESIGN_FILE}" in said
 
 
+@pytest.mark.slow
 def test_an_unedited_folder_is_read_without_generating_it_again(team, monkeypatch):
     team.start("terraform")
     monkeypatch.delattr("advisor.actions.export_history.earlier_export.generate_again")
     assert team.total("infra") == team.total("shop")
 
 
+@pytest.mark.slow
 def test_a_fix_in_place_starts_with_the_notice_and_names_the_design(team):
     team.start("eksctl", answer_preset("eks-standard", {"control_plane.logs": []}))
     said = team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
@@ -244,6 +249,7 @@ def test_a_fix_in_place_starts_with_the_notice_and_names_the_design(team):
     assert "Effects" not in team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
 
 
+@pytest.mark.slow
 def test_a_saved_design_wins_over_a_folder_of_its_name(team):
     team.start("eksctl")
     FOLDER.rename("shop")
@@ -252,6 +258,7 @@ def test_a_saved_design_wins_over_a_folder_of_its_name(team):
     assert "m7i.2xlarge" not in team.run("export", "eksctl", "./shop").out
 
 
+@pytest.mark.slow
 def test_a_cached_result_follows_the_record(team):
     team.start("eksctl")
     total = team.total("infra")
@@ -260,6 +267,7 @@ def test_a_cached_result_follows_the_record(team):
     assert team.total("infra") != total
 
 
+@pytest.mark.slow
 def test_the_description_counts_at_once_and_changes_no_cluster(team):
     team.start("eksctl")
     described = {"title": "a", "story": "b", "sources": ["c"], "notes": {"network.cni": "d"}}
@@ -269,6 +277,7 @@ def test_the_description_counts_at_once_and_changes_no_cluster(team):
     assert "Changed since the last export" not in team.export()
 
 
+@pytest.mark.slow
 def test_the_readme_lists_each_step_with_its_command(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -279,17 +288,20 @@ def test_the_readme_lists_each_step_with_its_command(team):
     assert "auto-mode-config" not in (FOLDER / "change.sh").read_text()
 
 
+@pytest.mark.slow
 def test_the_creators_access_entry_counts(team):
     team.start("eksctl")
     assert "IAM-027" not in team.run("check", "infra", "--format", "github").out
 
 
+@pytest.mark.slow
 def test_a_change_that_no_file_shows_is_still_a_change(team):
     team.start("eksctl")
     edit_design({"etcd.expected_db_gib": 1.5})
     assert "etcd.expected_db_gib: not set -> 1.5" in team.export()
 
 
+@pytest.mark.slow
 def test_another_cluster_in_the_folder_inherits_no_node_group_names(team):
     team.start("eksctl")
     edit_design({"name": "store", TYPES: ["m7i.2xlarge"]})
@@ -326,6 +338,7 @@ def test_a_variant_of_the_folder_knows_what_was_derived(team):
     assert variant.origin == read_design(DESIGN.read_bytes(), DESIGN_FILE).origin
 
 
+@pytest.mark.slow
 def test_a_renamed_design_still_knows_its_last_export(team):
     team.start("eksctl")
     store = DesignStore()
@@ -334,12 +347,14 @@ def test_a_renamed_design_still_knows_its_last_export(team):
     assert not DesignPlace(store.folder / "shop.yaml", store).read_last_export(FOLDER)
 
 
+@pytest.mark.slow
 def test_goals_come_from_the_design_file_before_any_export(team):
     team.start("eksctl")
     edit_design({"workload.egress_gb_month": 50_000})
     assert team.total("infra") == team.total(DESIGN) != team.total("shop")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_exported", [False, True])
 @pytest.mark.parametrize("has_met_folder", [False, True])
 def test_a_saved_design_does_not_undo_an_edit_in_the_folder(team, is_exported, has_met_folder):
@@ -362,6 +377,7 @@ def test_a_saved_design_does_not_undo_an_edit_in_the_folder(team, is_exported, h
     assert "m7i.2xlarge" in next((FOLDER / COPIES_FOLDER).rglob(f"{DESIGN_FILE}.bak")).read_text()
 
 
+@pytest.mark.slow
 def test_a_saved_design_that_has_the_edit_too_is_exported(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -373,6 +389,7 @@ def test_a_saved_design_that_has_the_edit_too_is_exported(team):
     assert "store.acme.test" in DESIGN.read_text()
 
 
+@pytest.mark.slow
 def test_ask_on_the_folder_saves_a_copy_whose_export_counts_as_an_edit(team):
     team.start("eksctl")
     team.become("colleague")
@@ -459,6 +476,7 @@ def test_a_converted_import_is_exported_again_from_a_clone(team):
     assert "with terraform" in team.run("cost", "infra").out
 
 
+@pytest.mark.slow
 def test_a_design_file_elsewhere_is_exported_again_from_any_data_folder(team):
     team.target = "eksctl"
     for person, domain in (("a", "a.acme.test"), ("b", "b.acme.test"), ("a", "c.acme.test")):
@@ -469,6 +487,7 @@ def test_a_design_file_elsewhere_is_exported_again_from_any_data_folder(team):
         assert domain in DESIGN.read_text()
 
 
+@pytest.mark.slow
 def test_a_folder_without_the_design_file_gets_it_from_its_record(team):
     team.start("eksctl")
     total, before = team.total("shop"), read_folder()
@@ -479,12 +498,14 @@ def test_a_folder_without_the_design_file_gets_it_from_its_record(team):
     assert read_folder() == before
 
 
+@pytest.mark.slow
 def test_a_folder_without_a_record_is_imported(team):
     team.start("eksctl")
     (FOLDER / RECORD).unlink()
     assert team.total("infra") != team.total("shop")
 
 
+@pytest.mark.slow
 def test_conflict_markers_in_the_design_stop_the_export_but_not_the_reading(team):
     team.start("eksctl")
     DESIGN.write_text("name: shop\n<<<<<<< HEAD\ntitle: a\n=======\ntitle: b\n>>>>>>> other\n")
@@ -495,6 +516,7 @@ def test_conflict_markers_in_the_design_stop_the_export_but_not_the_reading(team
     assert "line 2" in team.say("cost", "infra")
 
 
+@pytest.mark.slow
 def test_additional_regions_are_part_of_the_one_cluster(team):
     regions = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
     team.start("eksctl", answer_preset("eks-standard", regions))
@@ -588,6 +610,7 @@ def list_unnumbered_lines(text):
     return set(re.sub(rb"(?m)^(begin_step |  say ')?\d+\.? ", b"", text).splitlines())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_import", [True, False])
 def test_only_a_data_folder_with_an_import_keeps_the_values_of_a_copy(team, has_import):
     team.run("export", "eksctl", "eks-standard", "-o", "cluster.yaml")

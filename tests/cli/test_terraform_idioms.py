@@ -162,6 +162,7 @@ def test_unknown_placement_is_marked_as_assumed(text, path):
     assert [each.how for each in imported.readings if each.path == path] == [ValueOrigin.ASSUMED]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("count", "zone", "fires"),
     [

@@ -145,6 +145,7 @@ def list_deployments(reference="."):
     return [deployment.name for deployment in resolve(reference).repository.deployments]
 
 
+@pytest.mark.slow
 def test_each_cluster_unit_is_a_deployment(repository):
     assert list_deployments() == ["live/dev/eks", "live/prod/eks"]
 
@@ -221,6 +222,7 @@ def test_input_of_another_module_version_is_ignored_and_reported(repository, run
     assert "kubernetes.version" in read_design(PROD).origin.assumed
 
 
+@pytest.mark.slow
 def test_broken_unit_hides_no_other(repository):
     replace_text(PROD, "../../../common/eks.hcl", "none.hcl")
     assert list_deployments() == ["live/dev/eks"]
@@ -294,6 +296,7 @@ def test_broken_unit_that_adds_to_the_cluster_is_named(repository):
     assert [gap.subject for gap in resolve(PROD).gaps] == ["live/prod/batch"]
 
 
+@pytest.mark.slow
 def test_computed_source_of_a_public_module_is_recognized(repository):
     replace_text("common/eks.hcl", "modules/eks/aws", 'modules/${lower("EKS")}/aws')
     assert list_deployments() == ["live/dev/eks", "live/prod/eks"]
@@ -319,6 +322,7 @@ def test_an_excluded_unit_is_named_instead_of_checked(repository, setting, is_ex
     assert read_design("live/dev/eks/").name == "dev"
 
 
+@pytest.mark.slow
 def test_skip_in_an_included_file_is_for_that_file(repository):
     Path("live/root.hcl").write_text(SHARED["live/root.hcl"] + "skip = true\n")
     assert len(resolve(".").parts) == 2
@@ -338,6 +342,7 @@ def write_excluded_dependent(top, target, setting):
     write_files(top, {"live/prod/app/terragrunt.hcl": unit, "live/prod/app/main.tf": ""})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("setting", "count"), [("true", 1), ("false", 2)])
 def test_exclude_dependencies_excludes_a_cluster(repository, setting, count):
     write_excluded_dependent(repository, "eks", setting)
@@ -352,6 +357,7 @@ def test_exclude_dependencies_excludes_a_node_group(repository):
     assert "live/prod/batch" in [gap.subject for gap in resolve("live/prod/eks/").gaps]
 
 
+@pytest.mark.slow
 def test_distant_unit_that_adds_to_the_cluster_is_named(repository):
     write_files(repository, {"nodes/prod/terragrunt.hcl": BATCH.replace("../", "../../live/prod/")})
     dev, prod = resolve(".").parts
@@ -359,6 +365,7 @@ def test_distant_unit_that_adds_to_the_cluster_is_named(repository):
     assert not dev.gaps
 
 
+@pytest.mark.slow
 def test_cycle_in_a_unit_that_adds_to_the_cluster_hides_no_cluster(repository):
     replace_text(
         "live/prod/batch/terragrunt.hcl", '"batch"', 'read_terragrunt_config("terragrunt.hcl")'
@@ -392,7 +399,7 @@ def test_cluster_in_a_generated_file_is_a_deployment(run, tmp_path):
     assert read_design(".").kubernetes.version == "1.35"
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "remedy"),
     [
@@ -459,6 +466,7 @@ def test_value_from_outside_terragrunt_is_named(run, tmp_path, version, subject)
     assert [gap.subject for gap in resolve(".").gaps] == [subject]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("strip", ["", "~"])
 def test_unknown_directive_in_a_generated_file_hides_no_other_block(repository, strip):
     directive = '%{ for a in split(",", run_cmd("a")) }provider "${a}" {}%{ endfor ' + strip + "}\n"
@@ -471,6 +479,7 @@ def test_unknown_directive_in_a_generated_file_hides_no_other_block(repository, 
     ]
 
 
+@pytest.mark.slow
 def test_unit_with_only_generated_resources_is_valid(repository):
     unit = 'generate "a" {\npath = "a.tf"\ncontents = "resource \\"aws_vpc\\" \\"a\\" {}"\n}\n'
     write_files(repository, {"other/terragrunt.hcl": unit + 'terraform { source = "." }\n'})

@@ -150,6 +150,7 @@ def test_literal_values_are_checked_beside_placeholders(run):
     assert not {"${HOME}", "{{EC2PrivateDNSName}}"} & {gap.subject for gap in cluster.gaps}
 
 
+@pytest.mark.slow
 def test_kops_template_has_no_findings_about_its_stand_ins(run):
     cluster = load(KOPS)
     assert list_errors(cluster) <= {"CP-001", "ETCD-001"}
@@ -176,6 +177,7 @@ def test_edit_keeps_the_placeholders(run):
     assert edited.out == EKSCTL.replace("disableIMDSv1: false", "disableIMDSv1: true"), edited.err
 
 
+@pytest.mark.slow
 def test_design_of_a_release_that_read_the_default_keeps_the_placeholder(run):
     design = load(KOPS.replace("{{ .controlType }}", "m6i.large")).design
     stored = paths.replace(design, {"origin.sha256": sha256(KOPS.encode()).hexdigest()})
@@ -206,6 +208,7 @@ def test_template_with_statements_must_be_rendered(run):
     assert (result.code, "template" in result.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_guessed_instance_type_is_a_gap_and_is_not_priced(run):
     text = SMALL.replace("instanceType: m6i.large", "launchTemplate: {id: lt-0123456789abcdef0}")
     cluster = load(text)
@@ -215,6 +218,7 @@ def test_guessed_instance_type_is_a_gap_and_is_not_priced(run):
     assert json.loads(run("cost", "cluster.yaml", "--format", "json").out)["lower_bound"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("version", ["", ", version: ${VERSION}"])
 def test_unknown_version_has_no_number_and_no_date(version, run):
     Path("cluster.yaml").write_text(SMALL.replace(', version: "1.35"', version))
@@ -258,6 +262,7 @@ PUBLISHED_APPLICATION = """\
 """
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("parameter", "rest", "region"),
     [

@@ -53,6 +53,7 @@ def test_the_plan_of_an_eks_cluster_that_aws_moves(run: Run, files: Path) -> Non
     assert "--name system-al2023 --kubernetes-version 1.35" in scripts
 
 
+@pytest.mark.slow
 def test_a_cluster_without_extended_support_is_not_told_of_its_fee(run: Run) -> None:
     text = EKS_1_31.replace("1.31", "1.34") + "upgradePolicy: {supportType: STANDARD}\n"
     Path("standard.yaml").write_text(text)

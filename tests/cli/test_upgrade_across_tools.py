@@ -45,6 +45,7 @@ def test_step_with_the_in_tree_provider_is_not_written(run, template, options):
     assert list_changes(run, "1.27")["in-tree-aws-flag"]["blocks"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("version", "provider", "written"),
     [("v1.25.16", "aws", "v1.26."), ("v1.26.15", "external", "v1.27.")],
@@ -55,11 +56,13 @@ def test_step_that_keeps_its_provider_is_written(run, version, provider, written
     assert f"version: {written}" in Path("shop.yaml").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_kubeadm_cluster_is_warned_about_etcd_3_6(run):
     write_cluster(KUBEADM_CLUSTER, "v1.33.5", "external")
     assert "3.5.26" in run("upgrade", "shop.yaml", "--to", "1.34").out
 
 
+@pytest.mark.slow
 def test_kops_fix_is_not_claimed_for_another_tool(run):
     group = "nodeGroups: [{name: web, amiFamily: AmazonLinux2, containerRuntime: dockerd}]"
     Path("shop.yaml").write_text(EKSCTL % ("1.23", group), "utf-8")

@@ -42,12 +42,14 @@ def test_the_plan_names_each_exported_addon_once(run, tmp_path, target, preset, 
     assert all(versions[name] for name in ("velero", "kube-prometheus-stack", "gateway-api-crds"))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("gitops", ["argo-cd", "flux", "none"])
 def test_the_version_is_read_with_any_gitops_controller(tmp_path, gitops):
     folder = write_folder(tmp_path, **{"platform.gitops": gitops})
     assert ExportedAddon("envoy-gateway", "v1.9.1") in read_exported_addons(folder, DiskAccess())
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("text", "version"),
     [
@@ -63,6 +65,7 @@ def test_the_file_for_git_takes_precedence(tmp_path, text, version):
     assert ExportedAddon("velero", version) in read_exported_addons(tmp_path, DiskAccess())
 
 
+@pytest.mark.slow
 def test_nothing_is_read_outside_the_root(tmp_path):
     (tmp_path / "root").mkdir()
     (tmp_path / "root/addons").symlink_to(write_folder(tmp_path / "outside") / "addons")

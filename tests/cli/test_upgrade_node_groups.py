@@ -123,6 +123,7 @@ def test_stop_rolls_and_counts_only_the_groups_that_are_behind(plan):
         assert any("start-instance-refresh" in each for each in step["commands"]) == rolls_all
 
 
+@pytest.mark.slow
 def test_duration_says_that_it_excludes_unknown_workers(run):
     text = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
     Path("kubeadm.yaml").write_text(f"{text}kubernetesVersion: v1.35.1\n", "utf-8")

@@ -75,6 +75,7 @@ def list_manual(data):
     return {each["name"] for each in data["manual_steps"]} - {"vpc-cni", "coredns", "kube-proxy"}
 
 
+@pytest.mark.slow
 def test_node_group_without_a_version_is_tied_to_the_cluster(plan):
     first, second = plan(CLUSTER + NODE_GROUP % "")["steps"]
     assert "+  version         = aws_eks_cluster.main.version\n" in first["diff"]
@@ -98,6 +99,7 @@ def test_module_groups_that_are_behind_catch_up_first(run, plan):
     ].items()
 
 
+@pytest.mark.slow
 def test_self_managed_group_gets_a_new_ami_and_an_instance_refresh(plan):
     data = plan(CLUSTER + AUTO_SCALING_GROUP % '"$Latest"')
     step = data["steps"][0]
@@ -235,6 +237,7 @@ def test_module_without_a_version_is_dated_by_its_inputs(plan):
     assert "module.eks" in list_manual(plan(module))
 
 
+@pytest.mark.slow
 def test_addon_without_known_builds_is_unpinned_and_keeps_its_role(plan):
     addon = """\
 resource "aws_iam_role" "ebs" {}
@@ -319,6 +322,7 @@ def test_unknown_version_needs_from(run, plan):
     assert (done.code, "--from" in done.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_version_on_its_own_line_of_a_json_variables_file_is_edited(plan):
     values = json.dumps({"release": "1.33", "password": "SECRET"}, indent=2)
     Path("terraform.tfvars.json").write_text(values, "utf-8")

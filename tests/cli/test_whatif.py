@@ -41,6 +41,7 @@ def test_a_lost_zone_leaves_just_enough(run: Run, preset: str, nodes: str, perce
     assert found["would_have_helped"] == []
 
 
+@pytest.mark.slow
 def test_the_price_of_more_azs_says_that_it_keeps_the_nodes(run: Run) -> None:
     run("ask", "eks-standard", "--name", "two", "--answer", "zone-count=2", "--recommended")
     note = "The fix with more AZs keeps the current nodes."
@@ -99,6 +100,7 @@ def test_without_workers_the_api_still_has_an_answer(run: Run) -> None:
     assert "no EC2 worker nodes" in done.out
 
 
+@pytest.mark.slow
 def test_a_file_of_another_tool(run: Run) -> None:
     exported = run("--export", "kops", "ha-kops").out
     Path("cluster.yaml").write_text(exported, encoding="utf-8")
@@ -310,6 +312,7 @@ def test_a_cluster_that_falls_with_the_zone_is_not_cut(run: Run) -> None:
     assert "aws fis" not in text
 
 
+@pytest.mark.slow
 def test_an_existing_cluster_gets_nodes_in_the_azs_that_it_has(run, tmp_path):
     config = tmp_path / "depot.yaml"
     config.write_text(

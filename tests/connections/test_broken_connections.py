@@ -15,7 +15,7 @@ RECORDED = json.loads(Path(__file__).with_name("unbroken.json").read_text("utf-8
 """By ``TARGET/DESIGN``: the findings and unevaluated rules that an unbroken export may have."""
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
 def test_broken_connection_does_not_pass(case: Case) -> None:
     unbroken, broken = check_unbroken(case.base), check_edited(case.base, case.edits)

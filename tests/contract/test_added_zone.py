@@ -286,6 +286,7 @@ def test_coverage_names_the_pods_that_stay_behind(changes, state):
     assert [field.state for field in coverage if field.path == FIELD] == [state]
 
 
+@pytest.mark.slow
 def test_the_ipv6_cidr_of_an_added_subnet_is_among_those_that_the_stack_computes():
     designs = (build(zones, {"network.ip_family": "ipv6"}) for zones in ([A, B], [A, B, C]))
     subnets = list_resources(export_all("cloudformation", *designs)[1], "AWS::EC2::Subnet")
@@ -310,6 +311,7 @@ def test_removing_a_zone_of_the_control_plane_clears_the_field(zones, pinned):
     assert build_zone_change_patch(design, zones, None).get(FIELD) == pinned
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("pinned", [(A, B), ()])
 @pytest.mark.parametrize(
     "target", ["cloudformation", pytest.param("terraform", marks=pytest.mark.slow), "eksctl"]

@@ -15,7 +15,7 @@ from advisor import api
 PAGE = (Path(__file__).parents[2] / "docs" / "api.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("last_heading", ["## Propose a design", "## Result types"])
 def test_documented_examples(last_heading, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

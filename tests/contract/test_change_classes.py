@@ -68,6 +68,7 @@ def test_a_field_without_a_row_is_unknown():
     assert get_update_behavior(design, design, "network.other") is UpdateBehavior.UNKNOWN
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", CLUSTERS)
 def test_no_decision_of_the_route_is_unknown(name):
     design = build_cluster(*CLUSTERS[name])

@@ -121,6 +121,7 @@ def test_presets(name):
     assert find_differences_on_all_targets(presets.load(name)) == []
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "tool", "changes"),
     [
@@ -143,7 +144,7 @@ def test_settings_that_a_tool_does_not_apply_literally(preset, tool, changes):
     assert find_differences(replace(presets.load(preset), provisioner | changes)) == []
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.sample(pods=[5, 60, 1_000])
 @pytest.mark.parametrize("pods", WORKLOAD_PODS)
 def test_proposals(pods):

@@ -138,6 +138,7 @@ def test_a_first_screen_keeps_its_limits(run, command):
         assert not re.search(r"design:|nodes\.pools|network\.nat|goals\.|workload\.\w", text)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("reference", ["cluster.yaml", "2018-kops"])
 def test_a_crowded_screen_names_every_finding_and_details_every_error(run, reference):
     fired, text = list_fired(run, reference), show(run, f"check {reference}")
@@ -151,6 +152,7 @@ def test_a_crowded_screen_names_every_finding_and_details_every_error(run, refer
             assert remedy.replace("`", "") in "".join(text.split())
 
 
+@pytest.mark.slow
 def test_stock_advice_takes_one_line_below_the_findings_about_this_cluster(run):
     findings = list(filter(FINDING.match, show(run, "check one").splitlines()))
     assert findings[-1].startswith("WARN  General advice: restrict API access (CP-009)")
@@ -158,6 +160,7 @@ def test_stock_advice_takes_one_line_below_the_findings_about_this_cluster(run):
     assert findings[0].startswith("INFO  NODE-028 Every worker node is a Spot Instance")
 
 
+@pytest.mark.slow
 def test_stock_advice_that_the_settings_make_an_error_is_shown_in_full(run, home):
     (home / "settings.toml").write_text('[severity]\nCP-009 = "error"\n')
     assert "ERROR CP-009   The public API endpoint accepts" in show(run, "check one")
@@ -174,6 +177,7 @@ def test_only_a_gap_that_changes_the_result_much_stays_in_full(run, command):
     assert "Not read: the AWS Region, because" in show(run, f"{command} nowhere")
 
 
+@pytest.mark.slow
 def test_several_clusters_are_named_and_priced_by_category(run):
     text = show(run, "cost two")
     assert re.search(
@@ -184,6 +188,7 @@ def test_several_clusters_are_named_and_priced_by_category(run):
     assert show(run, "check two --cluster search").splitlines()[1].startswith("search in two: ")
 
 
+@pytest.mark.slow
 def test_the_hint_for_several_clusters_is_short_and_selects_one(run):
     error = run("whatif", "two").err
     assert "aws_eks_cluster.this" not in error
@@ -191,6 +196,7 @@ def test_the_hint_for_several_clusters_is_short_and_selects_one(run):
     assert "ledger is " in run("whatif", "two", *selection).out
 
 
+@pytest.mark.slow
 def test_a_finding_shows_its_source_line(run):
     assert '      cluster.yaml:6 | version: "1.34"\n' in show(run, "check cluster.yaml")
 
@@ -210,6 +216,7 @@ def test_whatif_leads_with_outages_and_gives_unknown_results_one_note(run):
     assert notes.startswith("Unknown until you add --load MANIFESTS: ")
 
 
+@pytest.mark.slow
 def test_upgrade_keeps_the_commands_of_the_steps_for_the_details(run):
     summary, details = show(run, "upgrade cluster.yaml"), show(run, "upgrade cluster.yaml -v")
     assert summary.endswith("k8s-advisor upgrade cluster.yaml --step 1 --in-place\n")
@@ -217,6 +224,7 @@ def test_upgrade_keeps_the_commands_of_the_steps_for_the_details(run):
     assert "eksctl upgrade cluster" not in summary
 
 
+@pytest.mark.slow
 def test_upgrade_never_hides_the_loss_of_local_disks(run):
     Path("cluster.yaml").write_text(EKSCTL.replace("c4.2xlarge", "i4i.2xlarge"))
     plan = json.loads(run("upgrade", "cluster.yaml", "--format", "json").out)
@@ -224,6 +232,7 @@ def test_upgrade_never_hides_the_loss_of_local_disks(run):
     assert warning in " ".join(show(run, "upgrade cluster.yaml").split())
 
 
+@pytest.mark.slow
 def test_compare_shows_no_guessed_workload_as_a_fact(run):
     Path("small.yaml").write_text(EKSCTL.replace("desiredCapacity: 3", "desiredCapacity: 30"))
     text = " ".join(show(run, "compare cluster.yaml small.yaml -v").split())
@@ -231,6 +240,7 @@ def test_compare_shows_no_guessed_workload_as_a_fact(run):
     assert "Total CPU requests" not in text
 
 
+@pytest.mark.slow
 def test_a_crowded_comparison_with_git_fits_the_screen(run):
     git = ("git", "-c", "user.name=test", "-c", "user.email=test@example.com")
     Path("cluster.yaml").write_text(EKSCTL.partition("nodeGroups:")[0].replace("1.34", "1.35"))

@@ -93,7 +93,7 @@ def test_every_format_has_a_case():
     assert set(reader_names()) <= INPUTS.keys()
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("case", INPUTS)
 def test_findings_totals_and_files_agree(case, run, context, tools):
     reference, var_files = write_input(case)
@@ -150,12 +150,14 @@ def test_findings_totals_and_files_agree(case, run, context, tools):
     assert sum(each["level"] == "error" for each in sarif["results"]) == sum(errors)
 
 
+@pytest.mark.slow
 def test_compare_counts_errors_in_the_file_itself(run):
     reference, _ = write_input("eksctl")
     rows = run("compare", "-v", reference, "eks-standard", "--at", AT).out.splitlines()
     assert ["Errors", "1", "0"] in [row.split()[:3] for row in rows]
 
 
+@pytest.mark.slow
 def test_each_front_end_says_how_to_select_a_cluster(run, tools):
     reference, _ = write_input("terraform plan")
     with pytest.raises(api.MultipleClustersError) as raised:
@@ -206,6 +208,7 @@ def test_commands_accept_a_cluster_and_variable_files(command, run):
     assert "prod.tfvars (variables)" in done.err
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("command", ["check", "import", "report"])
 def test_a_wrong_name_for_the_only_cluster_is_rejected(command, run):
     reference, _ = write_input("eksctl")
@@ -214,7 +217,7 @@ def test_a_wrong_name_for_the_only_cluster_is_rejected(command, run):
     assert ": eks-standard." in done.err
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["advise --rule ETCD-011", "upgrade --step 1"])
 @pytest.mark.parametrize("index", [0, 1])
 def test_editing_one_cluster_equals_editing_it_in_a_separate_file(command, index, run):
@@ -262,6 +265,7 @@ def rule_file(run):
     return file
 
 
+@pytest.mark.slow
 def test_rule_packs_reach_comparisons(run, rule_file, tmp_path):
     rows = run("compare", "-v", "dev", "ha-kops", "--rules", "team", "--at", AT).out.splitlines()
     assert ["Errors", "1", "0"] in [row.split()[:3] for row in rows]

@@ -106,6 +106,7 @@ def answers(folder, context):
     return {reference: build(reference) for reference in (TERRAFORM, DENIED)}
 
 
+@pytest.mark.slow
 def test_the_reference_answers_have_the_error_and_the_gaps(answers):
     assert answers[TERRAFORM].errors == ["NODE-015"]
     assert [gap for gap in answers[TERRAFORM].gaps if gap[2]] == [
@@ -314,6 +315,7 @@ def test_exit_codes_agree(arguments, code, folder, server, run, monkeypatch):
     assert run(*arguments.split(), "--at", AT).code == code
 
 
+@pytest.mark.slow
 def test_an_upgrade_plan_does_not_take_unread_addons_for_missing_ones(run, monkeypatch):
     with aws.aws_services() as account:
         World().answer_at(account)
@@ -327,6 +329,7 @@ def test_an_upgrade_plan_does_not_take_unread_addons_for_missing_ones(run, monke
     assert "Cilium" not in text
 
 
+@pytest.mark.slow
 def test_a_saved_import_gives_the_answer_of_its_files(answers, folder, run, monkeypatch):
     monkeypatch.chdir(folder)
     run("import", TERRAFORM, "--name", "copy")
@@ -340,6 +343,7 @@ def test_a_saved_import_gives_the_answer_of_its_files(answers, folder, run, monk
     assert list_json_gap_keys(checked["gaps"]) == answer.gaps
 
 
+@pytest.mark.slow
 def test_a_cached_result_follows_the_node_pool_file(run):
     write_root("infra", node_pool=NODE_POOL.replace("al2@", "al2023@"))
     first, cached = run("check", "infra", "--at", AT), run("check", "infra", "--at", AT)
@@ -383,6 +387,7 @@ def test_every_api_function_and_tool_is_covered():
     assert RESPONSES.keys() == {*MCP_ARGUMENTS, "propose", "search_rules"}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("reference", [TERRAFORM, DENIED])
 @pytest.mark.parametrize("function", API_GAPS)
 def test_api_functions_agree(function, reference, answers):

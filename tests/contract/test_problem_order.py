@@ -81,6 +81,7 @@ def test_every_view_leads_with_the_same_problem(run, text, environment, tag, fou
         assert (row.symbol[0], row.title[: len(found)]) == (symbol, found)
 
 
+@pytest.mark.slow
 def test_an_outage_risk_changes_no_exit_code_and_leaves_with_its_finding(run):
     production = ("--environment", "production")
     done = show(run, "check", SINGLE_NAT, *production)
@@ -91,6 +92,7 @@ def test_an_outage_risk_changes_no_exit_code_and_leaves_with_its_finding(run):
     assert "RISK" not in show(run, "check", SINGLE_NAT, *production, "--write-baseline", "b").out
 
 
+@pytest.mark.slow
 def test_a_message_is_not_claimed_for_a_cluster_where_it_differs(run):
     Path("a.yaml").write_text(SINGLE_NAT)
     Path("b.yaml").write_text(SINGLE_NAT.replace("payments", "search").replace("1.34", "1.33"))

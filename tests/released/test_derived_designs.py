@@ -33,7 +33,7 @@ def describe_platform(design):
     return design.autoscaling.engine, {p.name: p.instance_types[0] for p in design.nodes.pools}
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_an_unrelated_answer_or_saving_leaves_the_nodes_as_they_are(name):
     wizard = open_stored(name)
@@ -44,7 +44,7 @@ def test_an_unrelated_answer_or_saving_leaves_the_nodes_as_they_are(name):
     assert wizard.design.nodes == nodes
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["karpenter", "small-nodes", "staging"])
 def test_only_the_counts_follow_the_workload(name):
     wizard = open_stored(name)
@@ -66,6 +66,7 @@ def test_a_design_that_the_rules_still_give_follows_them():
     assert wizard.design.autoscaling.engine == "karpenter"
 
 
+@pytest.mark.slow
 def test_an_answer_about_the_nodes_still_changes_them():
     wizard = open_stored("small-nodes")
     wizard.answer(get_question("graviton"), True)
@@ -114,6 +115,7 @@ def test_a_budget_that_nothing_meets_keeps_the_stored_platform():
     assert describe_platform(wizard.design) == before
 
 
+@pytest.mark.slow
 def test_an_answer_that_needs_another_tool_keeps_the_stored_nodes():
     wizard = open_stored("kops")
     before = wizard.design
@@ -154,7 +156,7 @@ def list_resources(design):
     )
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["existing-vpc", "unchanged", "staging"])
 def test_a_stored_design_keeps_the_resources_that_a_new_one_would_not_get(name):
     wizard = open_stored(name)

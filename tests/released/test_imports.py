@@ -120,6 +120,7 @@ def test_designs_keep_every_value(commit: str) -> None:
         assert list_lost_values(values, current, name) == []
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("commit", COMMITS)
 def test_release_is_recognized_after_an_edit(commit: str) -> None:
     for name, stored in list_editable(commit):
@@ -152,7 +153,7 @@ def test_table_explains_every_changed_reading(commit: str) -> None:
     )
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("commit", COMMITS)
 def test_unedited_designs_give_their_files(commit: str) -> None:
     for name, stored in list_editable(commit):
@@ -202,7 +203,7 @@ def test_an_edit_is_applied_and_nothing_else(commit: str) -> None:
             assert edited == stored.file.edit_to_match(fresh) != stored.original, name
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commit", "name", "path", "value"),
     [

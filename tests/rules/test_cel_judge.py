@@ -252,6 +252,7 @@ def test_every_way_to_write_it():
     assert differences(re.split(r" ; |\n", sources.strip()), [{"today": "2026-12-01"}]) == []
 
 
+@pytest.mark.slow
 def test_regular_expressions_are_those_of_re2():
     patterns = r"""
         ^a.c$ \d+ ^\w+$ \s \S \bab [\d-] [^\W] [[:alpha:]] [a&&b] [[] []a] [^]a] [+--] a{2} a{ a{,2}
@@ -287,6 +288,7 @@ def test_nothing_but_declared_names_is_reached(source):
         environment().compile(source)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "form",
     ["[%s]", "!(%s)", "plan.filter(x, %s)[0]", "plan.all(x, %s)", "(%s != plan)", "(plan || %s)"],

@@ -82,6 +82,7 @@ _CASES = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", _CASES)
 def test_net_010_checks_the_max_pods_that_the_files_give(name: str) -> None:
     changes, expected = _CASES[name]

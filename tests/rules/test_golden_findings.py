@@ -20,6 +20,7 @@ from tests.support.findings import render_findings
 GOLDEN = Path(__file__).parent.parent / "golden" / "findings"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("preset", presets.names())
 def test_findings_of_a_preset(preset: str) -> None:
     said = render_findings(judged(whole_book(), presets.load(preset)).findings)

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from advisor.catalog import bundled
 from advisor.evaluate import evaluate
 from advisor.formats.import_result import with_file_findings
@@ -53,6 +55,7 @@ RESOLVER_RULE = 'resource "aws_route53_resolver_rule_association" "hub" {}\n'
 ZONE = 'resource "aws_route53_zone_association" "hub" {}\n'
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "added, outcome",
     {
@@ -87,6 +90,7 @@ def test_routes_are_known_only_if_every_worker_subnet_is(subnets, is_complete):
     assert declared.unread_routes is not is_complete
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "subnets, outcome",
     {
@@ -121,6 +125,7 @@ DRIVER = 'addon_name = "aws-ebs-csi-driver"'
 KARPENTER = 'resource "helm_release" "a" { chart = "karpenter" }\n' + associate('"karpenter"')
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "added, outcome",
     {
@@ -134,6 +139,7 @@ def test_associations_need_the_agent(added, outcome):
     assert find_outcome(check(read_root({}, NODES + NODE_ROLE + added)), "IAM-032") == outcome
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "arguments, added, outcome",
     {
@@ -159,6 +165,7 @@ def read_kops(version, *, header="", release="", etcd=""):
     return import_file((header + text).encode(), "shop.yaml", catalog=bundled(), release=release)
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "version, known, rule, outcome",
     {

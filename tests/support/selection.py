@@ -8,20 +8,20 @@ from typing import Final
 import pytest
 
 LONGEST_FILES: Final = (
-    "tests/corpus/test_corpus.py",
-    "tests/contract/test_guards.py",
     "tests/cli/test_team_folder.py",
-    "tests/unit/sizing/test_hardware_selectors.py",
-    "tests/tui/test_route_screens.py",
     "tests/unit/recommend/test_budgets.py",
-    "tests/contract/test_estimate_matches_export.py",
+    "tests/unit/formats/test_export_coverage_matches_files.py",
+    "tests/tui/test_route_screens.py",
     "tests/contract/test_inputs.py",
     "tests/tui/test_new_design.py",
-    "tests/unit/formats/test_export_coverage_matches_files.py",
+    "tests/cli/test_pasted_blocks.py",
+    "tests/connections/test_broken_connections.py",
+    "tests/unit/recommend/test_proposals.py",
+    "tests/unit/test_extending.py",
     "tests/tui/test_walks.py",
-    "tests/tui/test_export_page.py",
+    "tests/tui/test_missed_budget.py",
 )
-"""The files outside tests/conformance that take about half a minute or more, longest first."""
+"""The files outside tests/conformance that take most of a minute or more, longest first."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

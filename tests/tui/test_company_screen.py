@@ -108,6 +108,7 @@ async def test_defaults_that_cannot_be_saved_say_why(start, read_only, message):
         assert message in list_notifications(user)[-1]
 
 
+@pytest.mark.slow
 async def test_the_defaults_are_shown_and_follow_the_environment_until_saving(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text(
         f"production:\n  identity: {{roles: [{{arn: '{ARN}', permissions: admin}}]}}\n"

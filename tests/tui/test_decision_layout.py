@@ -130,6 +130,7 @@ def test_the_cheapest_option_says_what_it_gives_up_in_a_small_terminal(ask):
     assert "No etcd access" in row
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "label"), [("eks-standard", "Ingress with ALB"), ("ha-kops", "with Cilium")]
 )
@@ -215,7 +216,7 @@ def test_external_etcd_says_that_its_stack_is_for_learning(catalog, open_session
     assert any(warning in line.text.plain for line in lines)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids=["80x24", "120x40"])
 def test_a_platform_option_says_who_sets_it_up(ask, size):
     asked = ask("ha-kops", "logging")

@@ -142,6 +142,7 @@ def test_no_two_saved_designs_share_a_cluster_name(open_work, name, references, 
     assert work.is_saved
 
 
+@pytest.mark.slow
 def test_saving_keeps_comments_and_notices_another_writer(saved, open_work, store):
     file = saved.storage.design_file
     file.write_text("# Ask the platform team first.\n" + file.read_text())
@@ -204,6 +205,7 @@ def test_an_exported_folder_holds_a_new_design(open_work):
     assert work.storage.export_folder == ""
 
 
+@pytest.mark.slow
 def test_an_export_saves_neither_a_design_nor_a_cluster_that_has_its_own_file(saved, cluster):
     for work in (saved, cluster):
         work.apply(MORE_PODS, "Pods")
@@ -223,6 +225,7 @@ def test_an_export_into_the_folder_of_the_design_saves_it(open_work, store):
     assert not work.storage.has_changed_on_disk()
 
 
+@pytest.mark.slow
 def test_the_title_follows_the_edits_of_a_cluster(cluster):
     storage = cluster.storage
     assert (storage.save_status, storage.alert) == ("imported", "")
@@ -243,6 +246,7 @@ def test_the_title_follows_the_edits_of_a_cluster(cluster):
     assert storage.alert == "files changed, not read"
 
 
+@pytest.mark.slow
 def test_the_environment_of_a_cluster_needs_no_saving(cluster):
     cluster.set_environment("staging")
     assert cluster.is_saved
@@ -257,6 +261,7 @@ def write_back(work):
     assert FILE.read_text() == EKSCTL.replace("maxSize: 6", "maxSize: 9")
 
 
+@pytest.mark.slow
 def test_a_written_cluster_has_nothing_left_to_save(cluster, store):
     write_back(cluster)
     assert (cluster.storage.save_status, cluster.storage.alert) == ("written", "")
@@ -264,6 +269,7 @@ def test_a_written_cluster_has_nothing_left_to_save(cluster, store):
     assert store.names() == []
 
 
+@pytest.mark.slow
 def test_a_cluster_that_was_saved_as_a_design_is_saved_with_each_write(cluster, store):
     cluster.storage.save("copy")
     assert cluster.design.name == "shop"
@@ -273,6 +279,7 @@ def test_a_cluster_that_was_saved_as_a_design_is_saved_with_each_write(cluster, 
     assert cluster.storage.alert == "not saved"
 
 
+@pytest.mark.slow
 def test_a_saved_import_edits_the_file_that_it_came_from(imported, store):
     original = imported.original
     assert (imported.cluster, original.imported) == (None, None)
@@ -288,6 +295,7 @@ def test_a_saved_import_edits_the_file_that_it_came_from(imported, store):
     assert store.load("shop").design.nodes.pools[0].max == 9
 
 
+@pytest.mark.slow
 def test_a_saved_import_is_not_written_over_a_file_that_has_changed_since_the_plan(imported):
     imported.apply(MORE_NODES, "Nodes")
     planned = imported.original.plan_write()
@@ -297,6 +305,7 @@ def test_a_saved_import_is_not_written_over_a_file_that_has_changed_since_the_pl
     assert FILE.read_text() == EKSCTL + "# ours\n"
 
 
+@pytest.mark.slow
 def test_a_design_file_finds_its_cluster_in_a_clone(cluster, open_work, monkeypatch):
     cluster.storage.save("./design.yaml")
     monkeypatch.chdir(Path.cwd().rename(Path.cwd().with_name("clone")))
@@ -329,6 +338,7 @@ def test_an_edit_drops_the_description_of_a_preset_but_not_of_a_saved_design(sav
     assert (saved.undo(), saved.undo(), saved.redo()) == ("Pods", "", "Pods")
 
 
+@pytest.mark.slow
 def test_a_design_file_has_the_original_text_beside_it_for_another_user(cluster, open_work, store):
     cluster.storage.save("./design.yaml")
     FILE.unlink()
@@ -345,6 +355,7 @@ def test_new_prices_reach_the_files_of_a_cluster(cluster, saved, monkeypatch):
     assert catalogs == [cluster.session.catalog]
 
 
+@pytest.mark.slow
 def test_the_findings_of_a_piped_file_are_completed_as_in_check(prepare):
     FILE.write_text(EKSCTL)
     opening = prepare(str(FILE))

@@ -1,5 +1,6 @@
 """The list with a detail pane."""
 
+import pytest
 from textual.app import App
 from textual.content import Content
 from textual.widgets import OptionList
@@ -19,6 +20,7 @@ class ListApp(App):
         yield Detailed(id="rows")
 
 
+@pytest.mark.slow
 async def test_the_cursor_stays_in_view_when_longer_details_shorten_the_list():
     rows = [
         DetailRow(f"row-{n}", lambda _, n=n: Content(f"Row {n}"), Content("a\nb\nc\nd" * (n == 6)))

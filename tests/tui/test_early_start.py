@@ -184,6 +184,7 @@ async def test_early_keys_answer_at_once_or_wait_in_their_order(early):
     assert design.placement.region == "us-east-2"
 
 
+@pytest.mark.slow
 async def test_enter_through_every_question_opens_the_recommendation_once_it_exists(early):
     app, may_load = early()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -194,6 +195,7 @@ async def test_enter_through_every_question_opens_the_recommendation_once_it_exi
         assert app.work.design.placement.region == "eu-central-1"
 
 
+@pytest.mark.slow
 async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, store):
     store.save("shop", presets.text("dev"))
     app, may_load = early()
@@ -213,7 +215,7 @@ async def click_text(pilot, text, times=1):
     await pilot.click(offset=(lines[y].index(text), y), times=times)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "clicks", "after"),
     [
@@ -255,7 +257,7 @@ def may_list_alternatives(app, monkeypatch):
     event.set()
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(("move", "row"), [("down", 1), ("end", -1)])
 async def test_an_early_move_to_an_alternative_waits_for_the_list(
     early, may_list_alternatives, searches, move, row
@@ -298,6 +300,7 @@ async def test_an_early_move_does_not_wait_for_the_designs_of_an_invalid_answer(
         await user.press("end backspace 7", then="★ Recommended")
 
 
+@pytest.mark.slow
 async def test_a_broken_company_file_leads_from_the_early_questions_to_its_error(early, app):
     def load_defaults():
         raise AdvisorError("The account ID needs 12 digits.")
@@ -310,11 +313,13 @@ async def test_a_broken_company_file_leads_from_the_early_questions_to_its_error
         await user.press("escape", then="Start from a preset", without="12 digits")
 
 
+@pytest.mark.slow
 async def test_a_region_of_the_settings_without_prices_is_explained(app):
     async with AdvisorApp(replace(app.opening, region="eu-north-9")).run_test() as pilot:
         assert "✖" in await User(pilot).wait_for("eu-north-9", without="Searching")
 
 
+@pytest.mark.slow
 async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     problem = AdvisorError("Invalid rule pack.")
 
@@ -329,6 +334,7 @@ async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     assert app.crash is problem
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("keys", "is_sample", "expected"),
     [

@@ -37,6 +37,7 @@ def test_the_likelier_steps_come_first(before, design, changes, cases):
     assert [name for name, _ in found] == cases
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_replaced_by_hand", [False, True])
 def test_filling_in_the_state_store_needs_no_new_cluster(tmp_path, is_replaced_by_hand):
     first = export("kops", presets.load("ha-kops"), bundled())
@@ -49,6 +50,7 @@ def test_filling_in_the_state_store_needs_no_new_cluster(tmp_path, is_replaced_b
     assert bool(update.new_cluster_reasons) == is_replaced_by_hand
 
 
+@pytest.mark.slow
 def test_the_page_counts_the_manual_steps_of_the_readme():
     design = paths.replace(FILLED, {"control_plane.zonal_shift": True})
     exported = export("cloudformation", design, bundled())

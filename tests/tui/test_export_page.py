@@ -147,6 +147,7 @@ async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
     assert copied == ["cd shop-cloudformation &&", "./preflight.sh &&", "./prepare.sh"]
 
 
+@pytest.mark.slow
 async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
     async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -231,6 +232,7 @@ async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_questio
     assert "networkCIDR: 10.8.0.0/16" in config.read_text()
 
 
+@pytest.mark.slow
 async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -263,6 +265,7 @@ async def test_a_report_is_previewed_and_written(wizard, catalog, tmp_path):
     assert (tmp_path / "ha-kops.html").read_text().lower().startswith("<!doctype html>")
 
 
+@pytest.mark.slow
 async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, store, catalog):
     file = export("eksctl", presets.load("eks-standard"), catalog).text + "# ours\n"
     design = import_file(file.encode(), "cluster.yaml", catalog=catalog).design
@@ -296,6 +299,7 @@ async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, ca
         await user.wait_for('Node group "web" cannot be')
 
 
+@pytest.mark.slow
 async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(start, store):
     store.save("one", build_kops("one", 1))
     store.save("three", build_kops("three", 3))

@@ -46,6 +46,7 @@ def join_lines(text):
     return " ".join(text.replace("│", " ").split())
 
 
+@pytest.mark.slow
 async def test_each_row_does_what_it_offers(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:
@@ -134,6 +135,7 @@ async def test_the_preview_of_an_option_has_the_new_name_of_a_node_group(prepare
         assert "apps-2 m6a.xlarge" in text
 
 
+@pytest.mark.slow
 def test_a_node_group_never_takes_a_name_from_another_file(prepare):
     Path("cluster.yaml").write_text(CLUSTER + "vpc: {cidr: 10.20.0.0/16}\n")
     other = CLUSTER.replace("apps", "apps-2").replace(', version: "1.33"', "")

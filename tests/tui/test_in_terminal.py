@@ -17,6 +17,7 @@ pytestmark = [
 WIZARD = (sys.executable, "-m", "advisor")
 
 
+@pytest.mark.slow
 def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
         shown.shows("What do you need?")

@@ -46,7 +46,7 @@ def every_question(preset: str) -> list[WizardQuestion]:
     ]
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("preset", presets.names())
 def test_no_line_of_a_question_is_wider_than_its_pane(preset: str) -> None:
     state = DecisionState(problem="too much " * 9)

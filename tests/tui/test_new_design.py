@@ -104,7 +104,7 @@ def app(wizard, context, searches, monkeypatch, tmp_path):
     return wizard(None, short_path=True, **context)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("row", "target", "command"),
     [
@@ -350,6 +350,7 @@ async def test_no_row_of_the_form_is_cut_off(app, size):
         assert [r.label for r in rows if r.children[-1].region.right > r.region.right] == []
 
 
+@pytest.mark.slow
 async def test_enter_leaves_the_settings_and_a_question_mark_is_no_name(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)

@@ -47,6 +47,7 @@ def read_text(question, state=None):
     return " ".join(line.text.plain for line in NodesLayout(question, state, 76, 18).draw(state))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("vcpus", "gib", "expected"),
     [
@@ -68,6 +69,7 @@ def test_each_part_of_a_bar_shows_without_color():
     assert render_bar(Shares(0, 1, 0, 9), 10).plain == "▒·········"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("group", "expected"),
     [

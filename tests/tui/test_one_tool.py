@@ -58,6 +58,7 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 
 
+@pytest.mark.slow
 async def test_the_dialog_offers_the_tool_that_it_recommends_for_production(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
@@ -98,6 +99,7 @@ async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool)
         assert app.work.design.provisioner.tool == app.work.export_target == tool
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tool", "is_eks"), [("kops", False), ("cloudformation", True)])
 def test_the_control_plane_that_is_recommended_suits_the_given_tool(tool, is_eks):
     session = open_suggestion(suggest("development", 5, None, tool=Tool(tool)).designs[0])

@@ -257,6 +257,7 @@ def test_subnets_are_drawn_only_with_their_whole_titles(describe, width, has_sub
     assert any(line.startswith("Private") for line in lines) is has_subnets
 
 
+@pytest.mark.slow
 def test_a_part_has_its_own_rounding_and_other_takes_the_remainder(describe):
     for size_gib in range(50, 56):
         architecture = describe("eks-standard", {"nodes.pools[0].root.size_gib": size_gib})

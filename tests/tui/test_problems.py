@@ -348,7 +348,7 @@ async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -
         assert "╭✖1a╮" in await wait_until_idle(pilot), "a failed AZ brings the picture back"
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(("lines", "asks"), [(7, False), (8, True)])
 async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lines, asks) -> None:
     checked = CheckedFix(notes=("Nodes are replaced.",) * lines)

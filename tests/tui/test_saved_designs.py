@@ -36,6 +36,7 @@ def test_a_copy_of_an_imported_cluster_keeps_the_cluster_name(designs, store):
     assert store.load("lean").design.name == "shop"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", ["eks-standard", "ha-kops", "spot-saver"])
 def test_comments_stay_when_the_answers_change(name):
     design = apply_changes(presets.load(name), {"nodes.pools[0].max": 99})
@@ -44,6 +45,7 @@ def test_comments_stay_when_the_answers_change(name):
     assert text.startswith("# Approved in May\n")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("names", [("workers", "batch"), ("batch", "workers"), ()])
 def test_a_changed_list_keeps_the_comments_in_it_and_after_it(names):
     comments = {

@@ -36,6 +36,7 @@ async def save_as(pilot: Pilot[WizardResult]) -> None:
     await wait_for_screen(pilot, lambda text: "Save the design" in text)
 
 
+@pytest.mark.slow
 async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:

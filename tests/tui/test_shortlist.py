@@ -214,6 +214,7 @@ def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pod
         assert int(found[1]) == round(share)
 
 
+@pytest.mark.slow
 def test_a_cidr_for_the_pods_leaves_the_nodes_as_they_are():
     needs = (Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC)
     large, small = (
@@ -239,6 +240,7 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     assert bool(re.search(reason, alternative)) is looks_cheaper
 
 
+@pytest.mark.slow
 def test_the_lean_design_is_the_last_row_and_says_what_it_gives_up():
     suggestions, designs = suggest(pods=20)
     lean = designs["Lean production"]
@@ -263,6 +265,7 @@ def test_no_tool_is_said_to_need_the_external_etcd_that_kops_displaced():
     assert assess_target(session, "kubeadm").obstacle.explanation == restores
 
 
+@pytest.mark.slow
 def test_every_sentence_about_the_designs(screens):
     found, by_label = suggest()
     lines = [f"{label}: {explain_suggestion(each, found)}" for label, each in by_label.items()]

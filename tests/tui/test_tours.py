@@ -73,6 +73,7 @@ async def test_the_first_screen(start, screens):
     assert tour.text == screens
 
 
+@pytest.mark.slow
 async def test_compare_with_variants(start, screens):
     async with start("ha-kops", WIDE) as tour:
         await tour.press("c")
@@ -127,6 +128,7 @@ async def test_export_of_a_new_cluster(start, screens):
     assert tour.text == screens
 
 
+@pytest.mark.slow
 async def test_problems_of_a_file(start, screens):
     Path("shop.yaml").write_text(EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32"))
     async with start("shop.yaml", (100, 30)) as tour:
@@ -183,6 +185,7 @@ async def test_questions(start, screens):
     assert tour.text == screens
 
 
+@pytest.mark.slow
 async def test_compare_from_the_start_screen(start, screens, store):
     store.save("mine", presets.load("dev"))
     async with start(None) as tour:
@@ -191,6 +194,7 @@ async def test_compare_from_the_start_screen(start, screens, store):
     assert tour.text == screens
 
 
+@pytest.mark.slow
 async def test_an_undo_on_another_tab_stays_there(start):
     async with start("dev") as tour:
         work = tour.app.work

@@ -48,6 +48,7 @@ async def test_a_change_is_applied_to_the_file_as_it_is_now(wizard, reference, n
     assert len(list(Path("infra").iterdir())) == (reference == "infra")
 
 
+@pytest.mark.slow
 async def test_a_design_without_a_location_asks_for_its_files(wizard):
     Path("shop.yaml").write_text(EKSCTL + "# ours\n")
     Path("old.yaml").write_text(EKSCTL)

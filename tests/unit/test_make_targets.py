@@ -40,6 +40,7 @@ def list_unreachable_conditions(source):
     return unreachable
 
 
+@pytest.mark.slow
 def test_exactly_the_files_in_the_conformance_folder_have_the_marker():
     marked = {file for file in TESTS.rglob("test_*.py") if MARKER.search(file.read_text("utf-8"))}
     assert marked == {file for file in CONFORMANCE_FILES if file.name.startswith("test_")}

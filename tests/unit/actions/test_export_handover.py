@@ -16,6 +16,7 @@ from tests.unit.recommend.sessions import get_context
 STACK = {"provisioner.tool": "cloudformation", "provisioner.version": None}
 
 
+@pytest.mark.slow
 @named_cases(
     "change, titles",
     {
@@ -42,6 +43,7 @@ def test_the_steps_have_a_change_set_only_if_the_template_changed(tmp_path, chan
     assert script.index("Review the change set") < script.index("execute-change-set --stack")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "target"),
     [("eks-private", "terraform"), ("ha-kops", "kops"), ("ha-kops", "kubeadm")],

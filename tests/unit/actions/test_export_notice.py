@@ -85,6 +85,7 @@ def list_edits_of_needs():
     return edits
 
 
+@pytest.mark.slow
 def test_an_edit_of_any_need_is_described_with_both_values():
     for before, path, value in list_edits_of_needs():
         try:
@@ -145,6 +146,7 @@ def test_a_first_or_repeated_export_has_no_notice():
     assert notice(is_first=True, regenerated=("a",)) is None
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("values", "changes", "cost"),
     [
@@ -169,6 +171,7 @@ def test_the_notice_names_the_cause_and_the_cost(values, changes, cost):
     assert cost in found.cost
 
 
+@pytest.mark.slow
 def test_the_notice_names_a_goal_that_the_change_gives_up():
     single = paths.replace(BASE, {NAT.path: NAT.new})
     changes = ExportChanges((NAT,))
@@ -196,6 +199,7 @@ def lose(kind):
     return {"losses": (Loss(kind, "label", "something is lost"),)}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("changes", "effects", "expected"),
     [
@@ -251,6 +255,7 @@ def test_keeping_the_nodes_is_offered_only_if_no_answer_replaces_them():
         assert offer_keeping_nodes(update, start) is None
 
 
+@pytest.mark.slow
 def test_deriving_again_is_offered_for_a_saving_or_an_error():
     def offer(design):
         found = offer_deriving_again(design, start)
@@ -271,6 +276,7 @@ def test_deriving_again_is_offered_for_a_saving_or_an_error():
     assert "replaces nodes" not in counts
 
 
+@pytest.mark.slow
 def test_nothing_is_offered_if_no_derivation_can_run_the_workload():
     huge = SHAPE | {"cpu_millicores": 900_000}
     design = paths.replace(convert_to_folder_design(derive(100)), {"workload.shapes": [huge]})
@@ -291,6 +297,7 @@ def write(folder, changes):
     return design
 
 
+@pytest.mark.slow
 def test_a_design_from_elsewhere_undoes_only_the_fields_that_were_edited(tmp_path):
     write(tmp_path, {MAX: 20})
     other = paths.replace(BASE, {DOMAIN: "a.acme.test"})
@@ -355,6 +362,7 @@ def test_the_record_has_the_loaded_pods_if_the_folder_has_the_design(holds_desig
     assert differences == ["workload.shapes"] * holds_design
 
 
+@pytest.mark.slow
 def test_an_earlier_record_has_a_design_unless_it_was_imported(tmp_path):
     file = tmp_path / "cluster.yaml"
     file.write_text(api.export(api.load(BASE), "eksctl").text)

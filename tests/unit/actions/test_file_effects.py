@@ -93,6 +93,7 @@ def test_only_a_launch_setting_replaces_nodes(preset, target, old, new, expected
     assert compare(export(preset, target), old, new, preset) == expected
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "target", "old", "new"),
     [
@@ -178,6 +179,7 @@ def test_nodes_that_move_to_a_node_pool_are_not_counted_as_removed():
     assert effects == WORKERS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preset", "target"),
     [("ha-kops", "kops"), ("ha-kops", "capa"), ("eks-standard", "eksctl"), ("eks-standard", "capa"),

@@ -29,6 +29,7 @@ def list_rules(reference, context):
     return fixable, {finding.rule for finding in result.findings} - fixable
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "text, expected",
     {
@@ -58,6 +59,7 @@ def test_a_design_that_is_not_deployed_takes_every_fix(context, tmp_path):
     assert list_rules(saved.path, context)[0] == {"NET-021"}
 
 
+@pytest.mark.slow
 def test_a_saved_import_is_a_running_cluster_too(context, tmp_path):
     file = tmp_path / "shop.yaml"
     for name, text in {"plain": AL2_CONFIG, "disks": LOCAL_DISKS}.items():
@@ -81,6 +83,7 @@ def mark_overstated(source):
     return pytest.param(source, id=source.name, marks=marks)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("source", list(map(mark_overstated, list_manifests())))
 def test_the_marked_findings_are_those_that_are_fixed(context, tmp_path, source):
     result = api.check(api.load(str(source.write(tmp_path / "files")), context))

@@ -60,6 +60,7 @@ def test_each_service_is_priced(services, changes, priced):
     assert [(each.size.kind, each.quantity) for each in balancers] == priced
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "changes",
     [

@@ -90,6 +90,7 @@ def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
         assert session.design.provisioner.tool == assess_all(session)[1].target == tool
 
 
+@pytest.mark.slow
 def test_the_learning_stack_is_not_recommended_for_production(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
     session.answer(get_question("etcd-topology"), "dedicated")
@@ -111,6 +112,7 @@ def test_choosing_a_tool_does_not_return_to_an_earlier_architecture(context):
     assert get_platform(session) == ("cloudformation", False)
 
 
+@pytest.mark.slow
 def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
     session.answer(get_question("etcd-topology"), "dedicated")
@@ -122,6 +124,7 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
     assert "switch to CloudFormation" not in obstacles["capa"].explanation
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preset", "recommended"), [("eks-standard", "cloudformation"), ("ha-kops", "kubeadm")]
 )

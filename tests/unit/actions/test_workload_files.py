@@ -153,6 +153,7 @@ def test_harmless_folder_is_read_as_it_is_written(files):
     assert (workload.pods, workload.vcpus, workload.partial) == (2, 1, False)
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "files, reason",
     {
@@ -464,6 +465,7 @@ AGENT = deployment("web", 2, hostNetwork=True)
 MOVED = {"namespace": "shop"}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("level", ["none", "baseline"])
 @named_cases(
     "files, name",
@@ -511,6 +513,7 @@ def test_a_patch_leaves_pod_security_unknown(kind, pods):
     assert (checked.rejected_workloads, checked.unchecked_workloads) == ((), ["shop/web"])
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "options, is_reported",
     {
@@ -555,6 +558,7 @@ def draw_folder(seed):
     return files | draw_kustomized_folder(seed) | {"cluster.yaml": EKSCTL}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("seed", range(12))
 def test_check_and_load_see_the_same_files_and_objects(seed):
     def describe(inventory):

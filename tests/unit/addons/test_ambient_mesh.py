@@ -122,6 +122,7 @@ def test_the_installation_is_asked_for_ambient_mode(changes: dict[str, Any], app
     assert get_question("mesh-install").applies(build_design(EKS, changes)) is applies
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("changes", "path", "kind", "ending"),
     [

@@ -27,6 +27,7 @@ def read_envoy_headers(entries):
     return {each["header"]["key"]: each["header"]["value"] for each in entries}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("ingress", [ENVOY, CILIUM, "istio", "traefik", "skipper", "none"])
 def test_an_nlb_names_its_policy_unless_the_design_was_stored_without(ingress):
     assert read_policy(ingress) == POLICY
@@ -87,6 +88,7 @@ def test_skipper_claims_https_only_if_no_plain_request_reaches_it(changes, claim
     assert [f"-address=:{ports[80]}" in each["args"] for each in others] == [True] * claims_https
 
 
+@pytest.mark.slow
 def test_a_new_configuration_of_an_alb_needs_a_new_status():
     def read_gateway(changes):
         return get_manifest(export("eks-standard", "gateway-api-alb", changes), "Gateway")["spec"]

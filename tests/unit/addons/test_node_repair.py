@@ -41,6 +41,7 @@ def test_repairs_all_nodes(design, expected):
     assert repairs_all_nodes(design) is expected
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["cloudformation", "terraform", "eksctl", "capa"])
 @pytest.mark.parametrize("is_enabled", [True, False])
 def test_repair_exports_the_feature_gate_and_the_monitoring_agent(target, is_enabled):
@@ -51,12 +52,14 @@ def test_repair_exports_the_feature_gate_and_the_monitoring_agent(target, is_ena
     assert any("eks-node-monitoring-agent" in t for t in list_text(exported).values()) is is_enabled
 
 
+@pytest.mark.slow
 def test_an_old_karpenter_gets_a_manual_step_instead():
     exported = export("terraform", answer_preset("spot-saver", REPAIR | {VERSION: "1.0"}), CATALOG)
     assert "featureGates" not in read_values(exported, "karpenter")["settings"]
     assert "Upgrade Karpenter to 1.1 or later" in read_coverage_report(exported)
 
 
+@pytest.mark.slow
 def test_requests_that_are_no_whole_units_keep_their_value():
     sizes = {"autoscaling.karpenter.cpu_millicores": 1500, "autoscaling.karpenter.memory_mib": 800}
     exported = export("terraform", answer_preset("spot-saver", sizes), CATALOG)
@@ -99,6 +102,7 @@ spec:
 """
 
 
+@pytest.mark.slow
 def test_an_import_knows_the_settings_only_from_the_helm_values(tmp_path):
     template = export("cloudformation", answer_preset("spot-saver"), CATALOG).text
     (tmp_path / "cluster.yaml").write_text(template)

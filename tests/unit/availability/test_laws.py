@@ -151,6 +151,7 @@ def test_figures_are_finite_ordered_and_sums_of_their_terms(design: Design) -> N
             assert term.parameters
 
 
+@pytest.mark.slow
 @given(designs, st.sampled_from(RATES), st.floats(1, 5))
 def test_higher_rates_and_longer_repairs_never_give_fewer_minutes(
     design: Design, name: str, factor: float
@@ -297,6 +298,7 @@ def test_a_replica_more_and_spread_never_hurt_the_pods(layout: Layout) -> None:
     never_worse(replace(layout, spread=True).serving(), serving)
 
 
+@pytest.mark.slow
 @given(data_planes())
 def test_single_nat_never_beats_one_per_zone(serving: DataPlane) -> None:
     single = replace(serving, ways=replace(serving.ways, nat=Nat.SINGLE))

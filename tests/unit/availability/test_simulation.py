@@ -56,7 +56,7 @@ LAYOUTS: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*presets.names(), *LAYOUTS])
 def test_formula_and_simulation_agree(name: str) -> None:
     design = (

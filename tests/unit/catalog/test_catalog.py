@@ -57,6 +57,7 @@ def test_snapshot_is_dated() -> None:
     assert bundled().as_of == date(2026, 12, 18)
 
 
+@pytest.mark.slow
 def test_snapshot_stays_small() -> None:
     files = (path for path in find_bundled_directory("data").rglob("*") if path.is_file())
     assert sum(len(zlib.compress(path.read_bytes())) for path in files) < 4 * 2**20

@@ -53,6 +53,7 @@ def test_the_parts_add_up_and_an_undefined_load_balancer_is_assumed(load):
     assert busy >= 4 * assumed > 0
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("field", USAGE_FIELDS)
 def test_an_overridden_figure_is_stated_and_not_scaled(load, field):
     name, cluster = f"workload.{field}", load(300)

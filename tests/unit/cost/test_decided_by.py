@@ -26,6 +26,7 @@ def test_machines_lead_to_the_pool_they_are_of() -> None:
     assert find_cost_driver_field(machines) == "nodes.pools[workers].instance_types"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("resource", "charge", "path"),
     [

@@ -6,6 +6,8 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+import pytest
+
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.cost.charges import Charge
@@ -83,6 +85,7 @@ def test_the_end_of_extended_support_costs_nothing_and_upgrades() -> None:
     assert (step.usd, step.upgraded) == (Decimal(0), True)
 
 
+@pytest.mark.slow
 def test_what_is_more_than_a_year_ahead_or_over_is_not_named() -> None:
     assert ahead("eks-standard", {VERSION: "1.36"}, date(2026, 7, 1)).steps == ()
     after = {VERSION: "1.34", SUPPORT: "extended"}
@@ -122,6 +125,7 @@ def test_gpu_nodes_are_not_called_idle_for_their_cpus() -> None:
     assert "Unrequested capacity" not in said("eks-standard", training)
 
 
+@pytest.mark.slow
 def test_clusters_in_other_regions_are_in_the_bill() -> None:
     regions = {"mode": "independent", "additional": ["eu-west-1", "eu-north-1"]}
     shown = said("eks-standard", {"regions": regions})
@@ -155,6 +159,7 @@ def test_a_design_without_work_divides_by_nothing() -> None:
     assert " per pod" not in said("ha-kops", changes)
 
 
+@pytest.mark.slow
 def test_plain_values_of_every_preset_are_plain() -> None:
     for name in presets.names():
         data = outlook_data(ahead(name))
@@ -162,6 +167,7 @@ def test_plain_values_of_every_preset_are_plain() -> None:
         assert Decimal(data["fleet"]["at_minimum"]) <= Decimal(data["fleet"]["at_maximum"])
 
 
+@pytest.mark.slow
 def test_what_is_paid_without_a_line_is_named() -> None:
     usual = said("eks-standard")
     assert "ECR image storage ($0.10 per GB-month)" in usual

@@ -198,6 +198,7 @@ def test_a_commitment_is_paid_asleep_and_says_that_it_never_pays() -> None:
     assert "a commitment is charged even while the instances are stopped" in said(changes)
 
 
+@pytest.mark.slow
 def test_the_outlook_says_what_sleep_saves_and_what_stands() -> None:
     found, awake = judged("ha-kops", {HOURS: 60}), judged("ha-kops").bill
     sleep = ahead(found).sleep

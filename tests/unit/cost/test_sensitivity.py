@@ -56,6 +56,7 @@ def test_the_totals_are_those_of_the_changed_designs(field: str) -> None:
     assert found.high == judged("ha-kops", {path: high}).bill.total
 
 
+@pytest.mark.slow
 def test_an_assumption_of_the_catalog_varies_the_plan_alone() -> None:
     found = assumed("ha-kops")["traffic.etcd_gb_per_follower"]
     total = judged("ha-kops").bill.total
@@ -63,17 +64,20 @@ def test_an_assumption_of_the_catalog_varies_the_plan_alone() -> None:
     assert bundled().limit("traffic.etcd_gb_per_follower").number == 20, "and is back again"
 
 
+@pytest.mark.slow
 def test_how_aws_charges_is_listed_and_not_varied() -> None:
     found = assumed("dev")["traffic.sides_charged_across_zones"]
     assert (found.low, found.high, found.kind) == (None, None, "recalled")
 
 
+@pytest.mark.slow
 def test_kinds_tell_what_the_design_states_from_what_is_assumed() -> None:
     changed = assumed("2018-eks", {"workload.egress_gb_month": 7})
     assert changed["workload.egress_gb_month"].kind == "stated"
     assert changed["logs.compression"].kind == "assumed"
 
 
+@pytest.mark.slow
 def test_texts_of_assumptions() -> None:
     evaluation = judged("ha-kops")
     found = list(assumed("ha-kops").values())

@@ -83,7 +83,7 @@ def get_note(target: str, design: Any, path: str = "account.tags") -> str:
     return next((each.note for each in manual if each.path == path), "")
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(("case", "target"), CASES)
 def test_each_resource_whose_schema_has_tags_gets_them_and_each_role_the_boundary(case, target):
     from cfnlint.schema import PROVIDER_SCHEMA_MANAGER
@@ -166,7 +166,7 @@ def test_each_stack_is_deployed_with_the_tags(case, target):
     assert [each for each in creations if "cost-center" not in each] == []
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation", "terraform"])
 def test_karpenter_and_the_load_balancer_controller_get_the_tags(target):
     exported = export_case("karpenter", target)
@@ -177,6 +177,7 @@ def test_karpenter_and_the_load_balancer_controller_get_the_tags(target):
     assert not any("tagSpec" in str(each) for each in find_objects(exported, "StorageClass"))
 
 
+@pytest.mark.slow
 def test_the_eks_addons_get_the_tags_for_volumes_and_enis():
     resources = list_resources(export_case("node groups", "cloudformation"))
     values = {
@@ -188,7 +189,7 @@ def test_the_eks_addons_get_the_tags_for_volumes_and_enis():
     assert json.loads(values["vpc-cni"]["env"]["ADDITIONAL_ENI_TAGS"]) == TAGS
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation", "terraform"])
 def test_auto_mode_gets_the_tags_and_the_permission_to_set_them(target):
     exported = export_case("auto mode", target)
@@ -359,6 +360,7 @@ def test_the_readme_names_what_stays_untagged(target, preset, changes, named, no
     assert [text for text in (*named, *not_named) if text in note] == named
 
 
+@pytest.mark.slow
 def test_a_design_without_the_settings_has_no_trace_of_them():
     exported = export("eksctl", answer_preset("eks-auto", {"storage.efs": True}), bundled())
     text = "\n".join(file.text for file in list_files_with_readme(exported))

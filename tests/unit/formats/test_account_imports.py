@@ -112,7 +112,7 @@ def describe_conversion(design: Design, path: str) -> str:
     return next((step.note for step in steps if step.path == path), "")
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(("case", "target"), CASES)
 def test_reading_an_export_gives_the_same_answers(case, target):
     exported = export_case(case, target)
@@ -149,7 +149,7 @@ def test_a_tag_is_kept_or_named(tags, kept, omitted):
     assert record.tree.get("origin", {}).get("omitted_tags") == omitted
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [EKSCTL, TEMPLATE], ids=["eksctl", "template"])
 def test_a_conversion_keeps_the_settings_or_names_them(text):
     design = import_text(text)
@@ -376,6 +376,7 @@ def test_a_tag_is_added_to_a_resource_of_a_template_and_removed_again(kind, befo
     assert resource["Properties"] == before
 
 
+@pytest.mark.slow
 def test_a_write_back_changes_the_tags_together_with_another_list():
     text = TEMPLATE.replace("subnet-0b]}", "subnet-0b], PublicAccessCidrs: [0.0.0.0/0]}")
     changes = {"control_plane.endpoint.public_cidrs": ["192.88.99.0/24"], "account.tags": TAGS}
@@ -432,6 +433,7 @@ def test_a_change_does_not_replace_the_tags_of_an_imported_stack(text, has_tags)
     assert ("--tags cost-center=4711" in " ".join(plan.apply)) == has_tags
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("target", "is_import", "is_attached"),
     [("cloudformation", True, True), ("cloudformation", False, False), ("eksctl", False, True)],
@@ -459,6 +461,7 @@ def test_a_boundary_with_a_placeholder_is_not_read_as_its_stand_in():
     assert import_text(text).account.permissions_boundary is None
 
 
+@pytest.mark.slow
 def test_a_write_back_keeps_the_other_tags_of_a_launch_template():
     launch_template = """\
   Launch:

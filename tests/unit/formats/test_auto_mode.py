@@ -35,6 +35,7 @@ def test_amd64_on_demand_nodes_need_no_custom_node_pool():
     assert read_node_pools(export_pool()) == {}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation", "terraform"])
 def test_a_spot_share_becomes_two_weighted_node_pools(target):
     exported = export_pool(target, spot_percent=70, desired=6)

@@ -7,6 +7,7 @@ from collections import Counter
 from functools import cache
 from pathlib import Path
 
+import pytest
 import yaml
 
 from advisor.formats.eksctl.checks.schema import ENTRIES as EKSCTL_CHECKS
@@ -57,6 +58,7 @@ def _list_ids(scope: dict) -> list[str]:
     return [f"{prefix}-{number:03}" for prefix, numbers in listed for number in numbers]
 
 
+@pytest.mark.slow
 def test_every_check_names_a_rule_or_has_one_reason() -> None:
     named = {alias for aliases in _read_rules().values() for alias in aliases}
     named |= {check.id for check in DECLARED if check.rules}

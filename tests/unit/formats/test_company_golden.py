@@ -43,6 +43,7 @@ def export_lines(target, changes):
     return {file.name: file.text.splitlines() for file in files if file.name not in skipped}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("target", PRESETS)
 def test_the_answers_change_the_export_as_recorded(target):
     before, after = export_lines(target, ALB), export_lines(target, ALB | COMPANY)

@@ -52,6 +52,7 @@ def plan_exports(target, *changes):
 WITH_TEMPORARY_RULES = ["admit", "admit", "enable", "test", "close", "revoke"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("repeats", [1, 2], ids=["the next export", "a later one"])
 @named_cases(
     "target, milestones",
@@ -68,6 +69,7 @@ def test_an_export_tests_private_access_first(target, milestones, repeats):
     assert find_misnamed_steps(steps) == []
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", BASES)
 @pytest.mark.parametrize(
     "changes", [[PRIVATE_API] * 2, [{}, PRIVATE_API, {}]], ids=["always private", "public again"]
@@ -93,6 +95,7 @@ def plan_edit(target, before, after, name="shop"):
     return PLANNERS[target](EditedFiles(transition, old, new, imported)).steps
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "target, before, after, milestones",
     {
@@ -114,6 +117,7 @@ def test_an_edit_of_the_users_files_tests_private_access_first(target, before, a
     assert list_milestones(plan_edit(target, before, after)) == milestones
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("name", "word"), [("shop", "shop"), ("Shop_1", '"${CLUSTER:?set')])
 def test_a_name_that_was_not_read_exactly_is_asked_for(name, word):
     steps = "\n".join(plan_edit("cloudformation", {}, PRIVATE_API, name))
@@ -169,6 +173,7 @@ needs_bash = pytest.mark.skipif(not shutil.which("bash"), reason="needs Bash")
 CLOSE = Command("eksctl close")
 
 
+@pytest.mark.slow
 @needs_bash
 def test_the_script_stops_until_the_private_endpoint_answers(tmp_path):
     toolbox, account = Toolbox(tmp_path / "bin"), FakeEndpoints()

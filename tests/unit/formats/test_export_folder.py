@@ -59,6 +59,7 @@ def list_change_steps(before, after):
     return plan_export_update(second, first.record, bundled(), is_first=False).export.change_steps
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("dns", "step"), [("manual", "Point the DNS record"), ("external-dns", "external-dns points")]
 )
@@ -69,6 +70,7 @@ def test_a_new_ingress_warns_of_downtime_and_moves_the_dns_records(dns, step):
     assert steps[steps.index("./addons/install.sh") + 1].startswith(step)
 
 
+@pytest.mark.slow
 def test_another_change_does_not_warn_of_downtime():
     before = answer_preset("ha-kops")
     steps = list_change_steps(before, paths.replace(before, {"storage.encrypted": False}))

@@ -188,6 +188,7 @@ def test_a_page_shows_text_as_it_is_and_holds_the_commands_alone() -> None:
         assert collapse_to_one_line(text) in shown
 
 
+@pytest.mark.slow
 def test_notes_of_no_field_are_no_commands() -> None:
     design = replace(load("ha-kops"), {"notes": {f"$ {RUN}": "why"}})
     assert commands(export("kops", design, CATALOG)) == commands(

@@ -42,6 +42,7 @@ def test_the_smoke_test_pulls_from_the_image_mirror() -> None:
     assert "IMAGE=mirror.test/public.ecr.aws/" in list_text(exported)["smoke.sh"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["cloudformation", "eksctl", "terraform"])
 def test_the_readme_names_every_image_that_the_smoke_test_needs_in_the_mirror(target: str) -> None:
     exported = export_preset(target, "eks-private", {"security.image_registry": "mirror.test"})
@@ -69,6 +70,7 @@ def test_manual_steps_are_sentences() -> None:
     assert all(step[0].isupper() and step.endswith(".") for step in steps)
 
 
+@pytest.mark.slow
 def test_files_of_an_earlier_export_are_named_and_kept(tmp_path: Path) -> None:
     first = write_export_directory(
         export_preset("kops", "dev", {"platform.backup_tool": True}), tmp_path
@@ -80,7 +82,7 @@ def test_files_of_an_earlier_export_are_named_and_kept(tmp_path: Path) -> None:
     assert all((tmp_path / name).is_file() for name in second.leftovers)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "rule"),
     [
@@ -113,6 +115,7 @@ def test_self_managed_nodes_are_replaced_only_if_they_are_drained(
     assert is_manual == (setting not in exported.text) == (interruption == "none")
 
 
+@pytest.mark.slow
 def test_s3_copies_the_velero_backups_of_a_cluster_without_egress() -> None:
     files = list_text(export_preset("terraform", "eks-private"))
     steps = (
@@ -128,6 +131,7 @@ def test_s3_copies_the_velero_backups_of_a_cluster_without_egress() -> None:
     )
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("second", "blocked"),
     [
@@ -201,6 +205,7 @@ def test_a_fargate_profile_selects_the_example_application(target: str) -> None:
     assert re.search(r'(?i)namespace(:| +=) "?ingress-example', exported.text)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["capa", "eksctl"])
 def test_a_key_is_created_only_if_the_design_names_none(target: str) -> None:
     key = "arn:aws:kms:eu-central-1:111122223333:key/77777777-12ab-34cd-56ef-1234567890ab"

@@ -17,7 +17,7 @@ from tests.support.exported_folders import answer_preset, list_text
 STANDBY = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preset", "target"),
     [
@@ -60,6 +60,7 @@ def test_the_standby_shares_no_bucket_or_dns_record_with_the_primary() -> None:
     assert standby.load_balancing.dns == "manual"
 
 
+@pytest.mark.slow
 def test_a_lack_of_free_cidrs_is_reported() -> None:
     peers = {"network.peer_cidrs": ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]}
     with pytest.raises(ExportError, match="No private /16 CIDR is free"):

@@ -60,6 +60,7 @@ def run(
     )
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("old", "successors", "needed"),
     [
@@ -80,6 +81,7 @@ def test_successors_need_the_current_capacity(shell, old, successors, needed):
     assert run(shell, old, successors, ["Ready"] * (max(needed) - 1)).returncode == 1
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("statuses", [[], ["NotReady"], ["Ready,SchedulingDisabled"]])
 @pytest.mark.parametrize("successors", [[group("m7a.xlarge")], []])
 def test_only_ready_and_schedulable_nodes_count(shell, statuses, successors):

@@ -47,6 +47,7 @@ def build_manifest(policy, period):
     return manifest
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("settings", [(DEFAULT, None), ("WhenEmpty", None), (DEFAULT, "1h30m")])
 def test_every_node_pool_of_a_group_has_its_settings_and_is_read_back(settings):
     manifests = export_node_pools(set_disruption(presets.load("spot-saver"), *settings))
@@ -55,6 +56,7 @@ def test_every_node_pool_of_a_group_has_its_settings_and_is_read_back(settings):
     assert (fields["consolidation_policy"], fields["termination_grace_period"]) == settings
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("settings", "is_built_in"),
     [

@@ -137,6 +137,7 @@ def preview(preset: str, question: str, value: object) -> OptionRow:
     return open_session(preset).preview(get_question(question), value)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "question", "value", "start", "explanation"),
     [
@@ -212,6 +213,7 @@ def test_an_option_without_effect_is_not_recommended() -> None:
     assert advice.recommendation.value is True
 
 
+@pytest.mark.slow
 def test_a_budget_is_not_met_by_a_manual_step() -> None:
     session = open_session("eks-standard", logging="cloudwatch")
     budget = int(session.evaluation.bill.total) - 1

@@ -47,6 +47,7 @@ def get_tags(resource):
     return {tag["Key"]: tag["Value"] for tag in resource["Properties"]["Tags"]}
 
 
+@pytest.mark.slow
 def test_the_eni_configs_and_routes_exist_before_the_first_node():
     resources = load_resources(export_case("node-groups", "cloudformation"))
     values = json.loads(resources["VpcCniAddon"]["Properties"]["ConfigurationValues"]["Fn::Sub"])
@@ -61,6 +62,7 @@ def test_the_eni_configs_and_routes_exist_before_the_first_node():
     assert {"VpcCniAddon", "PodSubnetARoutes"} <= set(first["DependsOn"])
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("case", "extra"), [("karpenter", []), ("discovery", ["kubernetes.io/role/cni"])]
 )
@@ -69,6 +71,7 @@ def test_pod_subnets_attract_no_nodes_and_no_load_balancers(case, extra):
     assert list(tags) == ["Name", "kubernetes.io/role/pod", *extra]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("custom", "trunk", "reserved", "max_pods"),
     [
@@ -118,6 +121,7 @@ def test_auto_mode_launches_every_node_from_the_node_class(target):
     assert "nodeclasses.eks.amazonaws.com" in texts["teardown.sh"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("case", "cidrs"), [("node-groups", ["100.64.0.0/16"]), ("additions", POD_CIDRS)]
 )
@@ -138,6 +142,7 @@ def test_additions_to_an_existing_vpc_are_a_separate_step(target):
     assert "network" in [line for line in exported.teardown if line.startswith(("aws", "tofu"))][-1]
 
 
+@pytest.mark.slow
 def test_eksctl_needs_no_stack_for_existing_subnets_or_its_own_small_vpc():
     assert STACK not in list_texts(export_case("existing-pod-subnets", "eksctl"))
     text = export("eksctl", presets.load("eks-standard"), CATALOG).text.replace(
@@ -213,6 +218,7 @@ def test_the_folder_reads_back_as_the_same_address_plan(case, tmp_path, pytestco
         assert not {"network.vpc_cidr", "network.subnets[].cidr"} & set(design.origin.assumed)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("old", "new"), [("- subnet-000000a2", "- subnet-0ff"), ("role: private", "role: x")]
 )

@@ -322,6 +322,7 @@ def test_a_log_group_gets_the_key(found, call, monkeypatch):
 # Removal
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "periods, asks",
     {
@@ -370,6 +371,7 @@ LIFT = ["announce_unprotection", "confirm_removal", "unprotect_retired", "remove
 OFF = "turn_off_attributes ingress"
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, calls",
     {
@@ -453,6 +455,7 @@ def read_field(text, name, path):
 SECRETS_KEY = {"security.secrets_encryption": True, "network.flow_logs": False}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["cloudformation", "terraform"])
 @named_cases(
     "changes, expected",
@@ -469,6 +472,7 @@ def test_log_encryption_is_read_back(target, changes, expected):
     assert read_field(exported.text, exported.file, "observability.log_encryption") is expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("group", ["ClusterLogs", "FlowLogGroup", "ClusterLogs is missing"])
 def test_one_log_group_without_the_key_leaves_the_field_unknown(group):
     template = yaml.safe_load(export_files("cloudformation", EKS | EKS_LOGS | KEY)["shop.yaml"])

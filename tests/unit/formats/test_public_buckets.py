@@ -61,6 +61,7 @@ def test_settings_that_cannot_be_read_are_named(tmp_path: Path) -> None:
     assert "Not checked: whether the account lets bucket keys be public" in run.output
 
 
+@pytest.mark.slow
 def test_a_cluster_without_a_public_bucket_reads_no_settings(tmp_path: Path) -> None:
     folder = ExportedFolder(tmp_path, "kops", answer_preset("ha-kops", {"identity.irsa": False}))
     assert "s3control" not in (folder.path / "common.sh").read_text()

@@ -65,6 +65,7 @@ _CASES = [
 ]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("rule", "resource", "properties"), _CASES, ids=[c[0] for c in _CASES])
 def test_a_rule_passes_without_the_value_but_not_if_it_is_unknown(
     rule: str, resource: str, properties: dict[str, Any]

@@ -122,6 +122,7 @@ OPERATED = build("monitoring.coreos.com/v1", "Prometheus", "k8s", replicas=2)
 UNKNOWN_CONTEXT = build_workload(build_template({"app": {"securityContext": UNKNOWN}}))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("objects", "state"),
     [
@@ -165,6 +166,7 @@ def test_clash_with_an_addon(one, changes, remedy):
     assert [remedy in each.remedy for each in problems] == ([True] if remedy else [])
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("objects", "changes", "remedy"),
     [
@@ -204,6 +206,7 @@ def own_gateway(gateway_class):
     return build(GATEWAY_API, "Gateway", gatewayClassName=gateway_class)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("objects", "changes", "remedies"),
     [

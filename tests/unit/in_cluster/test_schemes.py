@@ -135,6 +135,7 @@ def test_a_gateway_class_that_overrides_an_internal_gateway_is_an_error():
         assert any(each.check == "K8S-039" for each in problems) is expected
 
 
+@pytest.mark.slow
 def test_proposals_and_checks_read_the_same_scheme():
     clients = {PUBLIC: "internet", INTERNAL: "internal"}
     for own, of_class in product((PUBLIC, INTERNAL), (PUBLIC, INTERNAL, None)):

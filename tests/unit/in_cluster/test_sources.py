@@ -250,6 +250,7 @@ def test_secrets_are_not_kept_and_unchecked_kinds_are_named(load):
         assert "objects of kind Secret, because no check covers them" in describe_gaps(each)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("subnets", "groups", "lines"),
     [("shop", "shop", []), ("old", "shop", [9]), ("shop", "old", [10])],
@@ -374,6 +375,7 @@ def test_cilium_in_another_root_replaces_the_cni(load):
     assert (network.cni, network.prefix_delegation) == ("cilium-eni", True)
 
 
+@pytest.mark.slow
 def test_upgrade_lists_the_charts_and_node_pools_of_the_repository(load):
     (cluster,) = load({"cluster/main.tf": TERRAFORM, "apps/a.yaml": f"{NGINX}---\n{NODE_POOL}"})
     components = {each.name: each for each in api.plan_upgrade(cluster, to="1.36").plan.inventory}
@@ -461,6 +463,7 @@ NGINX_RELEASE = 'resource "helm_release" "a" { chart = "ingress-nginx" }\n'
 GKE = 'resource "google_container_cluster" "this" { name = "analytics" }\n'
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("files", "is_attached"),
     [
@@ -483,6 +486,7 @@ def test_the_only_cluster_has_the_environment_of_its_path(load):
     assert locate(cluster, "LB-005") == [("apps/prod/ingress.yaml", 1)]
 
 
+@pytest.mark.slow
 def test_a_root_module_is_not_attached_to_several_clusters_by_its_environment(load):
     files = {f"{name}/main.tf": TERRAFORM for name in ("shop/prod", "data/prod", "data/dev")}
     clusters = load(files | {"tools/prod/main.tf": NGINX_RELEASE})

@@ -131,6 +131,7 @@ def test_a_variables_file_selects_the_workspace_of_its_name():
     assert list_sizes(workspace="qa") == {"qa": 4}
 
 
+@pytest.mark.slow
 def test_explicit_variables_files_win_only_for_the_root_that_they_are_for():
     for root in ("a", "b"):
         write(
@@ -156,6 +157,7 @@ def test_a_command_for_one_cluster_keeps_the_defaults_and_names_the_unused_files
     assert (count_nodes(selected), selected.gaps) == (9, ())
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", ["prod", "live/eks@prod", "eks@prod", "prod#aws_eks_cluster.this"])
 def test_a_deployment_is_selected_by_any_unique_part_of_its_name(name):
     write(
@@ -400,6 +402,7 @@ def test_a_cluster_that_a_syntax_error_hides_is_named():
     assert "eks/main.tf is not valid HCL" in list_gaps()["eks"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", ["openapi.yaml", "dump.json", "eks/dump.json"])
 @pytest.mark.parametrize("one_cluster", [False, True])
 def test_an_oversized_file_is_one_gap_and_hides_no_cluster(name, one_cluster):
@@ -458,6 +461,7 @@ def test_a_folder_with_clusters_below_it_wins_over_a_preset():
     assert list_sizes("dev") == {"eks": 3}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("one_cluster", [False, True])
 def test_the_external_etcd_members_of_kubeadm_are_no_clusters(one_cluster):
     write(api.export(api.load("2016-true-ha"), "kubeadm").files)

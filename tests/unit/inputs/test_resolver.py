@@ -55,6 +55,7 @@ def test_every_file_has_one_role(caplog):
     assert "TF-010" not in {each.finding.rule for each in resolve("infra").read(CATALOG).findings}
 
 
+@pytest.mark.slow
 def test_variables_follow_terraform_precedence(monkeypatch):
     write_module(INFRA)
     monkeypatch.setenv("TF_VAR_size", "50")
@@ -234,6 +235,7 @@ def test_an_unusable_reference_is_an_error(reference):
         resolve(reference)
 
 
+@pytest.mark.slow
 def test_selecting_one_of_several_clusters():
     text = "---\n".join(
         export("kops", presets.load(each), CATALOG).text for each in ("dev", "ha-kops")

@@ -232,6 +232,7 @@ HOUSES = st.builds(
 )
 
 
+@pytest.mark.slow
 @given(HOUSES)
 def test_what_is_written_reads_back_equal(house: House) -> None:
     text = write_document(house)

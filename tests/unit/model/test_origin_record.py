@@ -264,6 +264,7 @@ def test_an_edit_of_a_commented_file_keeps_the_spelling_of_the_other_entries():
     assert {line for line in text.splitlines() if "nodes.pools" in line} <= set(saved.splitlines())
 
 
+@pytest.mark.slow
 def test_a_comment_keeps_a_field_that_returns_to_its_default():
     design = record_given_fields(paths.replace(DESIGN, {"network.flow_logs": True}), GIVEN)
     text = edit(("  flow_logs:", "  # audit\n  flow_logs:"), text=write_design(design))

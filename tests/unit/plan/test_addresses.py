@@ -1,5 +1,7 @@
 """The address table, the shortages that it names, and AWS's rules for secondary CIDRs."""
 
+import pytest
+
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
@@ -120,6 +122,7 @@ def test_assumed_cidr_gives_no_table():
     assert build_table({"origin.assumed": {"network.vpc_cidr": None}}) is None
 
 
+@pytest.mark.slow
 def test_wizard_report_and_readme_show_the_same_subnets():
     changes = {"network.pod_vpc_cidr": "100.64.0.0/16", "network.custom_networking": True}
     design = paths.replace(presets.load("eks-standard"), changes)

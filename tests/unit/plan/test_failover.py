@@ -174,6 +174,7 @@ def count_instances(resources):
     return sorted((each.size.instance_type, each.zone, each.quantity) for each in instances)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("changes", [STANDBY, ACTIVE, STORED_STANDBY], ids=["new", "active", "old"])
 @pytest.mark.parametrize("preset", ["eks-standard", "eks-auto", "spot-saver", "ha-kops"])
 def test_the_other_region_is_priced_with_the_nodes_of_its_export(preset, changes):

@@ -18,12 +18,14 @@ def find_range(design):
     return find_instance_range(paths.get(design, WORKERS), design, bundled())
 
 
+@pytest.mark.slow
 def test_range_reaches_up_to_the_priced_type_and_omits_older_generations():
     found = find_range(plan_node_pools(100, 20, 40))
     assert found[:5] == (("c", "m", "r"), 6, 2, 4, 16_384)
     assert "m7i-flex" in found.excluded_families
 
 
+@pytest.mark.slow
 def test_graviton_gets_the_newer_generation_at_a_similar_price():
     design = plan_node_pools(100, 20, 40, {"goals.allow_graviton": True})
     assert {pool.instance_types[0][1:3] for pool in design.nodes.pools} == {"7g"}
@@ -65,6 +67,7 @@ def test_node_has_at_most_a_quarter_of_the_capacity_outside_production_too():
     assert paths.get(design, WORKERS).desired >= 4
 
 
+@pytest.mark.slow
 def test_auto_mode_gets_a_custom_node_pool_for_the_range():
     objects = list_exported_objects(api.propose(aws_operates_nodes=True).recommended)
     names = [each["metadata"]["name"] for each in objects if each.get("kind") == "NodePool"]

@@ -84,6 +84,7 @@ def test_the_next_node_pool_takes_what_a_limit_excludes():
     assert Counter(node.template.group for node in nodes) == {"first": 2, "pool": 1}
 
 
+@pytest.mark.slow
 def test_loaded_node_pool_does_not_price_small_pods_as_its_largest_type(context, tmp_path):
     pool = build_node_pool(
         require("node.kubernetes.io/instance-type", "In", "c6a.large", "c6a.8xlarge")
@@ -106,6 +107,7 @@ def test_stored_node_pool_is_priced_like_a_loaded_one(context, tmp_path):
     assert types == {"c6a.8xlarge": 1, "c6a.large": 11}
 
 
+@pytest.mark.slow
 def test_nodes_of_different_sizes_keep_the_azs_that_their_pods_need(context, tmp_path):
     objects = [build_node_pool(), *WORKLOADS["large pods in every AZ"]]
     evaluation = load_with_objects(CLUSTER, objects, tmp_path, context).evaluation

@@ -43,6 +43,7 @@ def test_no_preset_commits_a_node_pool_to_one_instance_family(preset):
         assert {purchase for purchase, _ in list_purchase_shares(pool.purchase)} <= flexible
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("preset", ["spot-saver", "eks-auto"])
 def test_the_price_follows_the_workload_and_not_the_stated_counts(preset):
     def price(changes):

@@ -116,6 +116,7 @@ def test_cost_follows_the_load_in_both_directions():
     assert estimate_cost_at_peak(*arguments) > evaluation.bill.total
 
 
+@pytest.mark.slow
 def test_loaded_placeholder_pods_are_not_part_of_the_workload(tmp_path):
     objects = list_placeholder_deployments(list_exported_objects(plan_design()))
     pod = {"apiVersion": "v1", "kind": "Pod", **objects[0]["spec"]["template"]}

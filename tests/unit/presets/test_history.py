@@ -38,6 +38,7 @@ def _api(evaluation: Evaluation) -> float:
     return evaluation.availability.api.estimate.base
 
 
+@pytest.mark.slow
 def test_a_single_master_is_down_for_its_own_upgrades(story: dict[str, Evaluation]) -> None:
     term = story["2016-single-master"].availability.api.term("planned")
     assert term is not None

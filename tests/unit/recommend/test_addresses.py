@@ -151,6 +151,7 @@ def open_proposal():
     return Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
 
 
+@pytest.mark.slow
 def test_short_range_gets_pod_subnets_until_it_is_large_enough():
     session = open_proposal()
     answer(session, "vpc-range", "10.20.0.0/22")

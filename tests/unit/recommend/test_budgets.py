@@ -65,6 +65,7 @@ def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapes
     assert all(lower <= higher for lower, higher in pairwise(is_met))
 
 
+@pytest.mark.slow
 def test_node_groups_come_before_spot_in_production():
     design = propose({"pods": 400, "region": "us-east-1", "budget_usd": 5_100}).recommended
     assert (design.autoscaling.engine, uses_spot(design)) == ("cluster-autoscaler", False)
@@ -135,7 +136,7 @@ def test_a_typed_cidr_enters_the_derivation_that_the_reason_describes():
     assert ("Spot" in explain_suggestion(first, suggestions)) == uses_spot(first.evaluation.design)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("order", [1, -1])
 def test_no_budget_leaves_eks_if_an_answer_needs_it(order):
     wizard = open_wizard(propose({"pods": 100}).recommended)
@@ -144,6 +145,7 @@ def test_no_budget_leaves_eks_if_an_answer_needs_it(order):
     assert wizard.design.control_plane.managed
 
 
+@pytest.mark.slow
 def test_an_answer_or_a_fix_about_a_conceded_control_plane_keeps_it():
     design = propose({"pods": 20, "environment": "development", "budget_usd": 230}).recommended
     wizard = open_wizard(design)
@@ -155,6 +157,7 @@ def test_an_answer_or_a_fix_about_a_conceded_control_plane_keeps_it():
     assert not wizard.design.control_plane.managed
 
 
+@pytest.mark.slow
 def test_the_reason_names_no_concession_that_an_answer_overrules():
     wizard = open_wizard(propose({"pods": 250}).recommended)
     wizard.answer(get_question("autoscaler"), "karpenter")
@@ -178,6 +181,7 @@ def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
     assert explained[0].workload.pods < explained[1].workload.pods
 
 
+@pytest.mark.slow
 def test_the_size_that_fits_is_shown_before_the_other_offers():
     answers, shown = NewDesignAnswers({"region": "us-east-1", "pods": 30, "budget_usd": 500}), []
     found = suggest_designs(answers, get_context().judgement, show_first=shown.append)

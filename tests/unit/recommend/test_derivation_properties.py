@@ -93,13 +93,13 @@ def check_exported_files(design, answers, folder):
         assert has_node_pools or minimums[0] >= minimums[1]
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_the_recommended_design_is_final_for_every_question(answers):
     departures = open_design(propose(answers).recommended).list_departures()
     assert [(d.decision.id, d.recommendation.label) for d in departures] == []
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_deriving_a_saved_design_again_changes_nothing(answers):
     for design in propose(answers).designs.values():
         saved = read_design(write_design(design), "saved")
@@ -124,7 +124,7 @@ def draw_edits(seed, answers):
     return [(question, edits[question][1]) for question in chosen], dict(map(edits.get, chosen))
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_editing_in_any_order_gives_the_design_of_starting_with_the_answers(answers, seed):
     edits, arguments = draw_edits(seed, answers)
     start, expected = propose(answers).recommended, propose(answers, **arguments).recommended
@@ -162,7 +162,7 @@ def test_ingress_and_traffic_never_change_the_platform(answers):
     assert platforms == {summarize(design)["platform"]}
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_the_platform_changes_at_most_once_from_10_to_5000_pods(answers):
     totals = {key: value for key, value in answers.items() if key != "manifests"}
     wizard = open_design(propose(totals, pods=10).recommended)

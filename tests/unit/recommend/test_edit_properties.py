@@ -109,7 +109,7 @@ def list_differences(design, other):
     return paths.list_changed_fields(remove_record(design), remove_record(other))
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_the_shown_change_is_the_real_one_and_no_edit_leaves_too_few_nodes(seed, tmp_path):
     wizard, luck = start_wizard(seed, tmp_path)
     for step in ("answer", "fix", "answer", "undo", "answer", "fix"):
@@ -133,7 +133,7 @@ def test_the_shown_change_is_the_real_one_and_no_edit_leaves_too_few_nodes(seed,
         assert list_differences(wizard.design, settled) == ()
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_changing_an_answer_and_changing_it_back_restores_the_design(seed, tmp_path):
     wizard, luck = start_wizard(seed, tmp_path)
     for _ in range(5):
@@ -152,7 +152,7 @@ def open_wizard(design):
     return Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question_id", "value"),
     [("spot", False), ("autoscaler", "cluster-autoscaler"), ("tool", "kops"), ("zone-count", 2)],

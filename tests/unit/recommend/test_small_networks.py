@@ -33,6 +33,7 @@ def test_larger_nodes_are_taken_and_explained(tool):
     assert given_up == ["", "m6a.2xlarge"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("vcpus", "errors"), [(100, []), (200, []), (3000, ["NET-008"])])
 def test_the_cheapest_nodes_stay_if_they_fit_or_none_do(vcpus, errors):
     tight = derive("kops", vcpus, SMALL_VPC)

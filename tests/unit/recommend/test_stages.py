@@ -107,6 +107,7 @@ def test_add_ons_leave_every_pod_a_place_after_an_az_outage(pods, vcpus, memory_
     assert simulate_design(design, get_context().catalog, peak=False, lose_zone=True).fits
 
 
+@pytest.mark.slow
 def test_a_budget_takes_only_the_concessions_that_it_needs_in_order():
     needs = {"pods": 400, "vcpus": 80, "memory_gib": 160}
     ideal = derive(**needs).evaluation.bill.total

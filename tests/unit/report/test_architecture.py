@@ -84,6 +84,7 @@ def test_missing_prices_and_assumed_values_are_not_shown_as_facts():
     assert "10.0." not in render_svg(lay_out_diagram(unknown))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", NAMES)
 def test_boxes_stay_in_their_parents_and_arrows_avoid_parts(name):
     architecture = get_architecture(name)

@@ -108,6 +108,7 @@ EIGHT = "b runs 8 x m6i.2xlarge instead of 6."
 AND_EIGHT = "It runs 8 x m6i.2xlarge instead of 6."
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, reason",
     {
@@ -263,6 +264,7 @@ def test_the_cause_of_the_cost_of_nodes(before, after, reason):
     assert find_reason(before, after, WORKERS) == reason
 
 
+@pytest.mark.slow
 def test_add_ons_explain_the_nodes_that_follow_their_requests():
     mesh = {"mesh.kind": "istio", "mesh.mode": "ambient", "mesh.install": True}
     small = workload(cpu=4)
@@ -276,6 +278,7 @@ KUBEADM = {"provisioner.tool": "kubeadm"}
 LACKS_CPU = "would lack the CPU for the peak load after an AZ outage."
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, reason",
     {
@@ -318,6 +321,7 @@ def test_a_small_need_explains_only_the_nodes_that_it_forces(before, after, reas
     assert find_reason(before, after, WORKERS) == reason
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, part, reason",
     {
@@ -494,6 +498,7 @@ def test_every_charge_can_be_named():
 NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, present, absent",
     {
@@ -589,6 +594,7 @@ def build_unread(changes, *fields):
     return get_context().evaluate(design.model_copy(update={"origin": origin}))
 
 
+@pytest.mark.slow
 def test_a_backup_that_an_import_did_not_read_is_not_called_lost():
     assert not find_risks(build_unread(NO_BACKUPS, *NO_BACKUPS), build({})).lost_backups
     assert not find_risks(build(NO_BACKUPS), build_unread({}, *NO_BACKUPS)).lost_backups
@@ -602,6 +608,7 @@ def test_volumes_that_a_backup_tool_may_cover_are_not_called_unprotected():
     assert not find_risks(build_unread(NO_BACKUPS, "platform.backup_tool"), build({})).lost_backups
 
 
+@pytest.mark.slow
 def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_details():
     two = api.propose(get_context(), pods=60, environment="development").recommended
     three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})
@@ -628,6 +635,7 @@ def test_totals_that_omit_different_items_get_no_amounts():
     assert "unknown cost difference" in text.lead
 
 
+@pytest.mark.slow
 def test_the_lead_has_an_amount_unless_the_verdict_has():
     assert explain({}, ONE_NAT)[0].lead == "The main reason why b costs less than a:"
     assert explain({}, {})[0].list_paragraphs() == ["Compared with a, b costs the same."]
@@ -673,6 +681,7 @@ def test_the_verdict_rounds_the_difference_that_the_table_shows():
     assert f"${difference:,.0f}/month more" in choose_design([first, other], "ab").reason
 
 
+@pytest.mark.slow
 def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
     design = api.propose(get_context(), pods=60).recommended
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
@@ -710,6 +719,7 @@ def test_a_shortfall_is_computed_only_for_a_single_node_group():
     assert _grow_to_requirements(get_context().evaluate(two), 6) is None
 
 
+@pytest.mark.slow
 def test_a_third_az_wins_although_both_designs_survive_an_outage():
     three = api.propose(get_context(), pods=60).recommended
     two = paths.replace(three, {"placement.zones": three.placement.zones[:2]})
@@ -799,6 +809,7 @@ def test_instances_of_an_unknown_type_on_either_side_have_no_cause():
     assert list_cause_kinds(build(UNPRICED), build({})) == []
 
 
+@pytest.mark.slow
 def test_a_workload_that_either_design_only_assumes_explains_no_nodes():
     larger = workload(130, 21, 42) | nodes(8)
     assert list_cause_kinds(build({}), build(larger)) == ["WorkloadSize", "InstanceCount"]
@@ -806,6 +817,7 @@ def test_a_workload_that_either_design_only_assumes_explains_no_nodes():
     assert list_cause_kinds(build({}), build_unread(larger, *workload())) == ["InstanceCount"]
 
 
+@pytest.mark.slow
 def test_no_node_is_called_spare_if_the_node_groups_span_different_azs():
     two = TWO_AZS | nodes(8)
     assert "SpareNodes" in list_cause_kinds(build_with_group({}), build_with_group(two))

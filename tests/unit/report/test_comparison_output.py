@@ -45,6 +45,7 @@ from tests.unit.report.test_comparison_explanation import (
 )
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "designs",
     [
@@ -134,6 +135,7 @@ def propose():
     return api.propose(get_context(), pods=60).recommended
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "changes, path, answering",
     {
@@ -181,6 +183,7 @@ def test_the_json_has_the_given_names_or_those_of_the_designs(names):
     assert tuple(data["designs"]) == (names or ("eks-standard", "ha-kops"))
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "other, sentences",
     {
@@ -218,6 +221,7 @@ def test_the_page_explains_the_comparison_from_its_baseline(is_baseline):
     assert blocks[:3] == [Paragraph(text.lead), causes, Paragraph(text.risks)]
 
 
+@pytest.mark.slow
 def test_a_page_describes_the_winner_and_has_the_warnings_of_both_designs(snapshot):
     context = get_context()
     services = (context.catalog, context.parameters, context.rules, context.evaluate)

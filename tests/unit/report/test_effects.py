@@ -2,6 +2,8 @@
 
 from decimal import Decimal
 
+import pytest
+
 from advisor.recommend.answers import get_question
 from advisor.report.wording.effects import describe_option, list_effect_phrases
 from advisor.session import ChangeEffect, Session, compute_effect
@@ -40,6 +42,7 @@ def test_the_phrases_of_a_change(before, after, phrases):
     assert " · ".join(list_effect_phrases(effect, name_problems=True)) == phrases
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "design, question, value, text",
     {

@@ -112,6 +112,7 @@ def test_no_name_becomes_markup_of_markdown(name: str) -> None:
         assert re.fullmatch(r'"([\w ./,:+()%·-]|#\d+;|<br>)*"', label)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", HOSTILE)
 def test_known_attacks_stay_text(name: str) -> None:
     test_no_name_becomes_markup_of_the_page.hypothesis.inner_test(name)  # type: ignore[attr-defined]

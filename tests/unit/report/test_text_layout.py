@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -31,6 +32,7 @@ def test_a_table_of_words_fits_its_page(rows: list[tuple[str, ...]], screen: Scr
     assert sorted(" ".join(lines).split()) == sorted(words)
 
 
+@pytest.mark.slow
 @given(ROWS, st.integers(42, 120))
 def test_amounts_before_words_stay_flush(rows: list[tuple[str, ...]], width: int) -> None:
     lines = Screen(width).format_table((), rows, right=(0,), indent="  ")

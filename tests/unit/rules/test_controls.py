@@ -123,6 +123,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("control", "preset", "changes", "status"), CASES)
 def test_the_table_the_findings_and_the_requirement_agree(control, preset, changes, status):
     evaluation = CONTEXT.evaluate(build(preset, changes))
@@ -253,6 +254,7 @@ def test_without_rules_no_control_is_met():
     assert {result.status for result in results} == {ControlStatus.NOT_EVALUATED}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("before", "after", "is_lost"),
     [

@@ -102,6 +102,7 @@ def test_added_and_removed_rules_are_noticed(folder: Path) -> None:
     assert ids == ["T-002", "T-003", "T-004", "T-006"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("keep", [0, 1, 8, 9, 10, 200, -1])
 def test_a_truncated_file_is_rebuilt_in_silence(folder: Path, keep: int) -> None:
     cache = folder / "rules.json"

@@ -212,6 +212,7 @@ def test_less_assumed_usage_is_no_saving(open_cluster, context):
     assert saving.risk is Risk.TRADE_OFF
 
 
+@pytest.mark.slow
 def test_a_group_that_pods_select_by_name_is_not_renamed(open_cluster):
     selector = {"eks.amazonaws.com/nodegroup": "web"}
     pods = manifests(workload("web", 6, "1", "1Gi", selector=selector))
@@ -259,7 +260,7 @@ def list_staging_ids(open_cluster, old, new):
     return list_candidate_ids(open_cluster(text, name="main.tf"))
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "dropped"),
     [
@@ -308,6 +309,7 @@ def test_the_endpoint_of_a_privatelink_service_stays(open_cluster):
     assert round(rows["endpoints:interface"].monthly_usd) == 96
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("old", "new", "dropped"),
     [
@@ -344,6 +346,7 @@ def test_spot_in_an_auto_scaling_group_names_the_handler_that_its_diff_lacks(ope
     assert "Node Termination Handler" in row.candidate.confirm[-1]
 
 
+@pytest.mark.slow
 def test_measured_control_plane_logs_get_a_row_that_keeps_the_audit_trail(open_cluster, context):
     logging = {"clusterLogging": {"enableTypes": ["*"]}}
     design = open_cluster(eksctl(group("web", "m6a.large", 3), cloudWatch=logging)).design

@@ -61,6 +61,7 @@ def test_december_22_2021_hits_pods_that_must_move_and_pull_from_quay(applicatio
     assert workloads("2021-12-22", "eks-standard", changes)[0] is outcome
 
 
+@pytest.mark.slow
 def test_ohio_2022_hits_only_clusters_that_depend_on_one_az():
     for preset in ("eks-standard", "ha-kops", "eks-auto", "spot-saver"):
         assert replay("2022-07-28", preset).impact.survived, preset

@@ -32,6 +32,7 @@ def build_cluster(tmp_path):
     return build
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "file, replicas, changes, outcome, cause",
     {
@@ -76,6 +77,7 @@ GROWS, STAYS = "an autoscaler adds nodes", "the node groups stay at their desire
 SMALL, PEAK, LARGE = describe_pods(2, cpu="100m"), describe_pods(2, 6), describe_pods(6)
 
 
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "file, pods, situation, expected",
     {

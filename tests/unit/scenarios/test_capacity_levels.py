@@ -59,6 +59,7 @@ def test_each_level_needs_the_same_nodes_on_every_platform(platform):
     assert [count_workers(build(platform, level)) for level in LEVELS] == [8, 12, 18]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("platform", PLATFORMS)
 @pytest.mark.parametrize("sized_for", LEVELS)
 @pytest.mark.parametrize("required", LEVELS)
@@ -72,6 +73,7 @@ def test_nodes_meet_their_level_and_no_higher_one(platform, sized_for, required)
     assert ("AZ-006" not in list_fired(kept)) == is_enough
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("platform", PLATFORMS)
 @pytest.mark.parametrize("level", LEVELS)
 def test_peak_costs_more_unless_the_spare_nodes_hold_it(platform, level):
@@ -124,6 +126,7 @@ def test_launches_need_a_node_for_karpenter():
     assert evaluate("spot-saver", {"nodes.pools[system].zones": [A, B]})[ScenarioId.ZONE].met
 
 
+@pytest.mark.slow
 def test_the_cheapest_fix_gives_karpenter_a_node_in_another_az():
     context = get_context()
     evaluation = context.evaluate(change("spot-saver", {"nodes.pools[system].zones": [A]}))
@@ -213,6 +216,7 @@ def test_exports_keep_the_priced_nodes_with_placeholder_pods(target, preset, nod
     assert pod["topologySpreadConstraints"][0]["minDomains"] == 3
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "changes",
     [

@@ -75,6 +75,7 @@ def export_and_assess(changes):
     return design, files, evaluate_scenarios(design, bundled())
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("changes", "mechanisms", "outcome", "minutes"), CASES.values(), ids=CASES)
 def test_the_outcome_changes_with_each_exported_mechanism(changes, mechanisms, outcome, minutes):
     design, files, results = export_and_assess(changes)
@@ -85,6 +86,7 @@ def test_the_outcome_changes_with_each_exported_mechanism(changes, mechanisms, o
     assert sum_node_sizes(files, OTHER, "maxSize") == sum_node_sizes(files, "", "maxSize")
 
 
+@pytest.mark.slow
 def test_the_lost_writes_are_those_of_the_exported_schedule():
     _, files, results = export_and_assess(STANDBY | VOLUMES | {"goals.rpo_minutes": 400})
     hours = re.fullmatch(r"cron\(0 0/(\d+) .*", read_backup_rule(files)["ScheduleExpression"])[1]

@@ -18,7 +18,7 @@ def find_fix(evaluation, scenario):
     return find_cheapest_fix(evaluation, result, CONTEXT.catalog, CONTEXT.evaluate)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("preset", ["dev", "spot-saver", "2016-single-master"])
 def test_every_fix_has_the_stated_outcome_and_price(preset):
     before = CONTEXT.evaluate(change(preset))
@@ -34,6 +34,7 @@ def test_every_fix_has_the_stated_outcome_and_price(preset):
             assert after.bill.total - before.bill.total == fix.usd
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "changes", "scenario", "title"),
     [

@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.support.kops_manifests import fields
 
 SCRIPT = Path(__file__).resolve().parents[3] / "tools" / "build_kops_fields.py"
@@ -100,6 +102,7 @@ def test_fields_of_all_releases_that_a_manifest_can_reach(tmp_path: Path) -> Non
     assert "v1.36.2 and v1.37.0" in found["sources"]["kops"]["text"]
 
 
+@pytest.mark.slow
 def test_a_folder_without_the_source_is_refused(tmp_path: Path) -> None:
     assert "kops@vVERSION" in build(tmp_path, str(tmp_path)).stderr
     broken = tmp_path / "kops@v1.36.2"

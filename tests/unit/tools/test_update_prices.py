@@ -91,6 +91,7 @@ def test_data_that_aws_does_not_return_survives_repeated_updates(server, data):
     assert new.spot("m5.large").interruption_as_of == old.spot("m5.large").interruption_as_of
 
 
+@pytest.mark.slow
 def test_a_region_is_added_from_offer_files(server, data):
     server.items += region_items("sa-west-1")
     assert main([f"--data={data}", "--region=sa-west-1", f"--bulk-url={server.url}"]) == 0
@@ -106,6 +107,7 @@ def test_an_old_mirror_does_not_replace_newer_prices(server, data):
     assert gp3 == bundled().region(REGION).service("EBS", "gp3_gb_month")
 
 
+@pytest.mark.slow
 def test_a_failed_request_leaves_the_region_unchanged(server, data, capsys):
     server.fail(aws.truncated, when=lambda call: "AmazonEKS" in call.service_code)
     assert main([f"--data={data}", f"--bulk-url={server.url}"]) == ExitCode.AWS

@@ -68,6 +68,7 @@ def not_the_probe(call: Call) -> bool:
 NAT = {"NAT/gateway_hour": ("0.052", "hour"), "NAT/data_gb": ("0.052", "GB")}
 
 
+@pytest.mark.slow
 def test_an_answer_says_where_it_is_from(server: PriceListServer, api: PriceListApi) -> None:
     part = ask(api)
     assert part.services == NAT
@@ -86,6 +87,7 @@ def test_one_question_for_all_types_without_the_rows_that_mislead(
     assert "instanceType" not in call.filters
 
 
+@pytest.mark.slow
 def test_every_page_is_read(server: PriceListServer, api: PriceListApi) -> None:
     server.items = [machine(f"m5.x{number}", f"{number}.5") for number in range(1, 251)]
     part = ask(api, "EC2")
@@ -158,6 +160,7 @@ def test_another_endpoint_answers_when_the_nearest_does_not(
     assert server.calls[-1].endpoint == "us-east-1"
 
 
+@pytest.mark.slow
 def test_an_endpoint_that_refuses_is_asked_once(server: PriceListServer, api: PriceListApi) -> None:
     server.fail(aws.error("AccessDeniedException"), times=100, when=at("eu-central-1"))
     ask(api)
@@ -178,6 +181,7 @@ def test_no_permission_anywhere(server: PriceListServer, api: PriceListApi) -> N
     assert {call.endpoint for call in server.calls} == set(ENDPOINTS)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "code",
     ["ExpiredTokenException", "UnrecognizedClientException", "InvalidSignatureException"],
@@ -220,6 +224,7 @@ def test_no_network(
     assert caught.value.exit_code == ExitCode.AWS
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "fault", [aws.no_json, aws.truncated, aws.slow], ids=["html", "cut", "slow"]
 )
@@ -231,6 +236,7 @@ def test_another_server_answers_every_request(
         ask(api)
 
 
+@pytest.mark.slow
 def test_the_network_goes_away(server: PriceListServer, api: PriceListApi) -> None:
     ask(api)
     server.fail(aws.reset, times=100)
@@ -240,6 +246,7 @@ def test_the_network_goes_away(server: PriceListServer, api: PriceListApi) -> No
         ask(api)
 
 
+@pytest.mark.slow
 def test_expired_pages_are_read_again_from_the_first(
     server: PriceListServer, api: PriceListApi
 ) -> None:
@@ -261,12 +268,14 @@ def test_pages_that_expire_again_and_again(server: PriceListServer, api: PriceLi
         ask(api)
 
 
+@pytest.mark.slow
 def test_a_question_that_aws_does_not_take(server: PriceListServer, api: PriceListApi) -> None:
     server.fail(aws.error("InvalidParameterException"), times=100, when=not_the_probe)
     with pytest.raises(PriceRequestError, match="InvalidParameterException"):
         ask(api)
 
 
+@pytest.mark.slow
 def test_garbage_among_the_items_is_counted_and_left_out(
     server: PriceListServer, api: PriceListApi
 ) -> None:
@@ -292,6 +301,7 @@ def test_two_prices_for_one_key_are_reported_and_neither_is_taken(
     assert "0.2" in note
 
 
+@pytest.mark.slow
 def test_the_same_price_twice_is_no_contradiction(
     server: PriceListServer, api: PriceListApi
 ) -> None:
@@ -355,11 +365,13 @@ def test_a_changed_unit_is_not_read_as_the_old_one(
     assert "TiBps-mo" in part.notes[0]
 
 
+@pytest.mark.slow
 def test_the_commonest_price_between_regions(server: PriceListServer, api: PriceListApi) -> None:
     part = ask(api, "Transfer between regions", location="EU (Frankfurt)")
     assert part.services["DataTransfer/inter_region_gb"][0] == "0.02"
 
 
+@pytest.mark.slow
 def test_a_cancelled_question_asks_no_further_page(
     server: PriceListServer, api: PriceListApi
 ) -> None:

@@ -86,6 +86,7 @@ def refresh(home: Path, eks: EksVersionsApi | None = None) -> RegionRefreshResul
     return found
 
 
+@pytest.mark.slow
 def test_versions_and_their_support_are_those_of_eks(
     server: PriceListServer, tmp_path: Path
 ) -> None:

@@ -259,6 +259,7 @@ def test_traffic_alone_finds_out_the_name_of_the_region(
     )
 
 
+@pytest.mark.slow
 def test_traffic_is_given_up_when_the_region_has_no_name(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
@@ -366,7 +367,7 @@ def test_a_slow_aws_does_not_hold_back_who_cancels(
     assert ended.wait(5)
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("survives", range(12))
 def test_a_crash_while_writing_never_leaves_half_a_file(
     server: PriceListServer, api: PriceListApi, tmp_path: Path, survives: int
@@ -394,6 +395,7 @@ def test_a_crash_while_writing_never_leaves_half_a_file(
     assert len(cache.load_published(REGION)) == len(options.queries)
 
 
+@pytest.mark.slow
 def test_contradictions_are_told_and_the_bundled_price_stays(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:

@@ -92,7 +92,7 @@ def test_an_edit_labels_a_new_namespace_only_with_a_known_level(changes: Any, la
     assert namespace["metadata"].get("labels") == labels
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["kops", "eksctl", "cloudformation", "terraform", "capa"])
 def test_the_access_step_creates_only_the_missing_namespaces(target: str, tmp_path: Path) -> None:
     folder = ExportedFolder(tmp_path, target, build_design(target, changes=RESTRICTED))
@@ -128,7 +128,7 @@ def test_any_step_may_be_the_first_to_need_a_namespace(
     assert folder.toolbox.kubectl.pod_security.get("shop", "none") == level
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 def test_a_namespace_keeps_its_level_and_is_named_only_without_one(tmp_path: Path) -> None:
     levels = {"lower": "privileged", "same": "baseline", "higher": "restricted"}
     roles = [grant(DEVELOPERS, "edit", *levels, "unlabeled", "monitoring", "123")]

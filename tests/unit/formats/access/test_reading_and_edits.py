@@ -157,6 +157,7 @@ def test_entries_become_roles_or_are_named(source: str) -> None:
     assert not is_assumed(design.origin.assumed, "identity.roles")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("source", "unknown"),
     [
@@ -287,6 +288,7 @@ def test_an_edit_keeps_the_groups_that_a_template_computes() -> None:
     assert list_groups(edited) == {DEVELOPERS: groups}
 
 
+@pytest.mark.slow
 def test_a_changed_eksctl_provider_keeps_its_other_settings_and_gets_a_new_name() -> None:
     own = {"type": "oidc", "issuerURL": ISSUER, "usernamePrefix": "-", "requiredClaims": {"a": "b"}}
     text = write_eksctl(identityProviders=[own | {"name": "okta", "clientID": "old"}])

@@ -240,6 +240,7 @@ def check(design):
     return evaluate(design, bundled(), RULES, TODAY).findings
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("case", ENDPOINT_CASES)
 def test_endpoint_resources(case):
     edits, expected = ENDPOINT_CASES[case]
@@ -273,6 +274,7 @@ MODULE_CASES = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("case", MODULE_CASES)
 def test_endpoints_module(case):
     edits, expected = MODULE_CASES[case]
@@ -376,6 +378,7 @@ TEMPLATE_CASES = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("case", TEMPLATE_CASES)
 def test_endpoints_in_a_template(case):
     changes, expected = TEMPLATE_CASES[case]
@@ -584,6 +587,7 @@ GATEWAY_CASES = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("case", GATEWAY_CASES)
 def test_gateways(case):
     edits, detached, unrouted = GATEWAY_CASES[case]

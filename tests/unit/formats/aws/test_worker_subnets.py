@@ -107,6 +107,7 @@ def list_fired(design):
     return {finding.rule for finding in check(design).findings.fired}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("case", CASES)
 def test_routes_in_files(case):
     edits, expected = CASES[case]
@@ -148,6 +149,7 @@ resource "aws_route" "company" {
 """
 
 
+@pytest.mark.slow
 def test_routes_name_the_connected_networks():
     design = read({}, MODULES)
     assert design.network.peer_cidrs == ("172.16.0.0/12", "172.20.0.0/16")

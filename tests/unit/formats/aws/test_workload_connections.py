@@ -258,6 +258,7 @@ def read_field(path: Path, text: str, field: str) -> list[str] | None:
     return None if field in declared.unread else list(getattr(declared, field))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("field", "name"), [(field, name) for field, cases in TEMPLATES.items() for name in cases]
 )
@@ -304,6 +305,7 @@ def list_messages(path: Path, *documents: dict[str, Any]) -> dict[str, str]:
     return {each.rule: each.message for each in api.check(api.load(path, CONTEXT)).findings}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("name", "tag", "is_reported"),
     [("other", "shop", True), ("shop", "shop", False), ("other", "other", False)],
@@ -332,6 +334,7 @@ PROFILE = {"iamInstanceProfile": "nodes"}
 PRIVATE = {"subnets": [{"id": "a", "isPublic": False}]}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("network", "machine", "bootstrap", "expected"),
     [

@@ -100,11 +100,12 @@ def test_whole_files(name: str) -> None:
     assert texts == golden
 
 
+@pytest.mark.slow
 def test_same_design_gives_the_same_bytes() -> None:
     assert exported("spot-saver") == exported("spot-saver")
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PRESETS)
 def test_readers_of_both_yaml_versions_agree(name: str) -> None:
     found = exported(name)
@@ -113,7 +114,7 @@ def test_readers_of_both_yaml_versions_agree(name: str) -> None:
         assert list(yaml.safe_load_all(text)) == list(second.load_all(io.StringIO(text)))
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("hostile", ["no", "1e3", "0123", "12:30", "a'b", '"', "{{ x }}", "!Ref"])
 def test_odd_strings_stay_strings(hostile: str) -> None:
     changes = {
@@ -150,6 +151,7 @@ def test_nothing_from_a_design_reaches_a_shell(hostile: str) -> None:
     assert not [line for line in commands("ha-kops", changes) if hostile in line]
 
 
+@pytest.mark.slow
 def test_the_load_balancer_controller_is_told_its_vpc() -> None:
     """Its pod cannot ask the metadata service, one hop away from it."""
     assert read_values(exported("ha-kops"), "aws-load-balancer-controller")["vpcId"] == "${VPC_ID}"
@@ -165,6 +167,7 @@ def test_a_folder_has_every_file_and_the_commands() -> None:
 # --- what the provider does when nothing is said -------------------------------------------------
 
 
+@pytest.mark.slow
 def test_settings_with_unsuitable_defaults_are_explicit() -> None:
     (cluster,) = of("AWSCluster")
     balancer = cluster["controlPlaneLoadBalancer"]
@@ -181,6 +184,7 @@ def test_settings_with_unsuitable_defaults_are_explicit() -> None:
         assert machine["rootVolume"]["encrypted"] is True
 
 
+@pytest.mark.slow
 def test_eks_settings_with_unsuitable_defaults_are_explicit() -> None:
     found = eks_plane()
     assert found["accessConfig"]["authenticationMode"] == "api"
@@ -202,6 +206,7 @@ def test_references_have_a_group_and_no_version() -> None:
                     assert set(each["spec"][reference]) == {"apiGroup", "kind", "name"}
 
 
+@pytest.mark.slow
 def test_effects_of_taints_are_spelled_as_their_reader_does() -> None:
     taints = {"nodes.pools[0].taints": [{"key": "team", "value": "a", "effect": "NoExecute"}]}
     (template,) = of("KubeadmConfigTemplate", changes=taints)
@@ -247,7 +252,7 @@ def test_audit_and_encryption_have_flags_files_and_mounts() -> None:
     assert len(plane(none)["files"]) == 1
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("store", "folder"),
     [
@@ -304,6 +309,7 @@ def test_kube_proxy_is_skipped_or_set() -> None:
     assert "mode: ipvs" in found["files"][-1]["content"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("count", "topology", "replicas"),
     [(3, "stacked", 3), (5, "stacked", 5), (4, "stacked", 4), (4, "dedicated", 3)],
@@ -315,6 +321,7 @@ def test_replicas(count: int, topology: str, replicas: int) -> None:
     assert found["replicas"] == replicas
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(("asked", "written"), [(None, 1), (0, 0), (1, 1), (2, 1)])
 def test_surge_of_the_control_plane_is_one_or_none(asked: int | None, written: int) -> None:
     (found,) = of("KubeadmControlPlane", changes={"control_plane.max_surge": asked})
@@ -333,6 +340,7 @@ def test_pods_have_a_range_that_meets_no_other() -> None:
     assert pods({"network.pod_cidr": "100.80.0.0/12"}) == ["100.80.0.0/12"]
 
 
+@pytest.mark.slow
 def test_backups_run_on_the_control_plane_and_may_write_to_their_bucket_alone() -> None:
     (job,) = further("etcd-backup", "ha-kops")
     assert job["spec"]["schedule"] == "*/15 * * * *"
@@ -415,6 +423,7 @@ def test_karpenters_pools_use_what_the_provider_has_made() -> None:
     assert any("create-access-entry" in command for command in commands("spot-saver"))
 
 
+@pytest.mark.slow
 def test_versions_of_addons_are_asked_for_before_the_manifests_are_applied() -> None:
     addons = eks_plane()["addons"]
     assert all(each["version"] == f"VERSION-OF-{each['name']}" for each in addons)
@@ -426,6 +435,7 @@ def test_versions_of_addons_are_asked_for_before_the_manifests_are_applied() -> 
     assert names == [each["name"] for each in addons]
 
 
+@pytest.mark.slow
 def test_what_calls_aws_gets_a_role() -> None:
     template = yaml.safe_load(list_text(exported("eks-standard"))["aws/addons.yaml"])
     resources = template["Resources"].values()
@@ -446,6 +456,7 @@ def test_what_calls_aws_gets_a_role() -> None:
     }
 
 
+@pytest.mark.slow
 def test_controllers_of_a_self_run_cluster_stand_where_they_may_ask_aws() -> None:
     changes = {"load_balancing.dns": "external-dns"}
     found = exported("ha-kops", changes)

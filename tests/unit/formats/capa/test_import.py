@@ -166,7 +166,7 @@ def _manifests(design: Design) -> list[dict[str, Any]]:
     return list(yaml.safe_load_all(writing.export("capa", design, CATALOG).text))
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("preset", PRESETS)
 def test_an_export_comes_back(preset: str) -> None:
     """What the manifests express of a design is what they say when they are read again."""
@@ -249,11 +249,13 @@ def test_a_template_that_is_not_here_is_only_assumed() -> None:
     assert "AWSMachineTemplate shop-md-0 is not in the input" in found.reason
 
 
+@pytest.mark.slow
 def test_a_variable_has_one_value_wherever_it_stands() -> None:
     text = TEMPLATE.replace('name: "${CLUSTER_NAME}"', 'name: "${CLUSTER_NAME:=web}"', 1)
     assert _read(text).design.name == "web"
 
 
+@pytest.mark.slow
 def test_the_files_of_an_export_are_one_cluster() -> None:
     design = presets.load("eks-standard")
     exported = writing.export("capa", design, CATALOG)
@@ -264,6 +266,7 @@ def test_the_files_of_an_export_are_one_cluster() -> None:
     assert found.design.storage.model_copy(update={"snapshots": True}) == design.storage
 
 
+@pytest.mark.slow
 def test_several_clusters_are_told_apart_and_keep_their_lines() -> None:
     other = SELF_RUN.replace("shop", "pay")
     docker = "kind: DockerCluster\napiVersion: infrastructure.cluster.x-k8s.io/v1beta1\n"

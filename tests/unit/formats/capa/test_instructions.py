@@ -69,6 +69,7 @@ def test_teardown_deletes_the_secret_that_would_stop_a_second_deployment():
     assert "kubectl delete secret ha-kops-encryption" in " ".join(export_preset("ha-kops").teardown)
 
 
+@pytest.mark.slow
 def test_managed_node_groups_are_scaled_through_aws():
     """They have no Machines, which the autoscaler's Cluster API provider needs to remove a node."""
     exported = export_preset("eks-standard")
@@ -81,6 +82,7 @@ def test_managed_node_groups_are_scaled_through_aws():
         assert "cluster.x-k8s.io/replicas-managed-by" in pool["metadata"]["annotations"]
 
 
+@pytest.mark.slow
 def test_autoscaler_in_the_management_cluster_keeps_its_access_to_eks():
     exported = export_preset("eks-standard", {"nodes.pools[workers].kind": "self-managed"})
     values = read_values(exported, "cluster-autoscaler")

@@ -28,6 +28,7 @@ def _find_kubeadm_problems(text: str) -> list[tuple[str, str]]:
     ]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("line", "check"),
     [

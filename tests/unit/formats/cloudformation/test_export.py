@@ -96,6 +96,7 @@ def test_whole_file() -> None:
     kept("eks-auto.yaml", exported("eks-auto").text)
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", PRESETS)
 def test_resources_in_order(name: str) -> None:
     lines = []
@@ -106,11 +107,13 @@ def test_resources_in_order(name: str) -> None:
     kept(f"{name}.txt", "\n".join(lines) + "\n")
 
 
+@pytest.mark.slow
 def test_karpenters_pools() -> None:
     (file,) = (f for f in exported("spot-saver").files if f.name == "spot-saver-karpenter.yaml")
     kept(file.name, file.text)
 
 
+@pytest.mark.slow
 def test_same_design_gives_the_same_bytes() -> None:
     assert exported("spot-saver") == exported("spot-saver")
 
@@ -261,6 +264,7 @@ MISTAKES: dict[str, Callable[[Document], object]] = {
 }
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_what_aws_refuses_would_be_noticed(name: str) -> None:
     tree = of().tree
@@ -273,6 +277,7 @@ def test_what_aws_refuses_would_be_noticed(name: str) -> None:
 HOSTILE = ["no", "1e3", "a'b", '"', "{{ x }}", "!Ref Cluster", "${Cluster}", "a: b", "x\ny", "\\"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("hostile", HOSTILE)
 def test_odd_strings_come_back_as_they_are(hostile: str) -> None:
     key = f"arn:aws:kms:eu-central-1:123456789012:{hostile}"
@@ -294,6 +299,7 @@ def test_text_inside_a_substitution_stays_text() -> None:
         escape_for_sub("{{resolve:secretsmanager:x}}")
 
 
+@pytest.mark.slow
 def test_a_label_that_cloudformation_would_resolve_is_left_out_and_said() -> None:
     changes = {"nodes.pools[0].labels": {"Ref": "Cluster"}}
     assert all("Labels" not in g for g in of(changes).of("EKS::Nodegroup").values())
@@ -304,6 +310,7 @@ def test_a_label_that_cloudformation_would_resolve_is_left_out_and_said() -> Non
     }
 
 
+@pytest.mark.slow
 def test_a_title_never_leaves_its_comment() -> None:
     found = exported("spot-saver", {"title": "x\n---\nkind: Evil\x1b[31m"})
     assert len(list(yaml.safe_load_all(found.text))) == 1
@@ -313,6 +320,7 @@ def test_a_title_never_leaves_its_comment() -> None:
 # --- the network ---------------------------------------------------------------------------------
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("mode", "gateways", "addresses"),
     [("per-zone", 3, 3), ("single", 1, 1), ("regional", 1, 3), ("none", 0, 0)],
@@ -337,6 +345,7 @@ def test_zones_are_parameters_and_subnets_those_of_the_plan() -> None:
     assert "kubernetes.io/role/elb" in roles
 
 
+@pytest.mark.slow
 def test_machines_in_public_subnets_have_addresses_and_others_do_not() -> None:
     assert all(
         subnet["MapPublicIpOnLaunch"]
@@ -355,6 +364,7 @@ def test_existing_network_is_used_and_not_made() -> None:
     assert not any(name.startswith("Zone") for name in found.tree["Parameters"])
 
 
+@pytest.mark.slow
 def test_what_only_the_deployer_knows_is_asked_for() -> None:
     (deploy, *_) = commands(changes=VARIANTS["subnets to make in a VPC that exists"])
     assert "--parameter-overrides InternetGatewayId=..." in deploy
@@ -392,6 +402,7 @@ def test_a_range_that_cannot_be_cut_is_declined(cidr: str) -> None:
 # --- the cluster ---------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_settings_with_unsuitable_defaults_are_explicit() -> None:
     cluster = of().one("EKS::Cluster")
     assert cluster["Version"] == "1.36"
@@ -410,6 +421,7 @@ def test_what_must_outlive_the_stack_stays() -> None:
     assert "DeletionPolicy" not in found["Cluster"]
 
 
+@pytest.mark.slow
 def test_secrets_and_logs_are_under_the_key() -> None:
     found = of()
     key = {"Fn::GetAtt": ["SecretsKey", "Arn"]}
@@ -468,6 +480,7 @@ def test_machines_ask_for_tokens_and_encrypt_their_disk() -> None:
         assert data["BlockDeviceMappings"][0]["Ebs"]["Encrypted"] is True
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("types", "family", "image"),
     [
@@ -537,6 +550,7 @@ def test_fargate_wants_private_subnets() -> None:
 # --- credentials, Karpenter, commands ------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_roles_by_pod_identity_by_oidc_and_by_the_node() -> None:
     by_pod = of()
     accounts = [a["ServiceAccount"] for a in by_pod.of("EKS::PodIdentityAssociation").values()]
@@ -577,6 +591,7 @@ def test_karpenter_finds_its_subnets_its_profile_and_its_queue() -> None:
     assert "CAPABILITY_NAMED_IAM" in commands("spot-saver")[0]
 
 
+@pytest.mark.slow
 def test_karpenter_on_fargate_has_its_role_by_oidc() -> None:
     changes = {"autoscaling.karpenter.runs_on": "fargate", "identity.irsa": False}
     found = of(changes, "spot-saver")
@@ -586,6 +601,7 @@ def test_karpenter_on_fargate_has_its_role_by_oidc() -> None:
     assert "look_up ROLE_ARN_KARPENTER stack_output spot-saver KarpenterRoleArn" in script
 
 
+@pytest.mark.slow
 def test_without_static_nodes_only_coredns_is_awaited_and_it_runs_on_fargate() -> None:
     pool = {"name": "workers", "kind": "karpenter", "min": 0, "desired": 3, "max": 6}
     changes = {"autoscaling.karpenter.runs_on": "fargate", "nodes.pools": [pool]}
@@ -598,6 +614,7 @@ def test_without_static_nodes_only_coredns_is_awaited_and_it_runs_on_fargate() -
     assert script.index("apply spot-saver-karpenter") < script.index("step aws-ebs-csi-driver")
 
 
+@pytest.mark.slow
 def test_termination_handler_has_a_queue_and_groups_that_wait() -> None:
     found = of(VARIANTS["self-managed, one type"])
     group = found.of("AutoScaling::AutoScalingGroup")["WorkersAGroup"]
@@ -608,6 +625,7 @@ def test_termination_handler_has_a_queue_and_groups_that_wait() -> None:
     assert "look_up QUEUE_URL" in read_install_script(exported(changes=changes))
 
 
+@pytest.mark.slow
 def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     assert "--s3-bucket" not in commands()[0]
     pools = [{"name": f"pool-{i}", "kind": "managed-node-group"} for i in range(20)]
@@ -633,6 +651,7 @@ def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
     pytest.fail("the steps were never left out")
 
 
+@pytest.mark.slow
 def test_reasons_go_before_a_bucket_is_needed() -> None:
     """Somewhere between a template that fits and one that does not, the reasons make it fit."""
     pools = [{"name": f"p{i}", "kind": "managed-node-group"} for i in range(1)]
@@ -662,6 +681,7 @@ def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
     assert text.endswith("#   goals.rto_minutes: Agreed with support.\n")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("per_zone", "zones", "is_noted"),
     [(True, "abc", True), (True, "a", False), (False, "abc", False)],

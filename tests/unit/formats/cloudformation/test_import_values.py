@@ -143,6 +143,7 @@ def test_exports_of_other_templates_are_found() -> None:
     assert functions.resolve(found.value[0], (*found.place, 0)).value == ResourceReference(1, "S")
 
 
+@pytest.mark.slow
 @given(st.integers(16, 24), st.integers(1, 16), st.integers(4, 8))
 def test_ranges_are_cut_as_cloudformation_cuts_them(prefix: int, count: int, bits: int) -> None:
     whole = ip_network(f"10.0.0.0/{prefix}")
@@ -214,7 +215,7 @@ def mutated(luck: random.Random) -> Tree:
     return tree
 
 
-@pytest.mark.slow(except_first=True)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_any_template_is_read_or_refused(seed: int) -> None:
     luck = random.Random(seed)

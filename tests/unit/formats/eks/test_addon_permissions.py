@@ -41,6 +41,7 @@ def test_cert_manager_gets_its_role_outside_the_eks_addon(target, credentials):
     assert "rollout restart deployment/cert-manager\n" in files["addons/install.sh"]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", TARGETS)
 def test_cert_manager_can_use_the_node_role(target):
     files = list_text(export_standard(target, CERT_MANAGER | NODE_ROLE))

@@ -58,6 +58,7 @@ def test_a_connected_network_is_admitted_and_imported_without_the_vpc(target):
     assert imported.network.peer_cidrs == (OFFICE,)
 
 
+@pytest.mark.slow(except_first=True)
 def test_a_cidr_gets_one_rule_if_it_is_also_listed_as_a_connected_network(target):
     """The import of a cluster in an existing VPC cannot tell the VPC from other networks."""
     with_both, with_vpc = (export_private(target, "bastion", peers).text for peers in ([VPC], []))
@@ -65,6 +66,7 @@ def test_a_cidr_gets_one_rule_if_it_is_also_listed_as_a_connected_network(target
     assert re.findall(rule, with_both) == re.findall(rule, with_vpc) != []
 
 
+@pytest.mark.slow(except_first=True)
 def test_the_kubeconfig_is_written_on_the_host_that_reaches_the_api(target):
     files = list_files_with_readme(export_private(target, "bastion"))
     readme = next(file.text for file in files if file.name == README)

@@ -85,6 +85,7 @@ def test_same_design_gives_the_same_bytes() -> None:
     assert exported("spot-saver") == exported("spot-saver")
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", PRESETS)
 def test_readers_of_both_yaml_versions_agree(name: str) -> None:
     found = exported(name)
@@ -149,6 +150,7 @@ VARIANTS: dict[str, dict[str, Any]] = {
 }  # fmt: skip
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", VARIANTS)
 def test_every_key_is_one_eksctl_knows(name: str) -> None:
     assert strangers(of(VARIANTS[name])) == []
@@ -169,6 +171,7 @@ def test_a_wrong_key_word_or_type_would_be_noticed() -> None:
     assert len(strangers(found)) == 5
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("hostile", ["no", "1e3", "0123", "12:30", "a'b", '"', "{{ x }}", "!Ref"])
 def test_odd_strings_stay_strings(hostile: str) -> None:
     changes = {
@@ -555,6 +558,7 @@ def capacity(pool: Document) -> list[str]:
     return found
 
 
+@pytest.mark.slow
 def test_karpenters_nodes_may_join_and_its_queue_is_read() -> None:
     steps = commands("spot-saver")
     entry = next(i for i, step in enumerate(steps) if "create-access-entry" in step)

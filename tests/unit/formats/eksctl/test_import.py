@@ -403,6 +403,7 @@ def test_a_group_grows_in_place(name: str, pool: str) -> None:
     assert not any(each.finding.refused_by for each in _read(result).findings)
 
 
+@pytest.mark.slow
 def test_a_group_that_is_dealt_out_over_the_zones_keeps_what_people_wrote() -> None:
     text = shape("self-managed")
     imported = _read(text)
@@ -422,6 +423,7 @@ def test_a_group_that_is_dealt_out_over_the_zones_keeps_what_people_wrote() -> N
         assert group["availabilityZones"] == [f"eu-central-1{zone}"]
 
 
+@pytest.mark.slow
 def test_accounts_that_people_added_stay() -> None:
     content = shape("managed")
     before = _read(content).design
@@ -433,6 +435,7 @@ def test_accounts_that_people_added_stay() -> None:
     assert [each["metadata"]["name"] for each in accounts] == ["reports"]
 
 
+@pytest.mark.slow
 def test_a_group_keeps_a_name_no_design_can_hold() -> None:
     content = shape("managed").replace("name: workers-a", "name: Workers_A")
     before = _read(content).design
@@ -443,6 +446,7 @@ def test_a_group_keeps_a_name_no_design_can_hold() -> None:
     assert result == content.replace("maxSize: 4", "maxSize: 9", 1)
 
 
+@pytest.mark.slow
 def test_all_logs_stay_one_word() -> None:
     config = yaml.safe_load(shape("managed"))
     config["cloudWatch"] = {"clusterLogging": {"enableTypes": ["*"]}}
@@ -490,6 +494,7 @@ def _errors(config: dict[str, Any]) -> set[str]:
     return {each.rule for each in fired if each.severity is Severity.ERROR}
 
 
+@pytest.mark.slow
 def test_a_group_moves_inside_beside_others() -> None:
     content = yaml.safe_dump(_people_run(nodeGroups=[_GROUP, _INSIDE]), sort_keys=False)
     after = paths.replace(_read(content).design, {"nodes.pools[edge].public_ip": False})
@@ -500,6 +505,7 @@ def test_a_group_moves_inside_beside_others() -> None:
     assert yaml.safe_load(result) == _people_run(nodeGroups=[moved, _INSIDE])
 
 
+@pytest.mark.slow
 def test_fargate_has_private_subnets_beside_public_groups() -> None:
     profile = {"name": "web", "selectors": [{"namespace": "web"}]}
     config = _people_run(nodeGroups=[_GROUP], fargateProfiles=[profile])
@@ -509,6 +515,7 @@ def test_fargate_has_private_subnets_beside_public_groups() -> None:
     assert exported["vpc"]["nat"] == {"gateway": "Single"}
 
 
+@pytest.mark.slow
 def test_a_public_group_may_stand_where_no_private_subnet_is_listed() -> None:
     edge = _GROUP | {"availabilityZones": ["eu-central-1a"]}
     inside = _INSIDE | {"availabilityZones": ["eu-central-1b", "eu-central-1c"]}
@@ -528,6 +535,7 @@ def test_a_subnet_that_eksctl_finds_by_its_range_stands_in_no_way_of_an_export()
     assert _config(_read(config).design)["nodeGroups"][0]["availabilityZones"] == ["eu-central-1c"]
 
 
+@pytest.mark.slow
 def test_private_subnets_alone_do_not_want_public_load_balancers() -> None:
     private = {"private": _SUBNETS["private"]}
     config = _people_run(vpc={"id": "vpc-1", "subnets": private}, nodeGroups=[_INSIDE])

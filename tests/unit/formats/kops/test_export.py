@@ -148,11 +148,13 @@ CNIS = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", VARIANTS)
 def test_every_key_is_one_kops_knows(name: str) -> None:
     assert strangers(of(VARIANTS[name])) == []
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("cni", CNIS)
 def test_every_pod_network_is_one_key_kops_takes(cni: str) -> None:
     found = of({"network.cni": cni, "network.kube_proxy": "iptables"})
@@ -408,6 +410,7 @@ def test_one_type_on_demand_needs_no_policy() -> None:
     assert all("mixedInstancesPolicy" not in g for g in groups(of()).values())
 
 
+@pytest.mark.slow
 def test_groups_over_zones_do_not_rebalance() -> None:
     one = {"nodes.pools[0].group_per_zone": False}
     assert groups(of(one))["workers"]["suspendProcesses"] == ["AZRebalance"]
@@ -416,6 +419,7 @@ def test_groups_over_zones_do_not_rebalance() -> None:
     assert "suspendProcesses" not in groups(of(free))["workers"]
 
 
+@pytest.mark.slow
 def test_images_fit_the_architecture() -> None:
     changes = {"nodes.pools[0].image_family": "al2023", "nodes.pools[0].architecture": "arm64"}
     image = groups(of(changes))["workers-eu-central-1a"]["image"]

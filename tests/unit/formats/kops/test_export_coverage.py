@@ -86,6 +86,7 @@ def test_every_field_of_the_model_has_a_verdict_for_kops() -> None:
     assert known - set(patterns()) == set(), "verdicts of fields that are gone"
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", names())
 def test_every_field_of_a_design_is_covered_once(name: str) -> None:
     design = load(name)

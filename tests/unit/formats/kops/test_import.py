@@ -289,6 +289,7 @@ def test_gossip_against_the_stated_type_is_told_by_the_name() -> None:
     assert said.mark == reading(found, "name").mark
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("egress", "mode", "gateway"),
     [
@@ -515,6 +516,7 @@ def test_a_key_that_is_stated_already_is_not_what_another_one_means() -> None:
     assert "cloudProvider" not in ignored.remedy
 
 
+@pytest.mark.slow
 def test_prefix_lists_are_kept_beside_the_ranges_of_a_design() -> None:
     text = CLUSTER.replace("[198.51.100.0/24]", "[198.51.100.0/24, pl-0a1b]") + (
         f"  sshAccess: [pl-0c2d]\n---\n{MASTER}---\n{NODES}"
@@ -621,6 +623,7 @@ def test_lines_that_kops_does_not_take_for_separators() -> None:
     assert "KOPS-004" in rules
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("end", ["\r\n", "\r", "\r\r\n", "\x85", "\u2028"])
 def test_the_end_of_a_line_changes_no_design(end: str) -> None:
     text = "---\n".join((CLUSTER, MASTER, NODES))
@@ -729,6 +732,7 @@ def test_the_load_of_the_cluster_is_assumed_by_its_fleet() -> None:
     assert reading(found, "workload.pods").how is ValueOrigin.ASSUMED
 
 
+@pytest.mark.slow
 def test_a_price_becomes_a_whole_policy_when_the_purchase_changes() -> None:
     text = manifest(nodes={"maxPrice": "0.10"}).decode()
     before = import_file(text.encode(), "cluster.yaml", catalog=CATALOG).design

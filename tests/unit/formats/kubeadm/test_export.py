@@ -101,6 +101,7 @@ def test_readers_of_both_yaml_versions_agree(name: str) -> None:
         assert list(yaml.safe_load_all(text)) == list(second.load_all(io.StringIO(text)))
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("name", PRESETS)
 def test_commands_name_only_files_that_are_there(name: str) -> None:
     found = exported(name)
@@ -296,6 +297,7 @@ def test_labels_and_taints_are_given_when_a_machine_joins() -> None:
     ]
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "labels",
     [

@@ -63,6 +63,7 @@ def test_a_change_is_written_in_the_form_of_the_file() -> None:
     assert "encryption-provider-config: /etc" in line
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     "edits",
     [
@@ -90,6 +91,7 @@ def test_what_moves_machines_is_refused(edits: dict[str, Any]) -> None:
         changes(OLD, **edits)
 
 
+@pytest.mark.slow
 def test_a_folder_gets_a_file_for_each_kind_of_machine() -> None:
     design = import_file(OLD.encode(), "x", catalog=CATALOG).design
     changed = paths.replace(design, {"security.audit_log": True})
@@ -109,6 +111,7 @@ def test_a_folder_gets_a_file_for_each_kind_of_machine() -> None:
     assert files["shop-join-web-1.yaml"].startswith("apiVersion")
 
 
+@pytest.mark.slow
 def test_an_export_goes_back_into_its_files_byte_for_byte() -> None:
     exported = export("kubeadm", presets.load("ha-kops"), CATALOG)
     files = {
@@ -123,6 +126,7 @@ def test_an_export_goes_back_into_its_files_byte_for_byte() -> None:
         assert each.text == files[each.name]
 
 
+@pytest.mark.slow
 def test_a_file_that_a_change_names_comes_with_it() -> None:
     original = OriginalFile(OLD, "kubeadm", CATALOG)
     design = import_file(OLD.encode(), "x", catalog=CATALOG).design

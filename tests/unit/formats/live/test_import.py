@@ -801,6 +801,7 @@ def test_old_ami_release_is_reported(imported: ReadWorld, release: str, is_old: 
     assert ("NODE-122" in fired) is is_old
 
 
+@pytest.mark.slow
 def test_subnets_tagged_for_the_cni_are_pod_subnets(imported: ReadWorld) -> None:
     world = World()
     tagged = {"CidrBlock": "10.42.64.0/18", "Tags": tags(**{"kubernetes.io/role/cni": "1"})}

@@ -421,6 +421,7 @@ def test_a_slow_service_is_left_out(server: AwsServices) -> None:
     assert list(unread(found)) == ["log groups"]
 
 
+@pytest.mark.slow
 def test_a_token_that_expires_on_the_way_ends_it(server: AwsServices) -> None:
     server.fail(aws.error("ExpiredToken", 403), of("DescribeSubnets"))
     with pytest.raises(NoCredentials, match="ExpiredToken"):
@@ -469,6 +470,7 @@ def test_what_is_asked_is_told(server: AwsServices) -> None:
     assert told == [part.title for part in RESOURCE_TYPES.values()]
 
 
+@pytest.mark.slow
 def test_ctrl_c_goes_through(server: AwsServices) -> None:
     del server
 

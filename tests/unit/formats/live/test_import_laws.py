@@ -165,12 +165,14 @@ def test_the_order_of_answers_does_not_matter(answers: dict[str, Any], data: st.
         assert getattr(one, section) == getattr(other, section)
 
 
+@pytest.mark.slow
 def test_every_field_read_says_where(answers: dict[str, Any]) -> None:
     for each in read(answers, []).of(ValueOrigin.READ):
         assert each.reason.startswith("read from ")
         assert each.place is not None
 
 
+@pytest.mark.slow
 def test_a_fleet_beyond_any_load_that_a_design_can_state(answers: dict[str, Any]) -> None:
     tree = copy.deepcopy(answers)
     tree["nodegroup"]["web"]["scalingConfig"]["desiredSize"] = 200_000

@@ -170,6 +170,7 @@ def test_an_ignored_desired_size_is_not_called_in_place() -> None:
     assert desired.behavior is UpdateBehavior.MANUAL
 
 
+@pytest.mark.slow
 def test_nat_gateways_change_through_the_vpc_module() -> None:
     vpc = """\
 module "vpc" {
@@ -278,6 +279,7 @@ def test_a_change_without_an_argument_has_the_class_of_its_field() -> None:
     assert "in place" not in edit.effect
 
 
+@pytest.mark.slow
 def test_the_number_of_imports_does_not_grow(monkeypatch: pytest.MonkeyPatch) -> None:
     imports, original = [], patch.import_files
     monkeypatch.setattr(

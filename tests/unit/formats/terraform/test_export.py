@@ -79,6 +79,7 @@ def test_files_are_by_subject() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_zones_are_the_keys() -> None:
     text = exported("eks-standard").text
     assert '"${var.aws_region}a" = "10.0.32.0/19"' in text
@@ -136,6 +137,7 @@ def test_a_pool_without_a_word_for_it_is_told() -> None:
     assert found["nodes.pools[workers].warm_pool"] is State.NOT_EXPRESSIBLE
 
 
+@pytest.mark.slow
 def test_no_key_pair_is_asked_for_that_no_machine_gets() -> None:
     design = replace(load("spot-saver"), {"nodes.pools[workers].ssh": True})
     assert "key_name" not in export("terraform", design, CATALOG).text

@@ -40,6 +40,7 @@ def _list_rules(text: str, directory: Path, context: api.Context) -> set[str]:
     return {each.rule for each in api.check(api.load(directory, context)).findings}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("role", "policy", "fires"),
     [
@@ -87,6 +88,7 @@ resource "aws_eks_access_policy_association" "operator" {{
     assert _list_rules(text, tmp_path, context) & {"IAM-025", "IAM-026"} == expected
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("after", "dependency", "expected"),
     [

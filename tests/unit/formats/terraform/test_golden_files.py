@@ -34,6 +34,7 @@ def test_export_matches_the_golden_files(preset):
     }
 
 
+@pytest.mark.slow
 def test_the_flow_log_role_can_write_to_the_log_streams():
     """Unlike in CloudFormation, the ARN of a log group has no ":*" and matches no stream."""
     text = export("terraform", presets.load("eks-standard"), bundled()).text

@@ -175,6 +175,7 @@ ALREADY: list[tuple[str, Callable[[dict[str, Any]], dict[str, Any]]]] = [
 ]
 
 
+@pytest.mark.slow
 def test_what_an_apply_does_to_what_runs() -> None:
     for rule, change in ALREADY:
         assert set(_found(change(plans.plan()))) == {rule}
@@ -211,6 +212,7 @@ def test_an_endpoint_that_closes() -> None:
     assert set(_found(plans.changed(after, CLUSTER, vpc_config=was))) == {"TF-006"}
 
 
+@pytest.mark.slow
 def test_what_the_apply_adds_to_the_bill() -> None:
     def document(desired: int) -> dict[str, Any]:
         tree = plans.plan()

@@ -78,6 +78,7 @@ def context():
     return api.Context.create()
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("name", "text", "is_reported"),
     [

@@ -70,6 +70,7 @@ def list_rules(loaded: Any) -> set[str]:
     return {each.rule for each in api.check(loaded).findings}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("major", "public", "hops", "self_managed_minimum"),
     [(18, True, 2, 0), (19, False, 2, 0), (20, False, 2, 0), (21, False, 1, 1)],
@@ -96,6 +97,7 @@ def test_version_17_groups_inherit_the_worker_defaults(load: Load) -> None:
     assert found == {"web": ("m4.large", 3, 100), "old": ("m4.large", 5, 100)}
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("major", "settings", "size"),
     [

@@ -57,6 +57,7 @@ def test_a_cluster_name_that_is_a_common_word_replaces_only_the_name():
     assert common == usual.replace('"abcd"', '"node"')
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("target", ["terraform", "eksctl", "cloudformation"])
 def test_no_instruction_asks_to_edit_a_generated_file(target):
     changes = {

@@ -36,6 +36,7 @@ def edit(files: dict[str, str], logs=("api",)) -> tuple[dict[str, str], str]:
     return {name: text for name, text in texts.items() if text != files[name]}, result.obstacle
 
 
+@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("files", "name", "old", "new"),
     [

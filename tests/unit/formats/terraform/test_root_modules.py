@@ -128,6 +128,7 @@ def test_a_finding_stands_where_people_wrote_it(infra: Path) -> None:
         assert (Path(mark.file).name, mark.line) == ("main.tf", line)
 
 
+@pytest.mark.slow
 def test_values_count_in_the_order_of_terraform(infra: Path) -> None:
     for chosen, name, release in (
         ((), "third", "1.31"),

@@ -67,6 +67,7 @@ def test_odd_strings_stay_strings(text: str) -> None:
     )
 
 
+@pytest.mark.slow
 @given(trees(TEXTS))
 def test_text_has_no_tabs_no_carriage_returns_and_ends_with_a_line_feed(
     tree: dict[str, Any],
