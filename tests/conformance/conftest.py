@@ -17,8 +17,8 @@ def tofu() -> Iterator[OpenTofu]:
         yield opentofu
 
 
-@pytest.fixture(scope="package")
+@pytest.fixture(scope="module")
 def scheduler() -> Iterator[SchedulerCluster]:
-    """One control plane with kube-scheduler for all tests. Each deployment replaces the last."""
+    """A control plane with kube-scheduler. It stops with the module, because it is never idle."""
     with run_scheduler_cluster() as cluster:
         yield cluster
