@@ -95,7 +95,7 @@ def assert_upgraded(model, target: int, manual: set[str]) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=range(6))
+@pytest.mark.sample(seed=[*range(6), 12])  # with 12, the AWS CLI updates an add-on of eksctl
 @pytest.mark.parametrize(("tool", "seed"), CASES)
 def test_following_the_plan_upgrades_every_component(run, tool, seed):
     model, target = create_cluster(tool, seed)

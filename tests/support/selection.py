@@ -70,7 +70,10 @@ def _keep_samples(config: pytest.Config, items: list[pytest.Item]) -> None:
         else:
             left_out.append(item)
     if lost := set(map(_name_target_case, left_out)) - set(map(_name_target_case, kept)):
-        raise pytest.UsageError(f"A sample keeps no case of: {', '.join(sorted(lost))}")
+        names = ", ".join(sorted(lost))
+        raise pytest.UsageError(
+            f"A sample keeps no case of: {names}. Widen it, or add --exhaustive."
+        )
     items[:] = kept
     config.hook.pytest_deselected(items=left_out)
 

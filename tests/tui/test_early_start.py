@@ -31,7 +31,7 @@ from advisor.tui.widgets.requirement_settings import (
 from tests.support.new_design import build_answers
 from tests.tui.test_new_design import User, app, context, searches  # noqa: F401
 from tests.unit.recommend.sessions import get_context
-from tools.wizard_screen import wait_until_idle
+from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 # ruff: noqa: F811
 
@@ -330,7 +330,7 @@ async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     may_load.set()
     with pytest.raises(AdvisorError):
         async with app.run_test() as pilot:
-            await wait_until_idle(pilot)
+            await wait_for_screen(pilot, lambda _: app.crash is not None)
     assert app.crash is problem
 
 

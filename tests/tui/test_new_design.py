@@ -89,13 +89,23 @@ def context(catalog):
 def searches(monkeypatch):
     """The results by answers, so that all tests with the same answers search once."""
 
-    def suggest(answers, search_context, **_):
-        if answers not in SEARCHES:
-            SEARCHES[answers] = new_design.suggest_designs(answers, search_context)
+    def suggest(answers, search_context, stop_if_cancelled=lambda: None, **_):
+        if answers not in SEARCHES or answers.manifests:  # a path says nothing of its files
+            SEARCHES[answers] = new_design.suggest_designs(
+                answers, search_context, stop_if_cancelled=stop_if_cancelled
+            )
         return SEARCHES[answers]
 
     monkeypatch.setattr(recommendations, "suggest_designs", suggest)
     return SEARCHES
+
+
+@pytest.fixture
+def may_finish():
+    """Holds up a search, at most until the test ends."""
+    event = threading.Event()
+    yield event
+    event.set()
 
 
 @pytest.fixture
@@ -207,8 +217,8 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
 
 
 @pytest.mark.slow
-async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeypatch):
-    may_finish, suggest = threading.Event(), recommendations.suggest_designs
+async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeypatch, may_finish):
+    suggest = recommendations.suggest_designs
 
     def wait_and_suggest(answers, search_context, **_):
         may_finish.wait(120)
@@ -226,13 +236,15 @@ async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeyp
 
 
 @pytest.mark.slow
-async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(app, monkeypatch):
-    may_go_on, threads, derived = threading.Event(), [], []
+async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(
+    app, monkeypatch, may_finish
+):
+    threads, derived = [], []
 
     def suggest(answers, search_context, *, show_first, stop_if_cancelled):
         def wait_for_test():
             threads.append(threading.current_thread())
-            may_go_on.wait(120)
+            may_finish.wait(120)
             stop_if_cancelled()
             derived.append("an alternative")
 
@@ -247,7 +259,7 @@ async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(
         assert "★ Recommended" in screen
         assert "Searching for alternatives" in screen
         await user.press("enter " * 6, then="not saved")
-        may_go_on.set()
+        may_finish.set()
         threads[0].join()
     assert derived == []
 

@@ -33,6 +33,7 @@ from tests.support.price_list_server import price_list_server, sign_in
 from tools.wizard_screen import wait_for_screen
 
 STARTS = (None, "ha-kops", "eks-standard", "2018-kops", "shop.yaml", "infra", "new-recommended")
+QUIT_KEYS = ("q", "ctrl+c")
 SIZES = ((80, 24), (120, 40), (60, 16), (200, 60))
 
 
@@ -143,10 +144,10 @@ async def test_random_keys_before_the_engine_cause_no_error(
     typed: list[str] = []
     app = AdvisorApp(plan_early_start(home, load))
     async with app.run_test(size=SIZES[seed % len(SIZES)]) as pilot:
-        await _type(pilot, islice(keys, 15), typed)
+        await _type(pilot, (key for key in islice(keys, 15) if key not in QUIT_KEYS), typed)
         may_load.set()
-        # One of the keys that waited for the engine may quit.
-        await wait_for_screen(pilot, lambda text: "$" in text or app.return_value is not None)
+        await wait_for_screen(pilot, lambda text: "$" in text)
+        assert app.return_value is None
         await _type(pilot, keys, typed)
         app.action_interrupt()
     assert app.crash is None, typed

@@ -42,7 +42,7 @@ MOST_NODES = 24
 
 
 def pytest_generate_tests(metafunc):
-    seeds = range(30 if metafunc.config.getoption("exhaustive") else 1)
+    seeds = range(30 if metafunc.config.getoption("exhaustive") else 2)
     metafunc.parametrize("seed", seeds)
 
 

@@ -110,7 +110,6 @@ def best_of_all(its: DesignSearch, judgement: SearchContext | None = None) -> li
     return [point.figures for point in keep_non_dominated(ObjectivePoint(*each) for each in every)]
 
 
-@pytest.mark.sample(seed=[0])
 @pytest.mark.parametrize("seed", range(3))
 def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, seed: int) -> None:
     design = presets.load(("eks-standard", "ha-kops")[seed % 2])

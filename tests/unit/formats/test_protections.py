@@ -371,7 +371,6 @@ LIFT = ["announce_unprotection", "confirm_removal", "unprotect_retired", "remove
 OFF = "turn_off_attributes ingress"
 
 
-@pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, calls",
     {

@@ -31,7 +31,6 @@ def test_estimated_requests(pods, largest, vcpus):
     assert estimated.workload.cpu_requests_vcpus == pytest.approx(vcpus)
 
 
-@pytest.mark.slow(except_first=True)
 @named_cases(
     "environment, subnets",
     {

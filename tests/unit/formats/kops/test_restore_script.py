@@ -70,14 +70,13 @@ def test_settings(changes, line):
     assert line in render(changes).splitlines()
 
 
-@pytest.mark.slow
 def test_without_arguments_it_lists_the_backups(account):
     done = account.run()
     assert_unchanged(account, done, "", code=0)
     assert [line[2:] for line in done.stdout.splitlines() if line[0] == " "] == [*MAIN, *EVENTS]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(except_first=True)
 @named_cases(
     "arguments, events",
     {
@@ -113,13 +112,11 @@ def test_it_rejects(account, arguments, options, message):
     assert_unchanged(account, account.run(*arguments, **options), message)
 
 
-@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("arguments", [["--help"], [""], [MAIN[0], EVENTS[0], EVENTS[1]]])
 def test_usage(account, arguments):
     assert_unchanged(account, account.run(*arguments), "Usage: ./restore-etcd.sh [MAIN", code=2)
 
 
-@pytest.mark.slow
 def test_it_rejects_a_backup_without_data(account):
     (account.stores / "events" / EVENTS[0] / "etcd.backup.gz").unlink()
     assert_unchanged(account, account.run(MAIN[0]), "Cannot find the data")
@@ -130,14 +127,12 @@ def test_it_rejects_a_store_without_backups(account):
     assert_unchanged(account, account.run(MAIN[0]), "has no backups")
 
 
-@pytest.mark.slow
 def test_it_rejects_a_shared_store(tmp_path):
     clusters = [{"name": name, "backup_store": "s3://state/etcd"} for name in ("main", "events")]
     account = KopsAccount(tmp_path, render({"etcd.clusters": clusters}))
     assert_unchanged(account, account.run(MAIN[0]), "share a backup store")
 
 
-@pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize("count", [0, 2, 4])
 def test_it_needs_exactly_the_control_plane_nodes(account, count):
     (account.folder / "control-plane").write_text("i-a\t10.0.0.1\n" * count)
