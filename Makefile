@@ -62,9 +62,9 @@ run: $(VENV)/.installed
 		PATH="$(CURDIR)/$(BIN):$$PATH" sh tools/show_example.sh; \
 	fi
 
-# The tests of a file share designs and exports, so each file stays on one worker.
+# Neighboring tests share designs and exports, and work stealing keeps them on one worker.
 test: lint
-	$(PYTEST) -m "$(FAST)" --ignore=tests/conformance -n 2 --dist loadfile $(PYTEST_ARGS)
+	$(PYTEST) -m "$(FAST)" --ignore=tests/conformance -n 2 --dist worksteal $(PYTEST_ARGS)
 	@echo "Left out: the tests marked slow (make test-slow) and the checks by the real tools (make conformance)."
 
 test-slow: $(VENV)/.installed-dev
