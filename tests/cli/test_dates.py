@@ -5,8 +5,6 @@ import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
 
-import pytest
-
 from advisor.actions.dates import TODAY_VARIABLE, read_today
 from tests.support.dates import TODAY
 
@@ -34,7 +32,6 @@ def test_an_invalid_variable_is_named(run, monkeypatch):
     assert f"'tomorrow' in {TODAY_VARIABLE}" in done.err
 
 
-@pytest.mark.slow
 def test_a_later_export_adds_a_warning_and_keeps_the_pending_steps(run, tmp_path, monkeypatch):
     def export():
         done = run("export", "kops", "a", "-o", "out/")

@@ -27,6 +27,7 @@ RENAMED = {f"{WORKERS}.name": "apps"}
 POD_SUBNETS = {"network.pod_vpc_cidr": "100.64.0.0/16", "network.custom_networking": True}
 PREFIXES = {"network.prefix_delegation": True}
 ENDPOINTS = {"network.endpoints": ["s3", "ecr.api"]}
+PRIVATE_API = {"control_plane.endpoint.public": False, "control_plane.endpoint.private": True}
 SETTINGS = {
     "control_plane.logs": ["api"],
     "control_plane.deletion_protection": False,
@@ -56,6 +57,7 @@ EDITS = {
     | {
         "a disk and the sizes": (EKS, {}, DISK | SIZES),
         "Karpenter to Auto Mode": (EKS, KARPENTER, AUTO_MODE),
+        "an add-on alone": (EKS, {}, {"load_balancing.domain": "shop.example.org"}),
         "self-managed nodes": (SELF_MANAGED, {}, DISK),
     },
     "terraform": SHARED
@@ -71,6 +73,7 @@ EDITS = {
     },
     "kops": {
         "other nodes": (SELF_MANAGED, {}, TYPES | SIZES),
+        "a private API": (SELF_MANAGED, PRIVATE_API, PRIVATE_API | SIZES),
         "a renamed group and etcd": (SELF_MANAGED, {}, RENAMED | {"etcd.backup.retention_days": 9}),
     },
     "kubeadm": {"other nodes": (SELF_MANAGED, {}, {f"{WORKERS}.labels": {"team": "shop"}})},

@@ -85,6 +85,7 @@ def nat(mode, **fields):
 def test_nat_gateways_each_hold_an_elastic_ip(changes, gateways):
     resources = plan_resources(changes)
     assert list_az_letters(resources.of(Kind.NAT_GATEWAY)) == gateways
+    assert plan.build(build_design(changes), bundled()).facts["nat_gateways"] == len(gateways)
     assert list_az_letters(resources.of(Kind.ELASTIC_IP)) == gateways
 
 

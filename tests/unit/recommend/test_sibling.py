@@ -104,6 +104,11 @@ def test_siblings_share_the_platform_and_no_address(tool):
         assert design.origin.sibling_of == production.name
 
 
+def test_a_sibling_does_not_inherit_the_standby():
+    standby = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
+    assert derive(answer(derive_production(), standby)).regions.additional == ()
+
+
 def test_a_sibling_is_an_ordinary_design_that_follows_from_its_answers():
     _, staging, _ = derive_family()
     assert read_design(write_design(staging), "staging") == staging
