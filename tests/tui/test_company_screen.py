@@ -152,7 +152,7 @@ async def test_a_broken_file_stops_a_new_design(start, tmp_path):
     async with start(preset=None, rules=get_context().rules) as user:
         await user.wait_for("Cannot start a new design")
         # Where the screen wraps the message depends on the length of the file's path.
-        assert "12 digits" in str(user.app.screen.query_one(".dialog-text Static").render())
+        assert any("12 digits" in str(text.render()) for text in user.app.screen.query("Static"))
 
 
 @pytest.mark.parametrize(
