@@ -35,7 +35,10 @@ class Walker(User):
         return self.app.work.design
 
     async def read(self):
-        return await wait_until_idle(self.pilot)
+        """Return the screen once its previews are complete."""
+        screen = await wait_until_idle(self.pilot)
+        assert self.pane.state.previews.is_complete
+        return screen
 
     async def open(self, question):
         self.app.screen.open_question(question)
