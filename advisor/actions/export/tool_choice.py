@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Final, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from advisor import decisions
 from advisor.actions.export.design import ExportResult, export_and_check_design
 from advisor.decisions import Decision, Option
-from advisor.decisions.conditions import is_self_managed_stack
+from advisor.decisions.conditions import (
+    EKS_ONLY_TOOLS,
+    SELF_MANAGED_ONLY_TOOLS,
+    is_self_managed_stack,
+)
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
@@ -69,9 +73,11 @@ class ToolOption:
     target: str
     option: Option
     row: OptionRow | None = None
-    """The design after switching to the target. None if it stays as it is, or cannot switch."""
-    result: ExportResult | None = None
-    """The files. A target that would reject them still has some."""
+    """The switch to the target. None if the design stays as it is, or cannot switch.
+
+    A switch to another type of control plane has no design, which is derived when it is chosen."""
+    result: ExportResult | Literal["deferred"] | None = None
+    """The files, even if the target rejects them. Deferred for a target that was ruled out."""
     obstacle: Obstacle | None = None
 
 
@@ -105,14 +111,23 @@ def assess_target(session: Session, target: str) -> ToolOption:
         return _export(tool, design, session)
     if is_imported(design) and (unchanged := _export(tool, design, session)).result:
         return unchanged
+    is_eks = design.control_plane.managed
+    if target in (SELF_MANAGED_ONLY_TOOLS if is_eks else EKS_ONLY_TOOLS):
+        row = OptionRow(tool.option, TOOL_QUESTION.path, False, session.evaluation, None, None)
+        needed = _explain_needed_control_plane(tool.option.label, is_eks=not is_eks)
+        return replace(tool, row=row, result="deferred", obstacle=needed)
     row = session.preview(TOOL_QUESTION, target)
     if row.design is None:
         return replace(tool, obstacle=Obstacle("not possible", row.refused))
-    tool = _export(replace(tool, row=row), row.design, session)
-    obstacle = _find_architecture_change(tool.option.label, design, row.design)
     errors = (f for f in row.new_problems if f.severity is Severity.ERROR or f.rule in _NOT_BUILT)
-    obstacle = obstacle or tool.obstacle or _explain_errors([*errors])
-    return replace(tool, obstacle=obstacle or _find_added_nat_gateways(tool.option.label, row))
+    obstacle = (
+        _find_architecture_change(tool.option.label, design, row.design)
+        or _explain_errors([*errors])
+        or _find_added_nat_gateways(tool.option.label, row)
+    )
+    if obstacle:
+        return replace(tool, row=row, result="deferred", obstacle=obstacle)
+    return _export(replace(tool, row=row), row.design, session)
 
 
 def _export(tool: ToolOption, design: Design, session: Session) -> ToolOption:
@@ -135,14 +150,17 @@ def _explain_errors(errors: Sequence[Finding]) -> Obstacle | None:
     return Obstacle("cannot build it", f"{first.message} {first.remedy}")
 
 
+def _explain_needed_control_plane(label: str, *, is_eks: bool) -> Obstacle:
+    needed = "Amazon EKS" if is_eks else "self-managed"
+    return Obstacle(
+        "needs EKS" if is_eks else "self-managed only",
+        f"To use {label}, the control plane would have to be {needed}.",
+    )
+
+
 def _find_architecture_change(label: str, before: Design, after: Design) -> Obstacle | None:
     if before.control_plane.managed != after.control_plane.managed:
-        is_eks = after.control_plane.managed
-        needed = "Amazon EKS" if is_eks else "self-managed"
-        return Obstacle(
-            "needs EKS" if is_eks else "self-managed only",
-            f"To use {label}, the control plane would have to be {needed}.",
-        )
+        return _explain_needed_control_plane(label, is_eks=after.control_plane.managed)
     for decision, pool in list_architecture_questions(before):
         if pool is not None or decision is TOOL_QUESTION:
             continue

@@ -137,6 +137,24 @@ def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context, pr
         "Cluster API would create 3 NAT gateways, but you chose a single one.",
     )
     assert recommendation.target == recommended
+    assert assess_target(session, "capa").result == "deferred"
+
+
+@pytest.mark.parametrize(
+    ("preset", "target", "summary"),
+    [
+        ("eks-standard", "kops", "self-managed only"),
+        ("eks-standard", "kubeadm", "self-managed only"),
+        ("ha-kops", "eksctl", "needs EKS"),
+        ("ha-kops", "terraform", "needs EKS"),
+    ],
+)
+def test_a_tool_for_another_control_plane_is_neither_derived_nor_exported(
+    context, monkeypatch, preset, target, summary
+):
+    monkeypatch.delattr(Session, "preview")
+    tool = assess_target(open_session(context, preset), target)
+    assert (tool.obstacle.summary, tool.result, tool.row.design) == (summary, "deferred", None)
 
 
 @pytest.mark.parametrize("tool", [Tool.CLOUDFORMATION, Tool.EKSCTL, Tool.TERRAFORM])
