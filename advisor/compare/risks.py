@@ -13,11 +13,8 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
-from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.provisioning import takes_etcd_backups
 from advisor.plan.replication import backup_regions
-from advisor.plan.required_sizes import must_survive_zone_outage
-from advisor.plan.zone_capacity import get_level_for_running_nodes
 from advisor.recommend.capabilities import describe_removed_capabilities
 from advisor.rules import Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
@@ -33,8 +30,6 @@ class Risks(NamedTuple):
     """Its results in those in which it may, because the outcome of one design is unknown."""
     unknown: tuple[ScenarioResult, ...]
     """Its results in those whose outcome is unknown in both designs."""
-    capacity_level: ZoneLossCapacity | None
-    """Its capacity after an AZ outage, if that is lower. Each design's scenarios use its own."""
     has_more_spot: bool
     commitment_years: int | None
     """Its longest Savings Plan or reservation, if it commits more money than the rival."""
@@ -58,7 +53,6 @@ def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
         worse=tuple(change.after for change in changes if _is_worse(change)),
         undecided=tuple(change.after for change in open_changes if change.differs),
         unknown=tuple(change.after for change in open_changes if not change.differs),
-        capacity_level=_find_lower_level(design, rival),
         has_more_spot=_get_spot_percent(design) > _get_spot_percent(rival),
         commitment_years=_find_larger_commitment(design, rival),
         lost_backups=_list_lost_backups(design.design, rival.design),
@@ -86,7 +80,7 @@ def _list_own_components(design: Evaluation, rival: Evaluation) -> tuple[str, ..
 
 
 def _list_outcomes(change: ScenarioChange) -> list[Change[Outcome]]:
-    before, after = change.before, change.after
+    before, after = change.deciding
     return [
         Change(before.workloads.outcome, after.workloads.outcome),
         Change(before.protectable.outcome, after.protectable.outcome),
@@ -110,14 +104,6 @@ def _may_be_worse(change: ScenarioChange) -> bool:
         and each.after is not Outcome.UNAFFECTED
         for each in _list_outcomes(change)
     )
-
-
-def _find_lower_level(design: Evaluation, rival: Evaluation) -> ZoneLossCapacity | None:
-    if not all(must_survive_zone_outage(each.design) for each in (design, rival)):
-        return None
-    own, other = (get_level_for_running_nodes(each.design) for each in (design, rival))
-    levels = list(ZoneLossCapacity)
-    return own if levels.index(own) > levels.index(other) else None
 
 
 def _find_larger_commitment(design: Evaluation, rival: Evaluation) -> int | None:

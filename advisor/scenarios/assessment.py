@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
+from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.autoscaling import SettledCluster
 from advisor.plan.failover import plan_failover
 from advisor.plan.simulation import Method
 from advisor.scenarios.api_health import check_api
 from advisor.scenarios.application_health import Situation, check_application
 from advisor.scenarios.baseline import limit_to_healthy_capacity, list_assumptions
-from advisor.scenarios.capacity_health import check_capacity
+from advisor.scenarios.capacity_health import check_capacity, measure_waiting_share, report_wait
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import (
     LAUNCHES,
@@ -33,6 +34,7 @@ from advisor.scenarios.outcomes import (
     Outcome,
     ServiceHealth,
     describe_unknown_field,
+    find_worst,
     report_unknown,
 )
 from advisor.scenarios.region_failover import assess_failover
@@ -62,6 +64,13 @@ class Assessment(NamedTuple):
     """None if the design has no pod shapes."""
     assumptions: tuple[str, ...] = ()
     """What the verdict counts on that neither the input nor an export provides, as clauses."""
+    at_goal_level: Assessment | None = None
+    """None if the capacity level makes no difference."""
+
+    @property
+    def judged(self) -> Assessment:
+        """The same failure, in which new nodes count only as far as the capacity level allows."""
+        return self.at_goal_level or self
 
     @property
     def api(self) -> Impact:
@@ -75,12 +84,48 @@ class Assessment(NamedTuple):
 
 
 def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assessment:
-    """Return what happens when ``components`` fail before or at peak load."""
+    """Return what happens when ``components`` fail. The goals decide only ``judged``."""
     failure = Failure.of(components, cluster)
+    judged = _assess_at_level(cluster, failure._replace(level=cluster.zone_loss_capacity))
+    if not judged.failure.zones:
+        return judged
+    actual = _assess_zone_loss(cluster, failure, judged)
+    return judged if actual is judged else actual._replace(at_goal_level=judged)
+
+
+def _assess_zone_loss(cluster: RunningCluster, failure: Failure, known: Assessment) -> Assessment:
+    """Count on new nodes, but report the pods that wait for them. ``known`` only saves work."""
+
+    def assess(level: ZoneLossCapacity) -> Assessment:
+        if level is known.failure.level:
+            return known
+        return _assess_at_level(cluster, failure._replace(level=level))
+
+    share = measure_waiting_share(cluster, known.losses)
+    if not share:  # the totals fit, but single pods may not
+        normal = assess(ZoneLossCapacity.NORMAL)
+        share = measure_waiting_share(cluster, normal.losses, normal.rescheduling)
+        if not share:
+            return normal
+    grown = assess(ZoneLossCapacity.WAIT)
+    if grown.capacity.outcome is Outcome.UNKNOWN:  # pods lack nodes, with an autoscaler or without
+        return assess(ZoneLossCapacity.PEAK)
+    if grown.capacity.outcome is not Outcome.UNAFFECTED:
+        return grown
+    share = measure_waiting_share(cluster, grown.losses, grown.rescheduling) or share
+    wait = report_wait(cluster, share)
+    return grown._replace(
+        states=tuple(s._replace(impact=wait) if s.name == CAPACITY else s for s in grown.states),
+        workloads=find_worst((grown.workloads, wait)),
+        protectable=find_worst((grown.protectable, wait)),
+    )
+
+
+def _assess_at_level(cluster: RunningCluster, failure: Failure) -> Assessment:
     api = check_api(cluster, failure)
     shifted = _can_shift_away(cluster, failure)
     if shifted:
-        failure = Failure(failure.names, failure.degraded_zones, frozenset())
+        failure = failure._replace(zones=failure.degraded_zones, degraded_zones=frozenset())
     api_works = api.impact.outcome is not Outcome.DOWN
     has_system_images = not _lacks_system_images(cluster, failure)
     launch_blocker = cluster.find_launch_blocker(failure.names, failure.zones)
@@ -182,7 +227,7 @@ def _reschedule_pods(
         return Rescheduling(Method.NOT_EVALUATED, unmodeled=(f"it requires {blocker}",))
     nodes = {name for name in failure.names if name.startswith("node:")}
     limits = {}
-    normal_only = failure.needs_spare_for_normal_load(cluster)
+    normal_only = failure.needs_spare_for_normal_load
     for loss in losses:
         name = loss.group.pool.name
         for zone, count in loss.group.nodes.items() if loss.reclaimed else ():
@@ -255,7 +300,7 @@ def _describe_stranded(
     outcome = Outcome.DEGRADED if workload.available else Outcome.DOWN
     unprotected = explain_stranded(pending) if situation.failure.zones else None
     cause = f"pods of {pending.name} stay Pending"
-    if pending.cause.needs_nodes and situation.failure.needs_spare_for_normal_load(cluster):
+    if pending.cause.needs_nodes and situation.failure.needs_spare_for_normal_load:
         cause = f"pods of {pending.name} need new nodes"
     if unprotected is not None:
         cause = f"{unprotected.name} {unprotected.reason}"

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from math import floor, isinf
 from typing import Final
 
+from advisor.durations import format_duration
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.simulation import Method
 from advisor.scenarios.cluster import RunningCluster
@@ -59,9 +60,9 @@ def check_capacity(
             return ServiceHealth(CAPACITY, unknown, f"{count}; {unknown.cause}")
         return ServiceHealth(CAPACITY, _report_replacement(cluster, failure, lost), count)
     health = _compare_with_peak(cluster, failure, losses, pods, is_lasting=is_lasting)
-    if failure.needs_spare_for_normal_load(cluster):
+    if failure.needs_spare_for_normal_load:
         health = _compare_with_normal_load(cluster, losses, pods, health)
-    if health.works or cluster.zone_loss_capacity is ZoneLossCapacity.PEAK or not failure.zones:
+    if health.works or failure.level is ZoneLossCapacity.PEAK or not failure.zones:
         return health
     if launch_blocker:
         impact = health.impact._replace(cause=launch_blocker)
@@ -69,6 +70,33 @@ def check_capacity(
     if not any(loss.can_launch for loss in losses) and cluster.find_unknown("autoscaling.engine"):
         return ServiceHealth(CAPACITY, report_unknown("autoscaling.engine"), health.detail)
     return health
+
+
+def measure_waiting_share(
+    cluster: RunningCluster, losses: Sequence[GroupLoss], pods: Rescheduling | None = None
+) -> float:
+    """Return the share of the pods at normal load that an AZ outage leaves without a node."""
+    counts, lost = [loss.healthy for loss in losses], sum(loss.lost for loss in losses)
+    if not lost:
+        return 0
+    if all(loss.group.is_fargate for loss in losses):
+        return lost / (lost + sum(counts))
+    if cluster.workers.unknown_capacity:
+        return 0
+    if pods and pods.cluster and not pods.at_peak and (waiting := pods.count_waiting_for_nodes()):
+        return waiting / sum(each.replicas for each in pods.cluster.placements[0].pod_sets)
+    return max(0, 1 - cluster.workers.compute_served_share(counts, zone_lost=True, peak=False))
+
+
+def report_wait(cluster: RunningCluster, share: float) -> Impact:
+    """Return the impact of an AZ outage after which ``share`` of the pods need new nodes."""
+    seconds = cluster.timings.reschedule_minutes * 60 + cluster.launch_seconds
+    service = "Fargate" if all(group.is_fargate for group in cluster.workers.groups) else "EC2"
+    cause = (
+        f"{max(share, 0.01):.0%} of the pods wait about {format_duration(seconds)} for new nodes, "
+        f"or longer if {service} lacks capacity"
+    )
+    return Impact(Outcome.DEGRADED, cause, seconds, waiting=share)
 
 
 def _compare_with_normal_load(
@@ -214,7 +242,7 @@ def _check_without_nodes(
     if growth_blocked and (factor > 1 or any(loss.lost for loss in losses)):
         impact = Impact(Outcome.DEGRADED, "Fargate cannot start more pods", served=1 / factor)
         return ServiceHealth(CAPACITY, impact)
-    waits = cluster.zone_loss_capacity is ZoneLossCapacity.WAIT
+    waits = failure.level is ZoneLossCapacity.WAIT
     if failure.zones and not waits and any(loss.lost for loss in losses):
         return ServiceHealth(CAPACITY, Impact(Outcome.DEGRADED, "Fargate keeps no spare capacity"))
     return ServiceHealth(CAPACITY, Impact(Outcome.UNAFFECTED, "Fargate runs the pods"), detail)
@@ -234,7 +262,9 @@ def _describe_share(
     text = f"{count}, with capacity for {now:.0%} of peak demand"
     spare = count_spare_nodes(cluster, failure, losses)
     if spare is None:
-        return f"{text} ({now * cluster.design.workload.peak_factor:.0%} of normal demand)"
+        counts, zone_lost = [loss.healthy for loss in losses], bool(failure.zones)
+        normal = cluster.workers.compute_served_share(counts, zone_lost=zone_lost, peak=False)
+        return text if isinf(normal) else f"{text} ({normal:.0%} of normal demand)"
     return f"{text} ({spare or 'no'} spare node{'' if spare == 1 else 's'})"
 
 

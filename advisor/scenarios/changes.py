@@ -25,7 +25,7 @@ class ScenarioChange(NamedTuple):
 
     @property
     def differs(self) -> bool:
-        """Whether the outcome changes for the workloads or the API."""
+        """Whether the outcome or its verdict changes for the workloads or the API."""
         return any(self._steps)
 
     @property
@@ -50,7 +50,25 @@ class ScenarioChange(NamedTuple):
         return self.after.api.cause if self.is_api_only else self.after.cause
 
     @property
+    def judged(self) -> ScenarioChange:
+        """The change as each design's capacity level judges it."""
+        return ScenarioChange(self.before.judged, self.after.judged)
+
+    @property
+    def deciding(self) -> ScenarioChange:
+        """This change or, if one level judges equal outcomes, the judged one.
+
+        A wait for new nodes and a lasting shortage are both "degraded", but are not as good.
+        """
+        is_one_level = self.before.capacity_level is self.after.capacity_level
+        return self.judged if is_one_level and not any(self._outcome_steps) else self
+
+    @property
     def _steps(self) -> tuple[int, ...]:
+        return self.deciding._outcome_steps
+
+    @property
+    def _outcome_steps(self) -> tuple[int, ...]:
         before, after = self.before, self.after
         return (
             after.workloads.outcome.rank - before.workloads.outcome.rank,
@@ -60,7 +78,7 @@ class ScenarioChange(NamedTuple):
 
     @property
     def _served_change(self) -> float:
-        before, after = self.before.protectable, self.after.protectable
+        before, after = (result.protectable for result in self.deciding)
         if before.outcome is not Outcome.DEGRADED or before.served is None or after.served is None:
             return 0.0
         change = after.served - before.served
@@ -77,8 +95,8 @@ def list_differences(
 def list_regressions(
     before: Iterable[ScenarioResult], after: Iterable[ScenarioResult]
 ) -> tuple[ScenarioChange, ...]:
-    """Return the scenarios that get worse. A change is safe only if there are none."""
-    return tuple(change for change in map(ScenarioChange, before, after) if change.worse)
+    """Return the scenarios that are judged worse. A change is safe only if there are none."""
+    return tuple(change for change in map(ScenarioChange, before, after) if change.judged.worse)
 
 
 def list_unconfirmed_fixes(

@@ -49,6 +49,8 @@ class Failure(NamedTuple):
     """The AZs that are down."""
     degraded_zones: frozenset[str]
     """The AZs that lose requests while their nodes stay Ready."""
+    level: ZoneLossCapacity = ZoneLossCapacity.WAIT
+    """The load that the nodes outside ``zones`` must hold without launches."""
 
     @classmethod
     def of(cls, names: Iterable[str], cluster: RunningCluster) -> Failure:
@@ -62,9 +64,10 @@ class Failure(NamedTuple):
             lost.add(LAUNCHES)
         return cls(frozenset(lost), zones, _list_qualifiers(lost, "degraded:") - zones)
 
-    def needs_spare_for_normal_load(self, cluster: RunningCluster) -> bool:
+    @property
+    def needs_spare_for_normal_load(self) -> bool:
         """Return whether launches count only toward the load above normal."""
-        return bool(self.zones) and cluster.zone_loss_capacity is ZoneLossCapacity.NORMAL
+        return bool(self.zones) and self.level is ZoneLossCapacity.NORMAL
 
     def list_qualifiers(self, prefix: str) -> frozenset[str]:
         """Return what follows ``prefix`` in the failed components, such as their AZs."""
@@ -94,10 +97,10 @@ def apply_failure(
 ) -> tuple[GroupLoss, ...]:
     """Return what remains of each node group.
 
-    An AZ outage often disrupts launches in the other AZs too, so the design's capacity level says
+    An AZ outage often disrupts launches in the other AZs too, so the capacity level says
     whether they are counted on.
     """
-    counts_on_launches = cluster.zone_loss_capacity is not ZoneLossCapacity.PEAK
+    counts_on_launches = failure.level is not ZoneLossCapacity.PEAK
     no_launches = LAUNCHES in failure.names
     single_nodes = [name.rsplit("/", 2)[:2] for name in failure.list_qualifiers("node:")]
     hit = {pool for pool, _ in single_nodes}

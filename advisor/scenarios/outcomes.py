@@ -51,7 +51,7 @@ class Outcome(StrEnum):
     """Nothing is lost, or something that is already running takes over within minutes."""
     UNKNOWN = "unknown"
     DEGRADED = "degraded"
-    """Capacity or requests are lost for as long as the failure lasts."""
+    """Capacity or requests are lost until new nodes run, or for as long as the failure lasts."""
     DOWN = "down"
 
     @property
@@ -75,13 +75,16 @@ class Impact(NamedTuple):
     """The share of peak demand that is still served, if it is known and below 1."""
     missing_field: str = ""
     """The design field that an unknown outcome depends on."""
+    waiting: float | None = None
+    """The share of the pods that wait for new nodes. The cause then says for how long."""
 
     @property
-    def severity(self) -> tuple[int, float, float]:
-        """A sort key: the outcome, then the share that is lost, then the duration."""
+    def severity(self) -> tuple[int, float, float, float]:
+        """A sort key: the outcome, the share that is lost, the duration, the share that waits."""
         lost = 0.0 if self.served is None else 1 - self.served
         without_failover = 0.0 if self.outcome is Outcome.UNAFFECTED else inf
-        return _RANKS[self.outcome], lost, self.failover_seconds or without_failover
+        seconds = self.failover_seconds or without_failover
+        return _RANKS[self.outcome], lost, seconds, self.waiting or 0.0
 
 
 def report_unknown(field: str) -> Impact:

@@ -35,9 +35,19 @@ class ScenarioResult(NamedTuple):
     zone: str = ""
     """The AZ of that component."""
     capacity_level: ZoneLossCapacity | None = None
-    """The capacity after an AZ outage that the result is based on; None for other scenarios."""
+    """The capacity after an AZ outage that ``met`` requires; None for other scenarios."""
     assumptions: tuple[str, ...] = ()
     """What the result counts on that no export does for you, as clauses."""
+    at_goal_level: ScenarioResult | None = None
+    """None if the capacity level makes no difference."""
+
+    @property
+    def judged(self) -> ScenarioResult:
+        """The result by which goals and rankings decide. Reports show this result's own outcome.
+
+        New nodes count only as far as ``capacity_level`` allows, and waiting for them is no loss.
+        """
+        return self.at_goal_level or self
 
     @property
     def impact(self) -> Impact:
@@ -46,8 +56,8 @@ class ScenarioResult(NamedTuple):
 
     @property
     def avoidable(self) -> Impact:
-        """Like ``impact``, but without the workloads in ``unprotected``. It decides ``met``."""
-        return choose_leading_impact(self.protectable, self.api)
+        """The judged impact, without the workloads in ``unprotected``. It decides ``met``."""
+        return choose_leading_impact(self.judged.protectable, self.api)
 
     @property
     def outcome(self) -> Outcome:
@@ -66,8 +76,13 @@ class ScenarioResult(NamedTuple):
 
     @property
     def met(self) -> bool:
-        """Whether the scenario is survived, apart from the workloads in ``unprotected``."""
-        return self.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
+        """Whether a goal to survive the scenario is met, apart from ``unprotected``."""
+        return self.judged.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
+
+    @property
+    def has_exceptions(self) -> bool:
+        """Whether it is ``met`` only because no choice of nodes protects what fails."""
+        return self.met and not self.judged.survived
 
     @property
     def is_undecided(self) -> bool:
@@ -120,8 +135,8 @@ class ScenarioResults:
 
     @property
     def missed(self) -> tuple[ScenarioResult, ...]:
-        """The required scenarios that are not met, which includes those with an unknown result."""
-        return tuple(result for result in self.required if not result.met)
+        """The judged results of the required scenarios that are not met, or not known to be."""
+        return tuple(result.judged for result in self.required if not result.met)
 
     @cached_property
     def unprotected(self) -> tuple[UnprotectedWorkload, ...]:
@@ -130,7 +145,7 @@ class ScenarioResults:
         reasons = (explain_unprotected(application, self.cluster) for application in applications)
         known = {workload.name: workload for workload in reasons if workload}
         for zone in self.cluster.zones if self._design.workload.shapes else ():
-            assessment = self.assess([f"zone:{zone}"])
+            assessment = self.assess([f"zone:{zone}"]).judged
             names = {state.name for state in assessment.states if state.unprotected}
             for stranded in assessment.rescheduling.stranded if assessment.rescheduling else ():
                 workload = explain_stranded(stranded.pods)
@@ -143,7 +158,7 @@ class ScenarioResults:
         return tuple(known.values())
 
     def at_level(self, level: ZoneLossCapacity) -> ScenarioResults:
-        """Return the results of the same nodes, for another capacity after an AZ outage."""
+        """Return the results of the same nodes, judged by another capacity after an AZ outage."""
         if level is self.cluster.zone_loss_capacity:
             return self
         goals = self._design.goals.model_copy(update={"capacity_after_zone_loss": level})
@@ -168,6 +183,15 @@ class ScenarioResults:
             impact = explain_absence(scenario_id, self.cluster)
             return ScenarioResult(scenario, impact, impact, impact)
         assessments = [self.assess([component.name]) for component in components]
+        result = self._combine(scenario, components, assessments)
+        if not any(each.at_goal_level for each in assessments):
+            return result
+        judged = self._combine(scenario, components, [each.judged for each in assessments])
+        return result._replace(at_goal_level=judged)
+
+    def _combine(
+        self, scenario: Scenario, components: Sequence[Component], assessments: Sequence[Assessment]
+    ) -> ScenarioResult:
         worst, verdict = max(zip(components, assessments, strict=True), key=lambda p: _rank(p[1]))
         unprotected = (
             state.name
@@ -183,7 +207,7 @@ class ScenarioResults:
             tuple(dict.fromkeys(unprotected)),
             worst.name,
             worst.zone,
-            self.cluster.zone_loss_capacity if scenario_id in ZONE_SCENARIOS else None,
+            self.cluster.zone_loss_capacity if scenario.id in ZONE_SCENARIOS else None,
             verdict.assumptions,
         )
 

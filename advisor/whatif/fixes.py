@@ -136,7 +136,13 @@ class _Search:
         self._design = evaluation.design
         self._trial = trial
         self._catalog = catalog
-        self.before = _rank(trial(evaluation.scenarios))
+        result = trial(evaluation.scenarios)
+        # What the capacity level requires comes first. After that, a fix ends the wait for nodes.
+        self._aims_at_level = any(_rank(result.judged))
+        self.before = self._rank(result)
+
+    def _rank(self, result: ScenarioResult | Assessment) -> _Ranks:
+        return _rank(result.judged if self._aims_at_level else result)
 
     def run(self, *, add_nodes: bool) -> Iterator[tuple[_Plan, _Ranks]]:
         """Yield each single change that helps, and a combination if that achieves more."""
@@ -176,11 +182,12 @@ class _Search:
         change = Change(" and ".join(filter(None, [", ".join(titles[:-1]), titles[-1]])), changes)
         after = evaluator(self._apply(changes))
         mitigation = assess_mitigation(change, self._evaluation, after, self._catalog)
+        worst = max(_rank(self._trial(after.scenarios)))
         return replace(
             mitigation,
             keeps=tuple(name for name, improved in kept.items() if improved),
             usd_known=mitigation.usd_known and all(remedy.priced for remedy in remedies),
-            outcome=next(each for each in Outcome if each.rank == max(ranks)),
+            outcome=next(each for each in Outcome if each.rank == worst),
             meets=not ranks.protectable and not ranks.api,
         )
 
@@ -190,7 +197,8 @@ class _Search:
             design = self._apply(_merge_changes(self._list_remedies(plan)))
         except ValueError:
             return None
-        return _rank(self._trial(evaluate_scenarios(design, self._catalog, simulate_pods=simulate)))
+        results = evaluate_scenarios(design, self._catalog, simulate_pods=simulate)
+        return self._rank(self._trial(results))
 
     def _apply(self, changes: Mapping[str, Any]) -> Design:
         """Return the changed design. No remedy touches the pod shapes, which are slow to copy."""

@@ -11,7 +11,7 @@ from advisor.catalog import Catalog
 from advisor.changes import Change
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.scenarios import ScenarioId
+from advisor.scenarios import Outcome, ScenarioId
 from advisor.scenarios.rescheduling import Rescheduling
 from advisor.whatif.fixes import Evaluator, OutageMitigation, Trial, assess_mitigation, find_fixes
 from advisor.whatif.pending_fixes import (
@@ -27,9 +27,10 @@ def find_mitigations(
     found: FailureSimulation, evaluation: Evaluation, catalog: Catalog, evaluator: Evaluator
 ) -> tuple[OutageMitigation, ...]:
     """Return the changes that would help, most effective and cheapest first; none if survived."""
-    if found.survived:
+    judged = found.assessment.judged
+    if found.survived and (found.scenario or judged).judged.workloads.outcome is Outcome.UNAFFECTED:
         return ()
-    pods = found.rescheduling
+    pods = judged.rescheduling
     for_pods = list(_price_pending_fixes(pods, evaluation, catalog, evaluator)) if pods else []
     add_nodes = not any(each.changes for each in for_pods)
     fixes = find_fixes(evaluation, _build_trial(found), catalog, evaluator, add_nodes=add_nodes)

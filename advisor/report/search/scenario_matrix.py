@@ -10,9 +10,9 @@ from advisor.recommend.objectives import compute_objectives
 from advisor.report.wording.scenarios import describe_unprotected, name_failure, qualify_change
 from advisor.scenarios import (
     Outcome,
+    ScenarioChange,
     ScenarioResult,
     list_differences,
-    list_regressions,
     list_required_scenarios,
 )
 
@@ -41,11 +41,11 @@ def build_scenario_matrix(evaluations: Sequence[Evaluation]) -> ScenarioMatrix:
             rows.append(MatrixRow(f"{scenario.short_title} (required)", results))
         elif len(set(map(format_outcome, results))) > 1:
             rows.append(MatrixRow(scenario.short_title, results))
-        elif not results[0].met:
+        elif not (results[0].survived or results[0].has_exceptions):
             shared.append(name_failure(scenario))
     notes = []
     if unprotected := describe_unprotected(evaluations[0].scenarios):
-        marked = any(result.met and not result.survived for row in rows for result in row.results)
+        marked = any(result.has_exceptions for row in rows for result in row.results)
         notes.append(f"* {unprotected}" if marked else unprotected)
     if shared:
         subject = "It is" if len(evaluations) == 1 else "Every design is"
@@ -55,7 +55,7 @@ def build_scenario_matrix(evaluations: Sequence[Evaluation]) -> ScenarioMatrix:
 
 def format_outcome(result: ScenarioResult) -> str:
     """Return the outcome, with an asterisk if only workloads that nodes cannot protect suffer."""
-    if result.met and not result.survived:
+    if result.has_exceptions:
         return f"{result.outcome}*"
     api_only = result.workloads.outcome is Outcome.UNAFFECTED and not result.survived
     return f"API {result.outcome}" if api_only else result.outcome.value
@@ -64,7 +64,7 @@ def format_outcome(result: ScenarioResult) -> str:
 def describe_scenario_changes(before: Evaluation, after: Evaluation) -> str:
     """Return ``worse: EC2 launch outage; better: AZ degraded``, or ``same``."""
     required = list_required_scenarios(before.design)
-    worse = list_regressions(before.scenarios, after.scenarios)
+    worse = [c for c in map(ScenarioChange, before.scenarios, after.scenarios) if c.worse]
     better = [c for c in list_differences(before.scenarios, after.scenarios) if c.better]
     parts = [
         f"{label}: "

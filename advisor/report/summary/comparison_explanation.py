@@ -10,7 +10,6 @@ from advisor.compare.risks import Risks
 from advisor.evaluate import Evaluation
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
-from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.recommend import Verdict
 from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
@@ -21,10 +20,6 @@ from advisor.report.wording.scenario_outcomes import explain_change_with_cause, 
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
 
 _MAX_COMPONENTS: Final = 3
-_LOWER_LEVELS: Final = {
-    ZoneLossCapacity.NORMAL: "After an AZ outage, its nodes are sized for the normal load only.",
-    ZoneLossCapacity.WAIT: "After an AZ outage, its pods may wait for new nodes.",
-}
 
 
 class CauseText(NamedTuple):
@@ -151,8 +146,6 @@ def _name_or_count(results: Sequence[ScenarioResult], noun: str) -> str:
 
 
 def _iter_other_risks(risks: Risks, name: str, rival: str) -> Iterator[str]:
-    if risks.capacity_level:
-        yield _LOWER_LEVELS[risks.capacity_level]
     if risks.has_more_spot:
         yield "Its Spot nodes can be reclaimed at 2 minutes' notice."
     if years := risks.commitment_years:

@@ -115,7 +115,7 @@ def describe_cost_and_scenario_change(before: Evaluation, after: Evaluation) -> 
 
 def _is_known(change: ScenarioChange) -> bool:
     """Return False if a missing value leaves it open which design does better."""
-    before, after = change.before, change.after
+    before, after = change.deciding
     parts = (
         {before.workloads.outcome, after.workloads.outcome},
         {before.protectable.outcome, after.protectable.outcome},

@@ -43,7 +43,7 @@ from advisor.report.wording.scenarios import (
     name_failure,
 )
 from advisor.scenarios import Impact, Outcome, Scenario, ScenarioResult, ScenarioResults
-from advisor.scenarios.definitions import get_launch_outage_rate
+from advisor.scenarios.definitions import get_launch_outage_rate, list_required_scenarios
 from advisor.scenarios.failure import REGION_NETWORK
 from advisor.scenarios.outcomes import ServiceHealth
 from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
@@ -63,6 +63,10 @@ def summarize_failure(result: FailureResult, screen: Screen) -> str:
         for subject, part in verdicts
         if part.outcome is not Outcome.UNAFFECTED or part.failover_seconds
     ]
+    scenario = impact.scenario
+    is_required = scenario and scenario.scenario.id in list_required_scenarios(cluster.design)
+    if scenario and is_required and scenario.met is not scenario.survived:
+        facts.append(_describe_requirements([scenario]))
     facts += _list_remedies(result)
     hidden = len(impact.states) - len(states)
     more = f"{format_count(hidden, 'more status', 'more statuses')}, " if hidden else ""
@@ -153,7 +157,7 @@ def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: 
         )
         for result, fix in known
     ]
-    if all(result.survived for result, _ in known):
+    if all(result.survived and result.met for result, _ in known):
         header, rows = header[:-1], [row[:-1] for row in rows]
     major_gaps, minor_gaps = summarize_design_gaps(design)
     notes: tuple[str | Cell, ...] = (
@@ -165,7 +169,9 @@ def summarize_scenarios(cluster: Cluster, fixes: Sequence[ScenarioFix], screen: 
     )
     return join_blocks(
         screen.wrap(_describe_outcomes(printable(cluster.name), results), Style.BOLD)
-        + screen.wrap_each([_describe_requirements(results), describe_unprotected(results)])
+        + screen.wrap_each(
+            [_describe_requirements(results.required), describe_unprotected(results)]
+        )
         + screen.wrap_each(major_gaps, Style.WARNING),
         screen.format_table(header, rows, right=(1,)) if rows else [],
         screen.format_notes(notes) + _format_details_command(cluster, known, screen),
@@ -236,11 +242,11 @@ def _format_details_command(
     return screen.format_command("Details of a scenario", "whatif", *arguments)
 
 
-def _describe_requirements(results: ScenarioResults) -> str:
+def _describe_requirements(required: Sequence[ScenarioResult]) -> str:
     groups = {
-        "Required and met": [result for result in results.required if result.met],
-        "Required but not met": [result for result in results.missed if not result.is_undecided],
-        "Required but unknown": [result for result in results.missed if result.is_undecided],
+        "Required and met": [result for result in required if result.met],
+        "Required but not met": [each for each in required if not (each.met or each.is_undecided)],
+        "Required but unknown": [result for result in required if result.is_undecided],
     }
     return " ".join(
         f"{label}: {', '.join(map(_name_requirement, group))}."
@@ -265,11 +271,15 @@ def _describe_headline(impact: FailureSimulation, name: str) -> str:
     failure = f'"{impact.scenario.scenario.title}"' if impact.scenario else f"the failure of {lost}"
     if outcome is Outcome.UNKNOWN:
         return f"It is unknown whether {name} survives {failure}."
+    if impact.impact.waiting:
+        return f"{name} needs new nodes to recover from {failure}."
     return f"{name} {'survives' if impact.survived else 'does not survive'} {failure}."
 
 
 def _describe_briefly(result: ScenarioResult) -> str:
     """Give a cause only where something fails, so that these rows stand out."""
+    if result.survived and not result.met:
+        return f"Unaffected, but without new nodes {printable(result.avoidable.cause, 200)}"
     if result.survived:
         seconds = result.impact.failover_seconds
         return "Unaffected" + (f" ({format_duration(seconds)} failover)" if seconds else "")
@@ -291,7 +301,7 @@ def _format_interval(scenario: Scenario) -> Cell:
 def _format_fix(
     result: ScenarioResult, fix: OutageMitigation | None, results: ScenarioResults
 ) -> Cell:
-    if result.survived:
+    if result.survived and result.met:
         return Cell("")
     if fix is None:
         manifest_fixes = (
@@ -312,6 +322,8 @@ def _format_fix(
         return Cell(text)
     if fix.meets and result.unprotected:
         return Cell(f"{text} (not for {name_workloads(result.unprotected)})")
+    if fix.meets:
+        return Cell(f"{text} (pods then wait for new nodes)")
     if fix.outcome is Outcome.UNKNOWN:  # the notes say what else the result depends on
         return Cell(f"{text} (removes this cause)")
     return Cell(f"{text} ({'still' if fix.outcome is result.outcome else 'then'} {fix.outcome})")

@@ -28,16 +28,24 @@ _FAILURES: Final = {
 
 def name_outage(result: ScenarioResult) -> str:
     """Return ``An AZ outage stops workloads``."""
+    if _misses_only_goal(result):
+        return f"{_FAILURES[result.scenario.id]} leaves less capacity than required"
     return f"{_FAILURES[result.scenario.id]} {name_damage(result.workloads, result.api)}"
 
 
 def describe_outage(result: ScenarioResult) -> str:
     """Return a sentence with the failure, what it stops and why."""
+    if _misses_only_goal(result):
+        return f"{name_outage(result)}, because {printable(result.avoidable.cause, 500)}."
     worst = [
         impact for impact in (result.workloads, result.api) if impact.outcome is result.outcome
     ]
     causes = " and ".join(dict.fromkeys(impact.cause for impact in worst))
     return f"{name_outage(result)}, because {printable(causes, 500)}."
+
+
+def _misses_only_goal(result: ScenarioResult) -> bool:
+    return result.outcome.rank < Outcome.DEGRADED.rank <= result.avoidable.outcome.rank
 
 
 def name_damage(workloads: Impact, api: Impact) -> str:

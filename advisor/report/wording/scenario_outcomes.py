@@ -87,6 +87,9 @@ def _find_effect(change: ScenarioChange) -> _Effect:
         and Outcome.UNKNOWN not in (old.outcome, new.outcome)
         and (new.outcome.rank > old.outcome.rank) is change.worse
     ]
+    if not changed and after.protectable.outcome is Outcome.UNAFFECTED:
+        spare = "less" if change.worse else "more"
+        return _Effect(f"{_WORKLOADS} have {spare} spare capacity", after.avoidable.cause)
     if not changed:
         share = "less" if change.worse else "more"
         return _Effect(f"{_WORKLOADS} serve {share} of their load", after.protectable.cause)

@@ -46,7 +46,7 @@ def qualify_change(change: ScenarioChange) -> str:
 def describe_impact(impact: Impact) -> str:
     """Return ``Down: etcd loses quorum`` or ``Unaffected: others take over (30 s failover)``."""
     text = f"{OUTCOME_LABELS[impact.outcome]}: {printable(impact.cause, _MAX_CAUSE_LENGTH)}"
-    if impact.failover_seconds:
+    if impact.failover_seconds and not impact.waiting:
         text += f" ({format_duration(impact.failover_seconds)} failover)"
     return text
 
@@ -80,7 +80,16 @@ def describe_change(change: ScenarioChange) -> str:
     old, new = before.protectable, after.protectable
     if old.served is not None and new.served is not None:
         return f"{title}: {old.served:.0%} -> {new.served:.0%} served"
+    if bool(old.waiting) != bool(new.waiting):
+        return f"{title}: degraded {_describe_span(old)} -> {_describe_span(new)}"
+    if change.worse or change.better:
+        return f"{title}: {'less' if change.worse else 'more'} spare capacity"
     return f"{title}: {after.outcome}"
+
+
+def _describe_span(impact: Impact) -> str:
+    seconds = impact.failover_seconds
+    return f"for {format_duration(seconds)}" if seconds else "throughout"
 
 
 def describe_observation(scenario: Scenario) -> str:
@@ -128,7 +137,7 @@ def describe_required_capacity(design: Design) -> str:
 
 def describe_exception(result: ScenarioResult) -> str:
     """Return ``except for db`` if a requirement is met although the scenario is not survived."""
-    if result.survived or not result.met:
+    if not result.has_exceptions:
         return ""
     names = [printable(name) for name in result.unprotected]
     return f"except for {_abbreviate(names) or 'the data on EBS volumes'}"

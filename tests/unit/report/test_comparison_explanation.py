@@ -23,7 +23,7 @@ from advisor.compare.instance_causes import (
     find_instance_causes,
 )
 from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
-from advisor.compare.risks import _find_lower_level, _may_be_worse, find_risks, list_own_outages
+from advisor.compare.risks import _may_be_worse, find_risks, list_own_outages
 from advisor.cost.charges import Category, Charge
 from advisor.model import paths
 from advisor.recommend import choose_design
@@ -544,7 +544,12 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
         "in brief": ({"preset": "2018-kops"}, EKS, "scenarios. It keeps fewer backups.", "Only"),
         "no copies in both": (ONE_REGION, ONE_REGION | nodes(9), NO_RISK, "copies"),
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
-        "a lower capacity level": ({}, WAITS | nodes(4), "its pods may wait", "design, a"),
+        "a lower capacity level": (
+            {},
+            WAITS | nodes(4),
+            "18% of the pods wait about 10 min",
+            "design, a",
+        ),
         "a higher capacity level": ({}, WAITS | nodes(9), NO_RISK, "AZ outage"),
         "no ingress": (
             {},
@@ -703,11 +708,6 @@ def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
 def test_an_unknown_outcome_may_be_worse_only_if_there_is_room(before, after, is_undecided):
     results = (sketch(zone=each).scenarios[ScenarioId.ZONE] for each in (before, after))
     assert _may_be_worse(ScenarioChange(*results)) is is_undecided
-
-
-def test_less_spare_capacity_is_a_risk_only_if_both_must_survive_an_az_outage():
-    assert _find_lower_level(build(WAITS), build({})) == "wait"
-    assert _find_lower_level(build(WAITS), build(NO_AZ_GOAL)) is None
 
 
 def test_a_shortfall_is_computed_only_for_a_single_node_group():

@@ -18,7 +18,9 @@ from advisor.model import paths
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
 from advisor.plan.endpoints import NODE_JOIN_ENDPOINTS
 from advisor.plan.zone_capacity import get_zone_loss_capacity
-from advisor.scenarios import Outcome
+from advisor.report.wording.outages import describe_outage
+from advisor.report.wording.scenarios import describe_change, describe_requirement, describe_result
+from advisor.scenarios import Outcome, ScenarioChange, list_regressions
 from advisor.sizing.counts import resize_node_groups
 from advisor.whatif.fixes import find_cheapest_fix
 from tests.unit.scenarios.designs import A, B, change, evaluate, sized
@@ -68,6 +70,7 @@ def test_nodes_meet_their_level_and_no_higher_one(platform, sized_for, required)
     is_enough = LEVELS.index(sized_for) >= LEVELS.index(required)
     results = get_context().evaluate(design).scenarios.at_level(ZoneLossCapacity(required))
     assert results[ScenarioId.ZONE].met == is_enough
+    assert results[ScenarioId.ZONE].survived == (sized_for != "wait")
     imported = {LEVEL: required, "origin.tool": "eksctl"}  # an import keeps its nodes
     kept = paths.replace(design, imported | sized(count_workers(design), 40, pool="workers"))
     assert ("AZ-006" not in list_fired(kept)) == is_enough
@@ -96,6 +99,40 @@ def test_presets_set_the_level_that_their_platform_implies(name):
 def test_a_platform_change_holds_the_implied_level(preset, platform, level):
     switched = answer(change(preset, {LEVEL: None}), "autoscaler", platform)
     assert switched.goals.capacity_after_zone_loss == level
+
+
+def lose_zone(level, nodes, most=30):
+    return evaluate("eks-standard", LOAD | {LEVEL: level} | sized(nodes, most))[ScenarioId.ZONE]
+
+
+@pytest.mark.parametrize("level", LEVELS)
+def test_without_spare_nodes_pods_wait_whatever_the_goal(level):
+    result = lose_zone(level, 9)
+    assert describe_result(result) == (
+        "Degraded: 23% of the pods wait about 10 min for new nodes, or longer if EC2 lacks capacity"
+    )
+    assert describe_requirement(result) == f"AZ down: {'met' if level == 'wait' else 'missed'}"
+
+
+def test_spare_nodes_for_the_normal_load_miss_only_the_goal_for_the_peak():
+    result = lose_zone("peak", 12)
+    assert (result.outcome, result.met) == (Outcome.UNAFFECTED, False)
+    assert describe_outage(result).startswith("An AZ outage leaves less capacity than required")
+
+
+@pytest.mark.parametrize(
+    ("level", "before", "after", "text", "is_regression"),
+    [
+        ("wait", (12,), (9,), "unaffected -> degraded", False),
+        ("normal", (12,), (9,), "unaffected -> degraded", True),
+        ("wait", (9,), (9, 9), "degraded for 10 min -> throughout", True),
+        ("peak", (18,), (12,), "less spare capacity", True),
+    ],
+)
+def test_the_goal_decides_which_loss_is_a_regression(level, before, after, text, is_regression):
+    loss = ScenarioChange(lose_zone(level, *before), lose_zone(level, *after))
+    assert (loss.worse, describe_change(loss)) == (True, f"AZ down: {text}")
+    assert bool(list_regressions([loss.before], [loss.after])) is is_regression
 
 
 def test_the_question_follows_the_number_of_azs():
@@ -163,7 +200,7 @@ def test_a_second_karpenter_replica_without_a_node_fails_nothing():
     shapes = [{"name": "shop/web", "replicas": 9, "cpu_millicores": 500, "zone_max_skew": 1}]
     two_system_nodes = sized(2, pool=0) | {"workload.shapes": shapes}
     assessment = evaluate("spot-saver", two_system_nodes).assess([f"zone:{A}"])
-    assert assessment.protectable.outcome is Outcome.UNAFFECTED
+    assert assessment.judged.protectable.outcome is Outcome.UNAFFECTED
 
 
 def test_spare_nodes_cover_every_az_that_pods_spread_across():

@@ -141,3 +141,29 @@ def test_every_design_gets_a_result_with_a_cause(design):
         assert result.met or not result.survived
         assert not result.component or result.component in graph.parts
         assert result.outcome is not Outcome.UNKNOWN or result.impact.missing_field
+
+
+_shapes = st.lists(
+    st.fixed_dictionaries(
+        {
+            "name": st.just("shop/web"),
+            "replicas": st.integers(1, 12),
+            "cpu_millicores": st.sampled_from([500, 3000, 5000]),
+        }
+    ),
+    max_size=1,
+)
+
+
+@MANY
+@given(_presets, _settings, _zones, _sizes, _shapes)
+def test_changing_only_the_goal_changes_no_outcome(preset, base, zones, sizes, shapes):
+    cluster = base | zones | sized(sizes[0], sum(sizes)) | {"workload.shapes": shapes}
+
+    def list_impacts(level, is_required):
+        goals = {"goals.capacity_after_zone_loss": level, "goals.survive_zone_loss": is_required}
+        return [(r.workloads, r.protectable, r.api) for r in evaluate(preset, cluster | goals)]
+
+    without_goal = list_impacts(None, False)
+    for level in ("wait", "normal", "peak"):
+        assert list_impacts(level, True) == without_goal
