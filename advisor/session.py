@@ -32,6 +32,7 @@ from advisor.model.design import Design
 from advisor.model.setup import AnswerSetup
 from advisor.recommend.answers import Answer, AnswerContext, record_answer
 from advisor.recommend.cost_change import CostChange, compute_cost_change
+from advisor.recommend.given import Holder, follows_from_answers
 from advisor.rules import Finding, RuleBook, Severity
 from advisor.scenarios import ScenarioChange, list_differences
 from advisor.sizing.counts import resize_node_groups
@@ -39,6 +40,7 @@ from advisor.sizing.counts import resize_node_groups
 if TYPE_CHECKING:
     from advisor.recommend import Accepted, Advice, Departure, OptionRow, Recommender
     from advisor.recommend.budget_offers import Offer
+    from advisor.recommend.edit import Edit
 
 __all__ = [
     "ChangeEffect",
@@ -236,13 +238,14 @@ class Session:
     def evaluate(self, design: Design) -> Evaluation:
         """Evaluate ``design``, reusing the cached result for identical content."""
         key = design.model_dump_json()
-        known = self._known.get(key)
-        if known is None:
-            known = self._known[key] = self._judge(design)
-            if len(self._known) > _EVALUATION_CACHE_SIZE:
-                self._known.popitem(last=False)
+        return self._remember(key, self._known.get(key) or self._judge(design))
+
+    def _remember(self, key: str, evaluation: Evaluation) -> Evaluation:
+        self._known[key] = evaluation
         self._known.move_to_end(key)
-        return known
+        if len(self._known) > _EVALUATION_CACHE_SIZE:
+            self._known.popitem(last=False)
+        return evaluation
 
     @property
     def catalog(self) -> Catalog:
@@ -295,45 +298,77 @@ class Session:
         Giving an earlier answer again withdraws what the later ones changed. With ``fix``, no other
         answer can change this one. Raises ``DesignError`` if the answer is not possible.
         """
-        design = self.recommender.apply(self._design, decision, value, pool)
-        context = record_answer(self._context, Answer(decision, value, pool), self._design, design)
+        edit = self.prepare_answer(decision, value, pool)
+        changed = self.commit(edit, decision.title, EditedQuestion(decision.id, pool))
         if fix:
-            held = value if decision.id == "pool-name" else get_answer(decision, design, pool)
+            held = value if decision.id == "pool-name" else get_answer(decision, edit.design, pool)
             group = value if decision.id == "pool-name" else pool
-            context = replace(context, fixed={**context.fixed, (decision.id, group): held})
-        changed = self._commit_edit(design, decision.title, EditedQuestion(decision.id, pool))
-        self._set_context(context)
+            fixed = {**self._context.fixed, (decision.id, group): held}
+            self._set_context(replace(self._context, fixed=fixed))
         return changed
 
     def hand_back(self, decision: Decision, pool: str | None = None) -> bool:
-        """Take the recommendation as one undoable edit, and return whether the design changed.
+        """Commit ``prepare_hand_back``, and return whether the design changed."""
+        edit = self.prepare_hand_back(decision, pool)
+        return self.commit(edit, decision.title, EditedQuestion(decision.id, pool))
 
-        In a derived design, the answer then follows later answers again. Raises ``AdvisorError``.
-        """
-        advice = self.advise(decision, pool).recommendation
-        if not has_derived_architecture(self._design):
-            if advice is None or advice.is_current:
-                return False
-            return self.answer(decision, advice.value, pool)
-        from advisor.recommend.hand_back import (  # slow to load
-            derive_without_answer,
-            forget_answer,
-            overrules_advice,
-        )
+    def prepare_answer(self, decision: Decision, value: Value, pool: str | None = None) -> Edit:
+        """Return the edit for an answer. Like each ``prepare_`` method, raises ``AdvisorError``."""
+        return _evaluate(self.recommender.edit(self._design, [Answer(decision, value, pool)]))
+
+    def prepare_changes(self, changes: Changes) -> Edit:
+        """Return the edit for a fix or a saving, which is that of the answers it stands for."""
+        from advisor.recommend.fix_answers import convert_to_answers  # not for the first paint
 
         design = self._design
-        if advice is not None and not advice.is_current:  # it removes the answers that it excludes
-            design = self.recommender.apply(design, decision, advice.value, pool)
-        context = self.recommender.derivation_context
-        design = derive_without_answer(design, decision, pool, context)
-        if (
-            advice
-            and not overrules_advice(self._design, decision, advice)
-            and not Answer(decision, advice.value, pool).holds_in(design)
-        ):
-            return self.answer(decision, advice.value, pool)  # no derivation would keep it
-        changed = self._commit_edit(design, decision.title, EditedQuestion(decision.id, pool))
-        self._set_context(forget_answer(self._context, design, decision, pool))
+        if not self.resizes_after_edits:
+            return self.prepare_replacement(apply_changes(design, changes))
+        return _evaluate(self.recommender.edit(design, convert_to_answers(design, changes)))
+
+    def prepare_hand_back(self, decision: Decision, pool: str | None = None) -> Edit:
+        """Return the edit that takes the recommendation, and lets it follow later answers."""
+        return _evaluate(self.recommender.hand_back(self._design, decision, pool))
+
+    def prepare_vpc(self, answers: Changes) -> Edit:
+        """Return the edit that gives all answers of an existing VPC."""
+        from advisor.recommend.existing_vpc import move_into_vpc  # slow to import
+
+        self._catalog.region(answers["placement.region"])  # rejects an unknown region
+        context = self.recommender.derivation_context if self._context.keeps_answers else None
+        return self.prepare_replacement(move_into_vpc(self._design, answers, context))
+
+    @property
+    def can_fit_budget(self) -> bool:
+        """Whether the design has a budget, and follows its answers as a new cluster."""
+        has_budget = self._design.goals.monthly_budget_usd is not None
+        return has_budget and self._context.keeps_answers and follows_from_answers(self._design)
+
+    def prepare_fit(self) -> Edit:
+        """Return the edit that chooses the concessions for the budget again."""
+        return _evaluate(self.recommender.edit(self._design, (), [Holder.BUDGET]))
+
+    def prepare_confirmation(self) -> Edit:
+        """Return the edit that adds what all arrival orders need. A stored design gets a note."""
+        from advisor.recommend.confirmation import confirm_nodes  # slow to import
+
+        context, is_stored = self.recommender.derivation_context, not self._context.follows_workload
+        return _evaluate(confirm_nodes(self._design, context, is_stored=is_stored))
+
+    def prepare_replacement(self, design: Design) -> Edit:
+        """Return the edit that makes ``design`` the current one as it is."""
+        from advisor.recommend.edit import Edit  # slow to import
+
+        return _evaluate(Edit(self._design, design, self.recommender.derivation_context))
+
+    def commit(self, edit: Edit, label: str, question: EditedQuestion | None = None) -> bool:
+        """Make a prepared edit, and return whether the design changed. This derives nothing."""
+        context = edit.run or self._context
+        for answer in edit.answers:
+            if isinstance(answer, Answer):
+                context = record_answer(context, answer, edit.before, edit.design)
+        self._remember(edit.design.model_dump_json(), edit.evaluation)
+        changed = self._commit_edit(edit.design, label, question)
+        self._set_context(context)
         return changed
 
     def is_answered(self, decision: Decision, pool: str | None = None) -> bool:
@@ -343,14 +378,7 @@ class Session:
 
     def move_into_vpc(self, answers: Changes) -> bool:
         """Give all answers of an existing VPC as one undoable edit. Raises ``AdvisorError``."""
-        from advisor.recommend.existing_vpc import move_into_vpc  # slow to import
-
-        self._catalog.region(answers["placement.region"])  # rejects an unknown region
-        context = self.recommender.derivation_context
-        moved = move_into_vpc(
-            self._design, answers, context if self._context.keeps_answers else None
-        )
-        return self._commit_edit(moved, "Existing VPC", EditedQuestion("vpc"))
+        return self.commit(self.prepare_vpc(answers), "Existing VPC", EditedQuestion("vpc"))
 
     def is_fixed(self, decision: Decision, pool: str | None = None) -> bool:
         """Return whether the question was answered with ``fix``."""
@@ -380,15 +408,13 @@ class Session:
 
     def find_newer_choice(self) -> Accepted | None:
         """Return what today's rules make of the answers, if the design holds earlier choices."""
-        from advisor.recommend.stored_nodes import (  # slow to import
-            hold_stored_nodes,
-            release_stored_nodes,
-        )
+        from advisor.recommend.stored_nodes import hold_stored_nodes  # slow to import
 
-        context = self.recommender.derivation_context
-        if not hold_stored_nodes(self._design, context).origin.held:
+        held = hold_stored_nodes(self._design, self.recommender.derivation_context)
+        if not held.origin.held:
             return None
-        released = release_stored_nodes(self._design)
+        holders = [Holder.RULES, Holder.BUDGET] if follows_from_answers(held) else [Holder.RULES]
+        released = self.recommender.edit(held, (), holders).design
         return self.recommender.accept_all(released, keep_answers=True, since=self._design)
 
     def accept_recommendations(self) -> tuple[Departure, ...]:
@@ -451,13 +477,8 @@ class Session:
         return context.keeps_answers and is_new
 
     def preview_edit(self, changes: Changes) -> Design:
-        """Return the design with a fix or a saving, counted as after an answer.
-
-        Raises ``AdvisorError`` if the result is invalid.
-        """
-        if not self.resizes_after_edits:
-            return apply_changes(self._design, changes)
-        return self.recommender.apply_changes(self._design, changes)
+        """Return the design of ``prepare_changes``."""
+        return self.prepare_changes(changes).design
 
     def list_budget_offers(self) -> list[Offer]:
         """Return the changes of answers that would bring a derived design within its budget."""
@@ -554,6 +575,12 @@ class Session:
             return compute_effect(self.evaluation, self.evaluate(design))
         except AdvisorError as problem:
             return ChangeEffect(refused=problem.message)
+
+
+def _evaluate(edit: Edit) -> Edit:
+    """Evaluate in the thread that prepares the edit, where an unknown Region must fail."""
+    _ = edit.evaluation
+    return edit
 
 
 def _rebase_steps(

@@ -44,13 +44,13 @@ class ProposalResult:
     @property
     def designs(self) -> dict[str, Design]:
         """The designs by what they are best at, such as ``cheapest``; empty if none fits."""
-        fitting, recommended = self.proposals.confirmed.fitting, self.recommended
+        fitting, recommended = self.proposals.fitting, self.recommended
         designs = {title: proposal.design for proposal in fitting for title in proposal.titles}
         return designs | {RECOMMENDED: recommended} if recommended else designs
 
     def confirm(self) -> ProposalResult:
-        """Return the result with the alternatives as ``designs`` has them, fully simulated."""
-        return replace(self, proposals=self.proposals.confirmed)
+        """Return this result. An alternative passes all arrival orders when it is exported."""
+        return self
 
     @property
     def recommended(self) -> Design | None:
@@ -61,7 +61,7 @@ class ProposalResult:
     @property
     def lean(self) -> Design | None:
         """For a small production workload: a cheaper design that gives up assumed goals."""
-        proposal = self.proposals.confirmed.lean
+        proposal = self.proposals.lean
         return proposal.design if proposal else None
 
     @property

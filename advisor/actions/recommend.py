@@ -33,7 +33,7 @@ from advisor.model.validation_errors import InvalidDesign
 from advisor.model.vocabulary import Tool
 from advisor.recommend import Accepted, Advice, Departure
 from advisor.recommend.answers import get_question
-from advisor.recommend.given import follows_from_answers
+from advisor.recommend.given import BUDGET, follows_from_answers
 from advisor.session import Session
 from advisor.sizing.pod_groups import GENERAL_GROUP
 
@@ -46,6 +46,7 @@ class RecommendationResult:
 
     cluster: Cluster
     _session: Session = field(repr=False)
+    _keeps_answers: bool = field(default=False, repr=False)
 
     @cached_property
     def advice(self) -> tuple[Advice, ...]:
@@ -60,7 +61,7 @@ class RecommendationResult:
     @cached_property
     def accepted(self) -> Accepted:
         """The outcome of accepting every recommendation, with the changes applied and skipped."""
-        return self._session.find_best_design()
+        return self._session.find_best_design(keep_answers=self._keeps_answers)
 
     @property
     def gaps(self) -> tuple[Gap, ...]:
@@ -79,7 +80,7 @@ class RecommendationResult:
 
 
 def recommend(
-    cluster: Cluster, *, answers: Mapping[str, Any] | None = None
+    cluster: Cluster, *, answers: Mapping[str, Any] | None = None, keep_answers: bool = False
 ) -> RecommendationResult:
     """Recommend an answer to each architecture question of the cluster.
 
@@ -87,12 +88,14 @@ def recommend(
         cluster: The result of ``load``.
         answers: Answers to set first and hold fixed, by question ID or ``ID:GROUP``, with values as
             in the design file. The error for an unknown ID lists the valid ones.
+        keep_answers: Whether the answers that the design already has stay, as in the wizard.
     """
     cluster.require_known_pods()
-    session = start_session(cluster, cluster.design)
+    session = start_session(cluster, cluster.design, keeps_answers=keep_answers)
     pairs = ((key, _format_value(value)) for key, value in (answers or {}).items())
     fix_answers(session, pairs, cluster.context.catalog)
-    return RecommendationResult(cluster, session)
+    is_preset = cluster.input.kind is InputKind.PRESET  # its values are not the user's answers
+    return RecommendationResult(cluster, session, keep_answers and not is_preset)
 
 
 def start_session(cluster: Cluster, design: Design, *, keeps_answers: bool = False) -> Session:
@@ -131,6 +134,7 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
         # An answer about a group holds all groups, so it waits for the platform to plan them.
         # Any other group may exist only on the present platform.
         order.sort(key=lambda decision: decision.pool)
+    order.sort(key=lambda decision: decision.path == BUDGET)  # it selects around all the others
     pending.sort(key=lambda answer: order.index(answer.decision))
     fields = {*settings, *(answer.decision.path for answer in pending)}
     if _asks_for_self_managed_stack(pending, session.design, catalog):
@@ -152,6 +156,8 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
         pending = [answer for answer, _ in failed]
     for path, text in settings.items():
         _set_field(session, path, text)
+    if BUDGET in fields and session.can_fit_budget:  # also if the amount is the same
+        session.commit(session.prepare_fit(), "Fit the budget")
     return fields
 
 

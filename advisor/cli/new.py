@@ -121,7 +121,7 @@ def adapt_design(
     """
     from advisor.actions.designs import move_to_region
     from advisor.decisions import describe_region_change
-    from advisor.recommend.editing import record_new_needs
+    from advisor.recommend.answered_fields import record_new_needs
     from advisor.store.prices import load_price_catalog
 
     if workload and manifests:

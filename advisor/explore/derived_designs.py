@@ -19,11 +19,11 @@ from advisor.model.vocabulary import NodeAutoscaler
 from advisor.recommend.alternatives import Alternatives
 from advisor.recommend.answers import get_question, label_answer
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.given import read_given
+from advisor.recommend.edit import edit
+from advisor.recommend.given import Holder, read_given
 from advisor.recommend.layouts import describe_nodes, uses_spot
 from advisor.recommend.ordering import Candidate
 from advisor.recommend.platform_names import EKS, get_platform_name
-from advisor.recommend.stored_nodes import release_stored_nodes
 from advisor.rules import Severity
 from advisor.savings.saving import MACHINES, SettingChange
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
@@ -58,14 +58,13 @@ def _changes_held(old: Design, new: Design, hold: Collection[str]) -> bool:
 
 def _iter_node_variants(now: Evaluation, context: SearchContext) -> Iterator[Evaluation]:
     """Yield the design that the present answers lead to, with each share of Spot."""
-    design = release_stored_nodes(now.design)  # today's choice is one of the variants
-    given = read_given(design, list_given_fields(design))
-    try:
-        alternatives = Alternatives(
-            given, DerivationContext(context.evaluate, context.catalog, context.rules)
-        )
+    deriving = DerivationContext(context.evaluate, context.catalog, context.rules)
+    try:  # today's choice is one of the variants
+        current = edit(now.design, (), deriving, release=[Holder.RULES])
     except UnschedulableWorkloadError:
         return
+    given = read_given(current.design, list_given_fields(current.design))
+    alternatives = Alternatives(given, deriving, recommended=current.derivation)
     for derivation in (alternatives.recommended, *alternatives.spot_shares):
         if derivation.design.nodes != now.design.nodes:
             yield context.evaluate(derivation.design)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 from typing import Final
 
 from advisor.catalog import Catalog
@@ -13,7 +12,8 @@ from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.design import Design
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.editing import derive_after_changes
+from advisor.recommend.edit import edit
+from advisor.recommend.fix_answers import convert_to_answers
 from advisor.recommend.given import follows_from_answers, read_given
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.stored_nodes import hold_stored_nodes
@@ -32,12 +32,12 @@ def find_edit_follower(design: Design, context: DerivationContext) -> FollowEdit
         return None
     held = hold_stored_nodes(design, context)
     try:
-        derived = derive_after_changes(held, {}, context)
+        derived = edit(held, (), context).design
     except AdvisorError:
         return None
     if remove_record(derived) != remove_record(design):
         return None
-    return partial(derive_after_changes, held, context=context)
+    return lambda changes: edit(held, convert_to_answers(held, changes), context).design
 
 
 def derive_graviton_saving(

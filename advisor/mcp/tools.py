@@ -275,7 +275,7 @@ class AdvisorTools:
         vpc = None
         if vpc_files or vpc_id or subnets:
             vpc = api.read_vpc(vpc_files, context, vpc_id=vpc_id, subnets=subnets, root=self._root)
-        result = api.propose(context, vpc=vpc, **needs).confirm()
+        result = api.propose(context, vpc=vpc, **needs)
         data = proposals_data(
             result.requirements, result.proposals, result.estimated_pods, context.today
         )

@@ -16,6 +16,7 @@ from pydantic import ValidationError
 from advisor.errors import find_similar_names
 from advisor.model.derived_fields import (
     DESCRIPTIVE_FIELDS,
+    HELD_MINIMUMS,
     HELD_TAINTS,
     HELD_TYPES,
     NODE_GROUPS,
@@ -36,9 +37,10 @@ _COLLECTIONS: Final[dict[str, type]] = {
     "given": list,
     "derived": dict,
     "held": list,
+    "conceded": list,
     "set_aside": dict,
 }
-_NUMBERS: Final = ("rules_version", "spot_share")
+_SCALARS: Final = ("rules_version", "spot_share", "fitted_usd", "needs_all_orders")
 _DIGEST: Final = re.compile(r"x[0-9a-f]{8}")
 _MAX_NAMED: Final = 10
 _REASON: Final = "it is damaged or comes from a later release"
@@ -80,7 +82,7 @@ def _find_damaged_places(origin: _Tree, groups: list[str]) -> Iterator[_Place]:
                 path = at if isinstance(value, dict) else entry
                 if not _is_sound(key, path, entry) or parse_group_name(str(path)) in strays:
                     yield key, at
-        elif key in _COLLECTIONS or key in _NUMBERS:
+        elif key in _COLLECTIONS or key in _SCALARS:
             if not _is_valid(key, value):
                 yield (key,)
         elif key not in Origin.model_fields and not _resembles_required_key(key):
@@ -94,7 +96,9 @@ def _is_sound(key: str, path: object, entry: object) -> bool:
         is_question = _is_recordable(path) or path in (*DESCRIPTIVE_FIELDS, "origin.exists")
         return is_question and _is_valid(key, {path: entry})
     if key == "held":
-        return is_field(path) or path in (SPOT_SHARE, HELD_TYPES, HELD_TAINTS)
+        return is_field(path) or path in (SPOT_SHARE, HELD_TYPES, HELD_TAINTS, HELD_MINIMUMS)
+    if key == "conceded":
+        return True
     return _is_recordable(path) and (key == "given" or bool(_DIGEST.fullmatch(str(entry))))
 
 
@@ -114,7 +118,7 @@ def _is_valid(key: str, value: object) -> bool:
 
 def _resembles_required_key(key: str) -> bool:
     similar = find_similar_names(key, Origin.model_fields)
-    return bool(similar) and similar[0] not in (*_COLLECTIONS, *_NUMBERS)
+    return bool(similar) and similar[0] not in (*_COLLECTIONS, *_SCALARS)
 
 
 def _list_group_names(tree: _Tree) -> list[str]:

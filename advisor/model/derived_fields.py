@@ -32,7 +32,15 @@ HELD_TRAFFIC_PATH: Final = (
     "network.cni", "load_balancing.kind", "load_balancing.ingress", "load_balancing.target_type",
 )  # fmt: skip
 """If held, they outlast the held nodes, because a change interrupts the traffic."""
-RULES_VERSION: Final = 7
+HELD_MINIMUMS: Final = "nodes.pools[].min"
+"""If held, no node group shrinks below the stated load, as under earlier rules."""
+RECORD_FIELDS: Final = (
+    "given", "derived", "set_aside", "rules_version", "held", "conceded", "fitted_usd",
+    "needs_all_orders", "spot_share",
+)  # fmt: skip
+"""The fields of ``origin`` that say how the design was derived."""
+_LOW_MINIMUMS_SINCE: Final = 8
+RULES_VERSION: Final = 8
 """Raise this when the same answers lead to other nodes or load balancers, or to fewer resources."""
 COUNT_FIELDS: Final = ("min", "desired", "max")
 PLANNED_FIELDS: Final = ("instance_types", *COUNT_FIELDS)
@@ -167,9 +175,13 @@ def record_estimates(design: Design, estimates: Iterable[str]) -> Design:
 def remove_record(design: Design) -> Design:
     """Return ``design`` as one whose values are all given."""
     blank = Origin()
-    names = ("rules_version", "held", "spot_share", "set_aside")
-    design = update_origin(design, **{name: getattr(blank, name) for name in names})
-    return _set_record(design, {}, ())
+    return update_origin(design, **{name: getattr(blank, name) for name in RECORD_FIELDS})
+
+
+def may_shrink_below_load(design: Design) -> bool:
+    """Return whether the derived minimum sizes may be below those for the stated load."""
+    origin = design.origin
+    return origin.rules_version >= _LOW_MINIMUMS_SINCE and HELD_MINIMUMS not in origin.held
 
 
 def record_held_fields(design: Design, held: Iterable[str]) -> Design:

@@ -642,6 +642,13 @@ class Origin(Section):
     held: tuple[str, ...] = Field(default=(), max_length=100)
     """The derived fields that keep the values of earlier rules. `ask --recommended` derives them
     again."""
+    conceded: tuple[str, ...] = Field(default=(), max_length=100)
+    """What the design gives up for its budget, such as `no-spare-nodes`. Each concession applies
+    while its condition holds and no answer overrules it."""
+    fitted_usd: int | None = Field(default=None, ge=0)
+    """The budget that those concessions were chosen for."""
+    needs_all_orders: bool = False
+    """Whether a rare arrival order of the pods took a further node, which later edits then keep."""
     spot_share: float | None = Field(default=None, ge=0, le=1)
     """The share of Spot that you chose. Each node platform comes as near to it as it can."""
     set_aside: dict[str, SetAside] = Field(default_factory=dict, max_length=1_000)

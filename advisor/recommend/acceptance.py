@@ -31,12 +31,22 @@ from advisor.recommend.answers import (
     get_question,
     label_answer,
 )
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.concessions import join_concessions
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.cost_change import compute_cost_change, compute_node_cost_change
-from advisor.recommend.derive import Derivation, derive_design
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.edit import edit
 from advisor.recommend.etcd_size import DATABASE_SIZE, QUOTA, list_etcd_differences, size_etcd
-from advisor.recommend.given import AUTOSCALER, MANAGED, TOOL, Given, read_given
+from advisor.recommend.given import (
+    AUTOSCALER,
+    MANAGED,
+    TOOL,
+    Given,
+    Holder,
+    follows_from_answers,
+    read_given,
+)
 from advisor.recommend.layouts import describe_nodes, has_plain_node_groups, uses_spot
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Criterion
@@ -45,7 +55,7 @@ from advisor.recommend.stages import STAGED_QUESTIONS
 from advisor.recommend.stages.cidrs import CIDR_FIELDS, VPC_CIDR
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 from advisor.recommend.stages.subnets import LAYOUT
-from advisor.recommend.stored_nodes import hold_stored_nodes, release_stored_nodes
+from advisor.recommend.stored_nodes import hold_stored_nodes
 
 NODE_GROUPS_QUESTION: Final = Decision(
     id="node-groups",
@@ -94,13 +104,16 @@ def derive_recommended(
     if not has_derived_architecture(design):
         design = _size_etcd_for_answer(_meet_needs(design, run, context), run, context)
         given = _read_given_of_stored(design, run, keep_answers=keep_answers)
-        return derive_design(given, context, is_new=False)
-    design = hold_stored_nodes(design, context) if keep_answers else release_stored_nodes(design)
-    fields = set(list_given_fields(design))
+        return fit_budget(given, context, is_new=False)
+    release: list[str | Holder] = []
     if not keep_answers:
-        fields -= _list_replaceable_fields(design, fields, run)
-    given = read_given(design, fields)
-    return derive_design(replace(given, sized_groups=given.sized_groups | run.kept_groups), context)
+        design = hold_stored_nodes(design, context)
+        replaced = _list_replaceable_fields(design, set(list_given_fields(design)), run)
+        release = [Holder.RULES, *replaced]
+        if follows_from_answers(design):
+            release.append(Holder.BUDGET)
+    run = replace(run, keeps_answers=True)
+    return edit(design, (), context, release=release, run=run).require_derivation()
 
 
 def _size_etcd_for_answer(design: Design, run: AnswerContext, context: DerivationContext) -> Design:

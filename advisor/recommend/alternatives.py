@@ -1,9 +1,8 @@
-"""Derives the designs to show beside the recommended one, each with another given answer."""
+"""Derives the recommended design, and those to show beside it. Each of these is one edit of it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cached_property
 
 from advisor.decisions.decision import Value
@@ -12,12 +11,15 @@ from advisor.model.derived_fields import SPOT_SHARE
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.recommend.answers import get_question
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.concessions import MOST_SPOT, SOME_SPOT
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import Derivation, derive_design
-from advisor.recommend.given import AUTOSCALER, MANAGED, Given
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.edit import edit
+from advisor.recommend.given import AUTOSCALER, MANAGED, Given, Holder
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.lean import is_worth_offering, list_lean_answers
+from advisor.recommend.nodes import describe_missing_nodes
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 
@@ -32,19 +34,19 @@ class Alternatives:
         given: Given,
         context: DerivationContext,
         *,
-        confirms: bool = True,
+        recommended: Derivation | None = None,
         stop_if_cancelled: Callable[[], object] = lambda: None,
     ) -> None:
-        """Without ``confirms``, only the recommended design passes all arrival orders.
+        """Derive the recommended design, unless the caller has it.
 
         ``stop_if_cancelled`` is called before each further design, and may raise.
 
         Raises:
             UnschedulableWorkloadError: No platform can run one of the workloads.
         """
-        self.given, self.confirms, self._context = given, confirms, context
+        self.given, self._context = given, context
         self._stop_if_cancelled = stop_if_cancelled
-        self.recommended = derive_design(given, context)
+        self.recommended = recommended or _recommend(given, context)
         self.unschedulable: dict[str, UnschedulableWorkloadError] = {}
         """Why a node platform has no design, by autoscaler."""
 
@@ -77,10 +79,10 @@ class Alternatives:
     @cached_property
     def lean(self) -> Derivation | None:
         """The lean production design, if the workload is small and it saves enough."""
-        best = self.recommended
-        answers = list_lean_answers(best.design, self.given)
-        lean = self.derive(answers) if answers else None
-        if lean and is_worth_offering(lean.evaluation.bill.total, best.evaluation.bill.total):
+        ideal = self.recommended.without_budget
+        answers = list_lean_answers(ideal.design, self.given)
+        lean = self.derive(answers, release=[Holder.BUDGET]) if answers else None
+        if lean and is_worth_offering(lean.total, ideal.bill.total):
             return lean
         return None
 
@@ -91,7 +93,7 @@ class Alternatives:
         if not design.goals.allow_spot:
             return []
         shares = (0,) if uses_spot(design) else (SOME_SPOT, MOST_SPOT)
-        variants = [self.derive({}, share) for share in shares]
+        variants = [self.derive({SPOT_SHARE: share}) for share in shares]
         return [*_iter_worthwhile(variants, [self.recommended])]
 
     @cached_property
@@ -105,33 +107,36 @@ class Alternatives:
     def derive_with_spot(self, design: Design) -> Derivation | None:
         """Return the platform of ``design`` with as much Spot as its workload allows."""
         own = self.recommended.design
-        answers: dict[str, Value] = {}
+        answers: dict[str, Value] = {SPOT_SHARE: MOST_SPOT}
         if design.control_plane.managed != own.control_plane.managed:
             answers[MANAGED] = design.control_plane.managed
         elif design.autoscaling.engine is not own.autoscaling.engine:
             answers[AUTOSCALER] = design.autoscaling.engine.value
-        return self.derive(answers, MOST_SPOT) if design.goals.allow_spot else None
+        return self.derive(answers) if design.goals.allow_spot else None
 
     def derive(
-        self, answers: Mapping[str, Value], spot_share: float | None = None
+        self, answers: Mapping[str, Value], release: Collection[Holder] = ()
     ) -> Derivation | None:
         """Return the design with further given answers; None if it cannot run a workload."""
         self._stop_if_cancelled()
-        given = self.given.add(answers)
-        if AUTOSCALER in answers:  # whoever picks a node platform has picked its control plane too
-            given = given.add({MANAGED: self.recommended.design.control_plane.managed})
-        if answers.keys() & {AUTOSCALER, MANAGED}:
-            given = given.release()
-        if spot_share is not None:
-            given = replace(given, fields=given.fields | {SPOT_SHARE})
+        design = self.recommended.design
+        if AUTOSCALER in answers and design.origin.conceded:
+            # Whoever picks a node platform has picked its control plane too.
+            answers = {**answers, MANAGED: design.control_plane.managed}
         try:
-            return derive_design(
-                given, self._context, spot_share=spot_share, confirms=self.confirms
-            )
+            return edit(design, [answers], self._context, release=release).require_derivation()
         except UnschedulableWorkloadError as error:
             if AUTOSCALER in answers:
                 self.unschedulable[answers[AUTOSCALER]] = error
             return None
+
+
+def _recommend(given: Given, context: DerivationContext) -> Derivation:
+    """Only this design passes the full number of arrival orders."""
+    best = fit_budget(given, context)
+    if describe_missing_nodes(best.design, context.catalog):
+        return fit_budget(given.record(needs_all_orders=True), context)
+    return best
 
 
 def _iter_worthwhile(

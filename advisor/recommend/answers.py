@@ -25,7 +25,12 @@ from advisor.decisions.unmodeled_topics import reject_unmodeled_topic
 from advisor.errors import AdvisorError, DesignError, NotFoundError, did_you_mean
 from advisor.evaluate import Evaluation
 from advisor.model.changes import apply_changes
-from advisor.model.derived_fields import has_derived_architecture
+from advisor.model.derived_fields import (
+    COUNT_FIELDS,
+    format_group_path,
+    has_derived_architecture,
+    list_given_fields,
+)
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
@@ -308,6 +313,19 @@ def record_answer(
     return replace(
         context, sized_groups=sized, edited_groups=edited, withdrawals=withdrawals, answers=answers
     )
+
+
+def forget_answer(
+    run: AnswerContext, design: Design, decision: Decision, pool: str | None
+) -> AnswerContext:
+    """Return ``run`` without an answer that ``design`` no longer records."""
+    answers = {key: answer for key, answer in run.answers.items() if key != (decision.id, pool)}
+    sized = run.sized_groups
+    if pool is not None:
+        counts = (format_group_path(pool, count) for count in COUNT_FIELDS)
+        if list_given_fields(design).isdisjoint(counts):
+            sized -= {pool}
+    return replace(run, answers=answers, sized_groups=sized)
 
 
 def _extend_withdrawal(earlier: Withdrawal, before: Design, after: Design) -> Withdrawal | None:

@@ -1,85 +1,108 @@
-"""Selects a design for a budget from one list that does not depend on the budget.
-
-The list has every combination of the concessions. A later concession is made only if no
-combination of the earlier ones fits, so a design gives up as little as it can.
-"""
+"""Fits a design to its budget, with one cumulative list that does not depend on the amount."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from decimal import Decimal
-from typing import Final, NamedTuple
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from typing import Final
 
-from advisor.model.dollars import format_whole_dollars
+from advisor.model.derived_fields import SPOT_SHARE, update_origin
 from advisor.recommend.concessions import (
-    Concessions,
-    iter_node_concessions,
-    list_architecture_concessions,
+    CONCESSIONS,
+    SMALL_CONTROL_PLANE,
+    Concession,
+    list_concessions,
+    tolerates_spot,
 )
-from advisor.recommend.deriver import Deriver, is_as_sound
-from advisor.recommend.draft import Draft
+from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.derive import derive_design
+from advisor.recommend.deriver import is_as_sound
+from advisor.recommend.given import AUTOSCALER, BUDGET, MANAGED, Given
+from advisor.sizing.unschedulable import UnschedulableWorkloadError
 
-_MOST_EXTRA_SHARE: Final = Decimal("0.05")
-_MOST_EXTRA_USD: Final = 300
-"""Other nodes can make up for an architecture that costs this much more, such as two AZs with
-their spare nodes: the share, and about two nodes of a small cluster."""
-
-
-class Entry(NamedTuple):
-    """A design of the list."""
-
-    draft: Draft
-    concessions: Concessions
+_PLATFORMS_WITH_SPOT: Final = ("karpenter", "auto-mode")
+"""A NodePool can mix in Spot where node groups have too few nodes for it."""
 
 
-def select_for_budget(deriver: Deriver, ideal: Draft) -> Entry:
-    """Return the first design that fits the budget, or else the cheapest. It is confirmed."""
-    too_dear = []
-    for entry in iter_entries(deriver, ideal):
-        # Confirming a design can only add nodes, so one that is too dear stays so.
-        if not entry.draft.candidate.exceeds_budget:
-            confirmed = entry._replace(draft=deriver.confirm(entry.draft))
-            if not confirmed.draft.candidate.exceeds_budget:
-                return confirmed
-        too_dear.append(entry)
-    cheapest = None
-    for entry in sorted(too_dear, key=lambda entry: entry.draft.total):
-        if cheapest is not None and entry.draft.total >= cheapest.draft.total:
-            break
-        confirmed = entry._replace(draft=deriver.confirm(entry.draft))
-        if cheapest is None or confirmed.draft.total < cheapest.draft.total:
-            cheapest = confirmed
-    assert cheapest is not None, "the list starts with the ideal design"
-    return cheapest
+def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True) -> Derivation:
+    """Return the first design of the list that fits the budget, or else the last and cheapest.
+
+    Args:
+        is_new: As for ``derive_design``. A design that is changed in place records no concession.
+
+    Raises:
+        UnschedulableWorkloadError: No possible node platform can run one of the workloads.
+    """
+    amount = given.values.get(BUDGET) if is_new else None
+    given = given.record(conceded=(), fitted_usd=amount)
+    ideal = best = derive_design(given, context, is_new=is_new)
+    cheaper = iter_cheaper_designs(given, ideal, context, is_new=is_new)
+    while best.exceeds_budget and (following := next(cheaper, None)):
+        best = following
+    if best.exceeds_budget and given.holds_earlier_nodes:
+        free = fit_budget(given.release(), context, is_new=is_new)
+        if not free.exceeds_budget:  # only then are the stored nodes worth replacing
+            return free
+    made = [each for each in list_concessions(best.design) if not each.shows_in(ideal.design)]
+    return replace(
+        best,
+        design=best.design if is_new else update_origin(best.design, conceded=()),
+        concessions=tuple(each.summary for each in made),
+        without_budget=ideal.evaluation,
+    )
 
 
-def iter_entries(deriver: Deriver, ideal: Draft) -> Iterator[Entry]:
-    """Yield the designs that meet the same goals as ``ideal``, from the best to the worst."""
-    reason = explain_concession(ideal)
-    for base, architecture in _iter_architectures(deriver, ideal):
-        for nodes in iter_node_concessions(base.design):
-            draft = deriver.adjust(base, nodes, reason)
-            if draft is not None and is_as_sound(draft, ideal):
-                yield Entry(draft, (*nodes, *architecture))
+def iter_cheaper_designs(
+    given: Given, ideal: Derivation, context: DerivationContext, *, is_new: bool = True
+) -> Iterator[Derivation]:
+    """Yield ``ideal`` with one more concession at a time, if that saves and breaks no goal."""
+
+    def derive(conceded: Iterable[str]) -> Derivation | None:
+        recorded = given.record(conceded=tuple(dict.fromkeys(conceded)))
+        try:
+            result = derive_design(recorded, context, is_new=is_new)
+        except UnschedulableWorkloadError:
+            return None
+        return result if is_as_sound(result, ideal) else None
+
+    best = ideal
+    for concession in CONCESSIONS:
+        if not _is_open(concession, given, best, ideal):
+            continue
+        conceded = [*best.design.origin.conceded, concession.id]
+        if concession.id in _PLATFORMS_WITH_SPOT and tolerates_spot(best.design):
+            conceded.append("most-spot")
+        result = derive(conceded)
+        if result is None or result.total >= best.total:
+            continue
+        # What has no effect now must not take effect with a later answer.
+        idle = _list_idle(result, ideal)
+        plain = derive(each for each in conceded if each not in idle) if idle else None
+        best = plain if plain and plain.total <= result.total else result
+        yield best
 
 
-def explain_concession(ideal: Draft) -> str:
-    """Return the reason for an answer that the budget decided."""
-    budget = format_whole_dollars(ideal.design.goals.monthly_budget_usd or 0)
-    return f"This option lowers the cost, which would otherwise exceed your budget of {budget}."
+def _is_open(concession: Concession, given: Given, best: Derivation, ideal: Derivation) -> bool:
+    if not concession.is_allowed(best.design):
+        return False
+    if concession.path == SPOT_SHARE:
+        return not (
+            given.holds_groups or given.holds_spot_share or concession.shows_in(ideal.design)
+        )
+    if concession.path == MANAGED and given.holds_types and given.design.control_plane.managed:
+        return False  # the stored nodes are those of EKS
+    is_held = concession.path in given.values and concession.id != SMALL_CONTROL_PLANE
+    return not (is_held or concession.shows_in(best.design))
 
 
-def _iter_architectures(deriver: Deriver, ideal: Draft) -> Iterator[Entry]:
-    """Yield ``ideal``, and then each further concession with every combination of earlier ones."""
-    entries = [Entry(ideal, ())]
-    yield entries[0]
-    for concession in list_architecture_concessions(ideal.design):
-        for base, made in list(entries):
-            draft = deriver.adjust(base, [concession], explain_concession(ideal))
-            if draft is None or draft.design == base.design or not is_as_sound(draft, ideal):
-                continue
-            if deriver.gives_up_needed_eks(base, draft):
-                continue
-            if draft.total - base.total < base.total * _MOST_EXTRA_SHARE + _MOST_EXTRA_USD:
-                entries.append(Entry(draft, (*made, concession)))
-                yield entries[-1]
+def _list_idle(result: Derivation, ideal: Derivation) -> set[str]:
+    """Return the concessions that a later one has undone."""
+    idle = set()
+    is_same_platform = result.design.autoscaling.engine is ideal.design.autoscaling.engine
+    for each in CONCESSIONS:
+        if (each.path == AUTOSCALER and is_same_platform) or (
+            each.path == SPOT_SHARE and not each.shows_in(result.design)
+        ):
+            idle.add(each.id)
+    return idle.intersection(result.design.origin.conceded)

@@ -1,27 +1,33 @@
-"""What a derivation may change: the repairs for a missed goal, and the concessions for a budget."""
+"""What a budget may give up, in order, and the condition under which each concession lasts.
+
+A design records the IDs in ``origin.conceded``. A derivation makes those whose condition holds, so
+a concession ends with its condition, and returns with it.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.decisions.decision import Value
-from advisor.decisions.monitoring import fits_self_managed_prometheus
+from advisor.decisions.monitoring import choose_metrics_backend, fits_self_managed_prometheus
+from advisor.model import paths
+from advisor.model.derived_fields import SPOT_SHARE
 from advisor.model.design import Design
-from advisor.model.node_platforms import NODE_PLATFORM_NAMES
-from advisor.model.vocabulary import Environment, Metrics, NatMode, NetworkAccess, NodeAutoscaler
+from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
 from advisor.model.workload_kinds import is_harmed_by_spot
-from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.recommend.given import TOOL
+from advisor.model.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
+from advisor.recommend.answers import Answer, get_question
+from advisor.recommend.layouts import uses_spot
+from advisor.recommend.stages.placement import choose_zone_count
 
 SOME_SPOT: Final = 0.01
 """A share that selects the planned layout with the least Spot."""
 MOST_SPOT: Final = 1.0
-
+NO_SPARE_NODES: Final = "no-spare-nodes"
+SMALL_CONTROL_PLANE: Final = "small-control-plane"
 _MAX_PODS_FOR_SMALL_CONTROL_PLANE: Final = 100
-_HEAVY_EGRESS_GB: Final = 1_000
-"""Below this, cross-AZ traffic costs well under one NAT gateway, so no prices are compared."""
 _SMALL_INSTANCES: Final = {
     "control_plane.instance_type": "t3.medium",  # what kops creates if it is not told otherwise
     "control_plane.root.size_gib": 32,
@@ -41,133 +47,162 @@ class Adjustment:
     """By field path."""
     accepted_rules: frozenset[str] = frozenset()
     """The warnings that it brings on purpose, which no automatic fix may undo."""
-    summary: str = ""
-    """For a concession: what the design does, as in "uses Spot Instances"."""
-    takes_cheapest_type: bool = False
 
 
-Concessions = tuple[Adjustment, ...]
+class Concession(NamedTuple):
+    """One row of the budget's list."""
 
-REPAIRS: Final = (
-    Adjustment({"zonal-shift": True}),
-    Adjustment({"karpenter-zonal-shift": True}),
-    Adjustment({"cross-zone": True}),
-    Adjustment({"nat": "per-zone"}),
-    Adjustment({"zone-count": 3}),
-    Adjustment({"zone-count": 3, "nat": "per-zone", "control-plane-count": 3}),
-    Adjustment({"autoscaler": "cluster-autoscaler"}),
-    Adjustment({"autoscaler": "karpenter"}),
-    Adjustment({"region-mode": "warm-standby"}),
-)
-"""Tried while a goal is missed or an error remains, from the least to the most intrusive."""
+    id: str
+    summary: str
+    """What the design then does, as in "uses Spot Instances"."""
+    adjustment: Adjustment
+    is_allowed: Callable[[Design], bool] = lambda _: True
 
-_CHEAPEST_TYPE: Final = Adjustment(
-    takes_cheapest_type=True, summary="takes the instance type that is cheapest at this size"
+    @property
+    def path(self) -> str:
+        """The field that it decides. A later concession replaces an earlier one for that field."""
+        questions = (get_question(question).path for question in self.adjustment.answers)
+        return next(iter((*questions, *self.adjustment.settings)), SPOT_SHARE)
+
+    def shows_in(self, design: Design) -> bool:
+        """Return whether ``design`` has what the concession asks for, whoever chose it."""
+        if self.path == SPOT_SHARE:
+            return uses_spot(design)
+        if self.id == SMALL_CONTROL_PLANE:  # the instance type gives way to a cheaper equivalent
+            size_gib = _SMALL_INSTANCES["control_plane.root.size_gib"]
+            return (
+                not design.control_plane.managed and design.control_plane.root.size_gib == size_gib
+            )
+        for question, value in self.adjustment.answers.items():
+            if not Answer(get_question(question), value).holds_in(design):
+                return False
+        return all(paths.get(design, p) == value for p, value in self.adjustment.settings.items())
+
+
+def tolerates_spot(design: Design) -> bool:
+    """Return whether a derivation may choose Spot Instances without being asked to."""
+    return design.goals.allow_spot and not is_harmed_by_spot(design.workload)
+
+
+def _may_store_own_metrics(design: Design) -> bool:
+    is_managed = choose_metrics_backend(design).value == Metrics.MANAGED_PROMETHEUS
+    return design.goals.needs_monitoring and is_managed and fits_self_managed_prometheus(design)
+
+
+def _assumes_spare_nodes(design: Design) -> bool:
+    return design.goals.environment is Environment.PRODUCTION and has_zone_outage_goal(design)
+
+
+def _may_drop_third_zone(design: Design) -> bool:
+    if not design.control_plane.managed and has_zone_outage_goal(design):
+        return False  # etcd would lose its quorum
+    return bool(next(choose_zone_count(design)).value == 3)
+
+
+def _may_share_gateway(design: Design) -> bool:
+    """kops can share only a gateway that already exists."""
+    goals = design.goals
+    must_outlast = (
+        has_zone_outage_goal(design) or ScenarioId.NAT_GATEWAY in goals.required_scenarios
+    )
+    has_egress = goals.network_access is not NetworkAccess.ISOLATED
+    return design.control_plane.managed and has_egress and not must_outlast
+
+
+def _is_development(design: Design) -> bool:
+    return design.goals.environment is Environment.DEVELOPMENT
+
+
+def _may_have_public_nodes(design: Design) -> bool:
+    is_public = design.goals.network_access is NetworkAccess.PUBLIC
+    return _is_development(design) and is_public and not design.goals.compliance
+
+
+def _may_have_small_control_plane(design: Design) -> bool:
+    return _is_development(design) and design.workload.pods <= _MAX_PODS_FOR_SMALL_CONTROL_PLANE
+
+
+def _is_eks(design: Design) -> bool:
+    return design.control_plane.managed
+
+
+CONCESSIONS: Final = (
+    Concession(
+        "node-groups",
+        "replaces Karpenter with node groups",
+        Adjustment({"autoscaler": "cluster-autoscaler"}),
+    ),
+    Concession(
+        "prometheus",
+        "stores metrics in self-managed Prometheus",
+        Adjustment({"metrics": "prometheus"}),
+        _may_store_own_metrics,
+    ),
+    Concession(
+        NO_SPARE_NODES,
+        "gives up the spare nodes for an AZ outage",
+        Adjustment(settings={CAPACITY_FIELD: "wait"}),
+        _assumes_spare_nodes,
+    ),
+    Concession(
+        "some-spot", "uses Spot Instances", Adjustment(spot_share=SOME_SPOT), tolerates_spot
+    ),
+    Concession(
+        "most-spot", "uses Spot Instances", Adjustment(spot_share=MOST_SPOT), tolerates_spot
+    ),
+    Concession(
+        "two-azs", "has 2 AZs instead of 3", Adjustment({"zone-count": 2}), _may_drop_third_zone
+    ),
+    Concession(
+        "one-nat-gateway",
+        "shares one NAT gateway",
+        Adjustment({"nat": "single"}, accepted_rules=frozenset({"NET-021"})),
+        _may_share_gateway,
+    ),
+    Concession(
+        "public-nodes",
+        "avoids NAT charges with public nodes",
+        Adjustment({"node-subnets": "public"}, accepted_rules=frozenset({"SEC-004"})),
+        _may_have_public_nodes,
+    ),
+    Concession(
+        "self-managed",
+        "runs a self-managed control plane",
+        Adjustment({"control-plane": False}),
+        _is_development,
+    ),
+    Concession(
+        SMALL_CONTROL_PLANE,
+        "runs a small self-managed control plane",
+        Adjustment(
+            {"control-plane": False},
+            settings=_SMALL_INSTANCES,
+            accepted_rules=frozenset({"CP-005"}),
+        ),
+        _may_have_small_control_plane,
+    ),
+    Concession("karpenter", "uses Karpenter", Adjustment({"autoscaler": "karpenter"}), _is_eks),
+    Concession("auto-mode", "uses EKS Auto Mode", Adjustment({"autoscaler": "auto-mode"}), _is_eks),
 )
-_SOME_SPOT: Final = Adjustment(spot_share=SOME_SPOT, summary="uses Spot Instances")
-_MOST_SPOT: Final = Adjustment(spot_share=MOST_SPOT, summary="uses Spot Instances")
-_NO_SPOT: Final = Adjustment(spot_share=0, summary="uses On-Demand nodes")
-_OWN_PROMETHEUS: Final = Adjustment(
-    {"metrics": "prometheus"}, summary="stores metrics in self-managed Prometheus"
-)
-_TWO_ZONES: Final = Adjustment({"zone-count": 2}, summary="has 2 AZs instead of 3")
-_ONE_GATEWAY: Final = Adjustment(
-    {"nat": "single"}, accepted_rules=frozenset({"NET-021"}), summary="shares one NAT gateway"
-)
-_PUBLIC_NODES: Final = Adjustment(
-    {"node-subnets": "public"},
-    accepted_rules=frozenset({"SEC-004"}),
-    summary="avoids NAT charges with public nodes",
-)
-_SELF_MANAGED: Final = Adjustment(
-    {"control-plane": False}, summary="runs a self-managed control plane"
-)
-_SMALL_CONTROL_PLANE: Final = Adjustment(
-    {"control-plane": False},
-    settings=_SMALL_INSTANCES,
-    accepted_rules=frozenset({"CP-005"}),
-    summary="runs one small self-managed control plane node",
-)
+
+
+def list_allowed_concessions(design: Design) -> list[Concession]:
+    """Return the recorded concessions whose condition holds, with only the last for each field."""
+    recorded = (each for each in CONCESSIONS if each.id in design.origin.conceded)
+    return list({each.path: each for each in recorded if each.is_allowed(design)}.values())
+
+
+def list_concessions(design: Design) -> list[Concession]:
+    """Return what ``design`` gives up for its budget. An answer overrules a concession."""
+    return [
+        each
+        for each in list_allowed_concessions(design)
+        if each.shows_in(design)
+        if each.path not in design.origin.given or each.id == SMALL_CONTROL_PLANE
+    ]
 
 
 def join_concessions(summaries: Sequence[str]) -> str:
     """Return the summaries as one predicate, as in "uses Spot and shares one NAT gateway"."""
     *others, last = summaries
     return f"{', '.join(others)} and {last}" if others else last
-
-
-def prefers_spot(design: Design) -> bool:
-    """Return whether the design takes Spot Instances for any saving, even without a budget."""
-    is_part_time = design.workload.hours_per_week < HOURS_PER_WEEK
-    is_production = design.goals.environment is Environment.PRODUCTION
-    is_wanted = design.goals.allow_spot and (is_part_time or not is_production)
-    return is_wanted and not is_harmed_by_spot(design.workload)
-
-
-def has_heavy_egress(design: Design) -> bool:
-    """Return whether the traffic to a single NAT gateway may cost more than further gateways."""
-    traffic_gb = design.workload.outbound_gb_month + design.workload.image_pull_gb_month
-    return design.network.nat.mode is NatMode.SINGLE and traffic_gb >= _HEAVY_EGRESS_GB
-
-
-def list_architecture_concessions(design: Design) -> list[Adjustment]:
-    """Return what a budget may give up besides the nodes, starting with what matters least."""
-    concessions = []
-    if _may_store_own_metrics(design):
-        concessions.append(_OWN_PROMETHEUS)
-    if len(set(design.placement.zones)) > 2:
-        concessions.append(_TWO_ZONES)
-    if design.control_plane.managed:  # kops can share only a gateway that already exists
-        concessions.append(_ONE_GATEWAY)
-    is_development = design.goals.environment is Environment.DEVELOPMENT
-    may_be_public = (
-        design.goals.network_access is NetworkAccess.PUBLIC and not design.goals.compliance
-    )
-    if is_development and may_be_public:
-        concessions.append(_PUBLIC_NODES)
-    if is_development and design.workload.pods <= _MAX_PODS_FOR_SMALL_CONTROL_PLANE:
-        concessions.append(_SMALL_CONTROL_PLANE)
-    elif design.control_plane.managed and TOOL not in design.origin.given:
-        concessions.append(_SELF_MANAGED)
-    return concessions
-
-
-def iter_node_concessions(design: Design) -> Iterator[Concessions]:
-    """Yield each way to run the nodes of an architecture, from the best to the worst.
-
-    In production, every other platform, instance type and metrics store comes before Spot.
-    """
-    engine = design.autoscaling.engine
-    groups = _switch_platform(engine, NodeAutoscaler.CLUSTER_AUTOSCALER)
-    karpenter = _switch_platform(engine, NodeAutoscaler.KARPENTER)
-    auto_mode = _switch_platform(engine, NodeAutoscaler.AUTO_MODE)
-    options = [(), groups, (*groups, _CHEAPEST_TYPE)]
-    if design.control_plane.managed:
-        options += [karpenter, (*karpenter, _CHEAPEST_TYPE), auto_mode]
-    if prefers_spot(design):
-        yield ()
-        yield from ((*option, _MOST_SPOT) for option in options)
-        yield from ((*option, _NO_SPOT) for option in options)  # a few nodes can cost less
-        return
-    yield from ((), (_CHEAPEST_TYPE,))  # another type is a smaller step than another platform
-    yield from options[1:]
-    if _may_store_own_metrics(design):
-        yield from ((*option, _OWN_PROMETHEUS) for option in options)
-    if design.goals.allow_spot:
-        yield from ((*option, _SOME_SPOT) for option in (groups, (*groups, _CHEAPEST_TYPE)))
-        yield from ((*option, _MOST_SPOT) for option in (*options[1:], ()))
-
-
-def _may_store_own_metrics(design: Design) -> bool:
-    is_managed = design.observability.metrics is Metrics.MANAGED_PROMETHEUS
-    is_given = "observability.metrics" in design.origin.given
-    return is_managed and not is_given and fits_self_managed_prometheus(design)
-
-
-def _switch_platform(old: NodeAutoscaler, new: NodeAutoscaler) -> tuple[Adjustment, ...]:
-    if new is old:
-        return ()
-    summary = f"switches to {NODE_PLATFORM_NAMES[new]}"
-    if old in NODE_PLATFORM_NAMES:
-        summary = f"replaces {NODE_PLATFORM_NAMES[old]} with {NODE_PLATFORM_NAMES[new]}"
-    return (Adjustment({"autoscaler": new.value}, summary=summary),)

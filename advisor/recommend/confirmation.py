@@ -2,24 +2,52 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from typing import Final
+
 from advisor.catalog import Catalog
-from advisor.model.derived_fields import list_given_fields
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design
-from advisor.plan.simulation import Method, Verdict, list_size_checks, simulate_design
+from advisor.plan.simulation import (
+    CONFIRMING_ORDERS,
+    Method,
+    Verdict,
+    list_size_checks,
+    simulate_design,
+)
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import read_given
+from advisor.recommend.edit import Edit, edit
+from advisor.recommend.given import follows_from_answers
 from advisor.recommend.layouts import has_fixed_nodes
-from advisor.recommend.nodes import count_confirming_orders, needs_confirmation
+from advisor.recommend.nodes import (
+    count_confirming_orders,
+    describe_missing_nodes,
+)
 from advisor.sizing.allowances import SAMPLE_PODS
 from advisor.sizing.counts import SCREENING_ORDERS
 
+ADDED_NODES_NOTE: Final = (
+    f"Capacity was added, because pods stayed Pending in some of {CONFIRMING_ORDERS} random "
+    "arrival orders."
+)
+
 
 def confirm_design(design: Design, context: DerivationContext) -> Design:
-    """Return a derived design with the nodes that the full number of arrival orders needs."""
-    if not needs_confirmation(design):
-        return design
-    return derive_design(read_given(design, list_given_fields(design)), context).design
+    """Return the design of ``confirm_nodes``."""
+    return confirm_nodes(design, context).design
+
+
+def confirm_nodes(design: Design, context: DerivationContext, *, is_stored: bool = False) -> Edit:
+    """Run the full number of arrival orders. A new design gets the nodes that it then lacks.
+
+    Every other derivation tries only the screening orders.
+    """
+    warning = describe_missing_nodes(design, context.catalog)
+    if warning and not is_stored and follows_from_answers(design):
+        grown = edit(update_origin(design, needs_all_orders=True), (), context)
+        if grown.design.nodes != design.nodes:  # otherwise the user has set the counts
+            return replace(grown, before=design, notes=(ADDED_NODES_NOTE,))
+    return Edit(design, design, context, notes=(warning,) if warning else ())
 
 
 def confirm_scheduling(design: Design, catalog: Catalog, *, is_full: bool = True) -> Verdict:

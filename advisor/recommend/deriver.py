@@ -2,34 +2,49 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
 from advisor import decisions
+from advisor.decisions.offers import sketch_switched_design
+from advisor.model.design import Design
 from advisor.model.existing_egress import list_fixed_subnets
-from advisor.model.vocabulary import Cni
+from advisor.model.vocabulary import Cni, Environment, NatMode
 from advisor.plan.addresses import plan_addresses
 from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.concessions import (
     MOST_SPOT,
-    REPAIRS,
     Adjustment,
-    has_heavy_egress,
-    prefers_spot,
+    list_allowed_concessions,
+    tolerates_spot,
 )
 from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.draft import Draft, DraftBuilder, Overrides
-from advisor.recommend.given import AUTOSCALER, TOOL, Given
+from advisor.recommend.given import AUTOSCALER, MANAGED, TOOL, Given
 from advisor.recommend.layouts import uses_spot
-from advisor.recommend.nodes import needs_confirmation
 from advisor.recommend.ordering import Candidate
-from advisor.recommend.provisioners import loses_answer
+from advisor.recommend.provisioners import choose_provisioner, loses_answer
 from advisor.recommend.stages import Choice
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
+from advisor.recommend.starting_design import build_starting_design
 from advisor.rules import Severity
 from advisor.sizing.unschedulable import UnschedulableWorkloadError, UnsuitablePlatformError
 
+_REPAIRS: Final = (
+    Adjustment({"zonal-shift": True}),
+    Adjustment({"karpenter-zonal-shift": True}),
+    Adjustment({"cross-zone": True}),
+    Adjustment({"nat": "per-zone"}),
+    Adjustment({"zone-count": 3}),
+    Adjustment({"zone-count": 3, "nat": "per-zone", "control-plane-count": 3}),
+    Adjustment({"autoscaler": "cluster-autoscaler"}),
+    Adjustment({"autoscaler": "karpenter"}),
+    Adjustment({"region-mode": "warm-standby"}),
+)
+"""Tried while a goal is missed or an error remains, from the least to the most intrusive."""
+_HEAVY_EGRESS_GB: Final = 1_000
+"""Below this, cross-AZ traffic costs well under one NAT gateway, so no prices are compared."""
 _NODE_PLATFORMS: Final = {
     "cluster-autoscaler": "You need a node group to run {}.",
     "karpenter": "Node groups cannot run {}, but Karpenter can.",
@@ -54,12 +69,12 @@ class Deriver:
         self._drafts: dict[str, Draft | None] = {}
 
     def build_ideal(self) -> Draft:
-        """Return the design without regard to its budget.
+        """Return the design with its recorded concessions, and with the repairs that it needs.
 
         Raises:
             UnschedulableWorkloadError: No possible node platform can run one of the workloads.
         """
-        draft = self._build_first_draft(Overrides(spot_share=self._spot_share or 0))
+        draft = self._build_first_draft(self._make_concessions())
         draft = self._repair(self._save_addresses(self._move_etcd_out(draft)))
         if prefers_spot(draft.design):
             draft = self._try_spot(draft)
@@ -70,56 +85,62 @@ class Deriver:
             draft = self._try_saving(draft, Adjustment({"nat": "per-zone"}), reason)
         return draft
 
-    def confirm(self, draft: Draft) -> Draft:
-        """Return the draft with the nodes that the full number of arrival orders needs."""
-        if not needs_confirmation(draft.design):
-            return draft
-        return self._try_building(replace(draft.overrides, is_confirmed=True)) or draft
+    def _make_concessions(self) -> Overrides:
+        given, overrides = self._given, Overrides(spot_share=self._spot_share or 0)
+        if not given.design.origin.conceded:
+            return overrides
+        design = given.design
+        if self._is_new:
+            design = build_starting_design(given, self._context.catalog).design
+        reason = "This option lowers the cost for your budget."
+        for concession in list_allowed_concessions(design):
+            if concession.path != MANAGED or not self._needs_eks(design):
+                overrides = self._add_override(design, overrides, concession.adjustment, reason)
+        return overrides
 
-    def adjust(self, draft: Draft, adjustments: Iterable[Adjustment], reason: str) -> Draft | None:
-        """Run the stages with ``adjustments``; None if the nodes then cannot run a workload.
+    def _needs_eks(self, design: Design) -> bool:
+        if not design.control_plane.managed:
+            return False
+        values = self._given.values
+        other, excluded = choose_provisioner({MANAGED: False, **values}, design)
+        if other.managed or excluded:
+            return True
+        return loses_answer(values, design, sketch_switched_design(design, other))
+
+    def adjust(self, draft: Draft, adjustment: Adjustment, reason: str) -> Draft | None:
+        """Run the stages with ``adjustment``; None if the nodes then cannot run a workload.
 
         Whatever the given answers leave no effect is left out, so the result may be ``draft``.
         """
-        overrides = draft.overrides
-        for adjustment in adjustments:
-            overrides = self._add_override(draft, overrides, adjustment, reason)
+        design, answers = draft.design, {}
+        for question_id, value in adjustment.answers.items():
+            question = get_question(question_id)
+            if question.applies(design) and decisions.get_answer(question, design) != value:
+                answers[question_id] = value
+        changing = replace(adjustment, answers=answers)
+        overrides = self._add_override(design, draft.overrides, changing, reason)
         return draft if overrides == draft.overrides else self._try_building(overrides)
 
-    def gives_up_needed_eks(self, before: Draft, after: Draft) -> bool:
-        """Return whether ``after`` leaves EKS, although an answer or a stored design needs it."""
-        if not before.design.control_plane.managed or after.design.control_plane.managed:
-            return False
-        is_held = self._given.holds_types and self._given.design.control_plane.managed
-        return is_held or loses_answer(self._given.values, before.design, after.design)
-
     def _add_override(
-        self, draft: Draft, old: Overrides, adjustment: Adjustment, reason: str
+        self, design: Design, old: Overrides, adjustment: Adjustment, reason: str
     ) -> Overrides:
         choices, given = {}, self._given
         for question_id, value in adjustment.answers.items():
-            if question_id in DECIDED_BY_SUBNETS and list_fixed_subnets(draft.design):
-                continue
             question = get_question(question_id)
-            is_open = question.path not in given.values and question.applies(draft.design)
-            own = decisions.get_answer(question, draft.design)
-            if is_open and own != value:
-                choices[question_id] = Choice(value, reason, rival=own)
-        spot_share, spot_must_pay = old.spot_share, old.spot_must_pay
-        plans_nodes = not given.holds_groups
-        if adjustment.spot_share is not None and plans_nodes and self._spot_share is None:
-            spot_share, spot_must_pay = adjustment.spot_share, False
-        is_cheapest = adjustment.takes_cheapest_type and plans_nodes and not given.holds_types
-        has_effect = bool(choices) or (
-            adjustment.settings and not draft.design.control_plane.managed
-        )
-        return Overrides(
-            {**old.choices, **choices},
-            spot_share,
-            {**old.settings, **adjustment.settings} if has_effect else old.settings,
-            old.accepted_rules | adjustment.accepted_rules if has_effect else old.accepted_rules,
-            old.takes_cheapest_type or is_cheapest,
-            spot_must_pay,
+            is_fact = question_id in DECIDED_BY_SUBNETS and list_fixed_subnets(design)
+            if question.path not in given.values and not is_fact:
+                rival = decisions.get_answer(question, design)
+                choices[question_id] = Choice(value, reason, rival=rival)
+        plans_spot = not given.holds_groups and self._spot_share is None
+        if adjustment.spot_share is not None and plans_spot:
+            return replace(old, spot_share=adjustment.spot_share)
+        if not (choices or adjustment.settings):
+            return old
+        return replace(
+            old,
+            choices={**old.choices, **choices},
+            settings={**old.settings, **adjustment.settings},
+            accepted_rules=old.accepted_rules | adjustment.accepted_rules,
         )
 
     def _build(self, overrides: Overrides) -> Draft:
@@ -143,7 +164,8 @@ class Deriver:
                 raise
             errors = [error]
             for engine, reason in _NODE_PLATFORMS.items():
-                choices = {"autoscaler": Choice(engine, reason.format(errors[-1].workload))}
+                choice = Choice(engine, reason.format(errors[-1].workload))
+                choices = {**overrides.choices, "autoscaler": choice}
                 try:
                     return self._build(replace(overrides, choices=choices))
                 except UnschedulableWorkloadError as other:
@@ -168,16 +190,16 @@ class Deriver:
         if addresses is None or addresses.has_reserve:
             return draft
         reason = "The VPC has too few addresses for the pods, so Cilium puts them in an overlay."
-        return self.adjust(draft, [Adjustment({"cni": Cni.CILIUM.value})], reason) or draft
+        return self.adjust(draft, Adjustment({"cni": Cni.CILIUM.value}), reason) or draft
 
     def _repair(self, draft: Draft) -> Draft:
         """Keep each repair that meets a goal or resolves an error."""
-        for repair in REPAIRS:
+        for repair in _REPAIRS:
             if not has_faults(draft.candidate):
                 break
             if "autoscaler" in repair.answers and not self._is_new:
                 continue  # the user's own node groups are repaired where they are
-            repaired = self.adjust(draft, [repair], _explain_repair(draft.candidate))
+            repaired = self.adjust(draft, repair, _explain_repair(draft.candidate))
             if repaired and measure_faults(repaired.candidate) < measure_faults(draft.candidate):
                 draft = repaired
         return draft
@@ -193,11 +215,22 @@ class Deriver:
 
     def _try_saving(self, draft: Draft, saving: Adjustment, reason: str) -> Draft:
         """Return the draft with ``saving`` if that costs less and breaks no goal."""
-        other = self.adjust(draft, [saving], reason)
+        other = self.adjust(draft, saving, reason)
         return other if other and is_as_sound(other, draft) and other.total < draft.total else draft
 
 
-def is_as_sound(draft: Draft, original: Draft) -> bool:
+def prefers_spot(design: Design) -> bool:
+    """Return whether the design takes Spot Instances for any saving, even without a budget."""
+    return design.goals.environment is not Environment.PRODUCTION and tolerates_spot(design)
+
+
+def has_heavy_egress(design: Design) -> bool:
+    """Return whether the traffic to a single NAT gateway may cost more than further gateways."""
+    traffic_gb = design.workload.outbound_gb_month + design.workload.image_pull_gb_month
+    return design.network.nat.mode is NatMode.SINGLE and traffic_gb >= _HEAVY_EGRESS_GB
+
+
+def is_as_sound(draft: Draft | Derivation, original: Draft | Derivation) -> bool:
     """Return whether ``draft`` has no more errors, missed goals or controls, or unpriced items."""
     if draft.evaluation.loses_control(original.evaluation):
         return False

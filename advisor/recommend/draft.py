@@ -39,6 +39,7 @@ from advisor.recommend.needed_resources import remove_unused_addons
 from advisor.recommend.nodes import (
     NodeRequest,
     choose_control_plane_instances,
+    count_nodes_again,
     size_nodes,
     size_nodes_again,
 )
@@ -66,7 +67,6 @@ from advisor.recommend.system_nodes import (
 )
 from advisor.rules.rule import FILL_IN_RULES
 from advisor.sizing.cluster_services import choose_dns_limit, choose_service_sizes
-from advisor.sizing.counts import resize_node_groups
 
 _DECIDED_BY_STAGES: Final = (
     "goals.", "workload.", "placement.", "provisioner.", "nodes.", "autoscaling.engine",
@@ -86,10 +86,7 @@ class Overrides:
     spot_share: float = 0
     settings: Mapping[str, Value] = field(default_factory=dict)
     accepted_rules: frozenset[str] = frozenset()
-    takes_cheapest_type: bool = False
     spot_must_pay: bool = False
-    is_confirmed: bool = False
-    """Whether the pods must pass the full number of arrival orders."""
 
 
 @dataclass(frozen=True)
@@ -170,12 +167,7 @@ class DraftBuilder:
 
     def _plan_nodes_and_addresses(self) -> None:
         given, catalog, overrides = self._given, self._context.catalog, self._overrides
-        request = NodeRequest(
-            overrides.spot_share,
-            overrides.takes_cheapest_type,
-            overrides.is_confirmed,
-            overrides.spot_must_pay,
-        )
+        request = NodeRequest(overrides.spot_share, overrides.spot_must_pay)
         choices = complete_pod_subnets(self._design, given.values)
         design = size_nodes(apply_choices(self._design, choices), given, request, catalog)
         if not cluster_exists(design):
@@ -212,10 +204,9 @@ class DraftBuilder:
             if provisioner.managed != given.design.control_plane.managed:  # it is another cluster
                 given = self._given = given.remove(held)
                 values = free
-        self._design = build_starting_design(
-            replace(given, values=values), self._context.catalog
-        ).design
-        if settings and not self._design.control_plane.managed:
+        start = build_starting_design(replace(given, values=values), self._context.catalog).design
+        self._design = record_held_fields(start, sorted(given.held))  # the sizer reads the holds
+        if settings:
             self._design = apply_changes(self._design, settings)
 
     def _keep_gateway_names(self) -> None:
@@ -325,7 +316,7 @@ class DraftBuilder:
             keep = (*_DECIDED_BY_STAGES, *given.values)
             fixed = fix_new_problems(evaluation, known, self._evaluate, rules, keep)
             if fixed is not evaluation:
-                self._design = resize_node_groups(fixed.design, catalog, keep=given.sized_groups)
+                self._design = count_nodes_again(fixed.design, given, catalog)
                 evaluation = self._evaluate(self._design)
         if self._is_new:
             cheaper = choose_control_plane_instances(self._design, given, catalog)

@@ -18,8 +18,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design, cluster_exists
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import read_given
+from advisor.recommend.edit import edit
 from advisor.recommend.needed_resources import ENDPOINTS, FLOW_LOGS
 from advisor.recommend.patches import apply_patch, build_patch
 from advisor.recommend.set_aside import forget_vpc
@@ -66,10 +65,8 @@ def move_into_vpc(
         moved = apply_choices(moved, complete_pod_subnets(moved, values))
     if not has_derived_architecture(design):
         return moved
-    fields = fields.difference(cleared).union(values)
-    if context is None:
-        return record_given_fields(moved, fields)
-    return derive_design(read_given(moved, fields), context).design
+    moved = record_given_fields(moved, fields.difference(cleared).union(values))
+    return moved if context is None else edit(moved, (), context).design
 
 
 def _list_kept_fields(design: Design) -> frozenset[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
+from enum import Enum, auto
 from typing import Final
 
 from advisor.decisions.decision import Value
@@ -11,6 +12,7 @@ from advisor.decisions.needs import list_implied_settings
 from advisor.model import paths
 from advisor.model.derived_fields import (
     COUNT_FIELDS,
+    HELD_MINIMUMS,
     HELD_TRAFFIC_PATH,
     HELD_TYPES,
     NODE_GROUPS,
@@ -19,16 +21,28 @@ from advisor.model.derived_fields import (
     has_derived_architecture,
     is_field,
     record_held_fields,
+    update_origin,
 )
 from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.model.existing_egress import list_node_subnet_roles
 from advisor.model.team_addons import TEAM
+from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.update_behavior import IRREVERSIBLE_FIELDS
 
 TOOL: Final = "provisioner.tool"
 MANAGED: Final = "control_plane.managed"
 AUTOSCALER: Final = "autoscaling.engine"
 
+BUDGET: Final = "goals.monthly_budget_usd"
+COMMITMENT: Final = "nodes.pools[].purchase"
+"""A need, although it is stored with the instances that it covers."""
+HELD_FOR_BUDGET: Final = (
+    MANAGED, "placement.zones", "network.nat.mode", "network.node_subnets", "observability.metrics",
+)  # fmt: skip
+"""The architecture that earlier rules could give up for a budget, without recording why."""
+HELD_GOALS: Final = ("goals.survive_zone_loss", CAPACITY_FIELD)
+"""Earlier rules gave a part-time cluster other defaults."""
+HELD_BEYOND_NODES: Final = (*HELD_TRAFFIC_PATH, *HELD_GOALS, HELD_MINIMUMS)
 FIXED_BY_DEPLOYMENT: Final = (
     *IRREVERSIBLE_FIELDS,
     "network.subnets",
@@ -39,6 +53,17 @@ FIXED_BY_DEPLOYMENT: Final = (
     "network.custom_networking",
     TOOL,
 )
+
+
+class Holder(Enum):
+    """Who keeps a field of a derived design from following the answers."""
+
+    USER = auto()
+    RULES = auto()
+    """Earlier rules chose the value, and today's would choose another."""
+    BUDGET = auto()
+    """It holds through ``origin.conceded``, and only while each condition lasts."""
+    CLUSTER = auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +95,15 @@ class Given:
 
     def release(self) -> Given:
         """Return these answers without the nodes that are held from earlier rules."""
-        staying = self.held.intersection(HELD_TRAFFIC_PATH)
+        return self._hold_only(self.held.intersection(HELD_BEYOND_NODES))
+
+    def release_for_budget(self) -> Given:
+        """Return these answers without what earlier rules gave up for a budget."""
+        if self.design.origin.fitted_usd is None or not self.held:
+            return self
+        return self._hold_only(self.held.difference((*HELD_FOR_BUDGET, SPOT_SHARE)))
+
+    def _hold_only(self, staying: frozenset[str]) -> Given:
         kept = read_given(record_held_fields(self.design, sorted(staying)), self.fields)
         released = self.held - self.fields - kept.values.keys()
         values = {path: value for path, value in self.values.items() if path not in released}
@@ -79,11 +112,17 @@ class Given:
     @property
     def holds_earlier_nodes(self) -> bool:
         """Whether anything is held that ``release`` gives up."""
-        return not self.held.issubset(HELD_TRAFFIC_PATH)
+        return not self.held.issubset(HELD_BEYOND_NODES)
+
+    def record(self, **origin: Value) -> Given:
+        """Return these answers with other values in the ``origin`` of their design."""
+        return replace(self, design=update_origin(self.design, **origin))
 
     def add(self, values: Mapping[str, Value]) -> Given:
-        """Return these answers with further or changed ones."""
-        return replace(self, fields=self.fields.union(values), values={**self.values, **values})
+        """Return these answers with further or changed ones, which may include the Spot share."""
+        given = self.record(spot_share=float(values[SPOT_SHARE])) if SPOT_SHARE in values else self
+        plain = {path: value for path, value in values.items() if path != SPOT_SHARE}
+        return replace(given, fields=self.fields.union(values), values={**self.values, **plain})
 
     def hold_implied_settings(self) -> Given:
         """Return these answers with what their needs imply, which no stage may then change."""
@@ -96,20 +135,27 @@ class Given:
         return replace(self, fields=remaining, values=values, held=held)
 
 
+def map_holders(design: Design, fields: Collection[str]) -> dict[str, Holder]:
+    """Return who holds each field that no derivation may change, if the user gave ``fields``."""
+    holders = dict.fromkeys(design.origin.held, Holder.RULES) | dict.fromkeys(fields, Holder.USER)
+    if any(path.startswith(NODE_GROUPS) and path != SPOT_SHARE for path in fields):
+        holders[NODE_GROUPS] = Holder.USER
+    if "mesh.kind" in holders:  # answering it again must not install a mesh that was a manual step
+        holders["mesh.install"] = holders["mesh.kind"]
+    if cluster_exists(design):
+        holders |= dict.fromkeys((*FIXED_BY_DEPLOYMENT, NODE_GROUPS), Holder.CLUSTER)
+        if design.goals.needs_monitoring and design.observability.metrics != TEAM:
+            holders["observability.metrics"] = Holder.CLUSTER  # another would lose the history
+    # Cluster Autoscaler can be added to an imported cluster without replacing a node.
+    if NODE_GROUPS in holders and not is_imported(design):
+        holders.setdefault(AUTOSCALER, holders[NODE_GROUPS])
+    return holders
+
+
 def read_given(design: Design, fields: Collection[str]) -> Given:
     """Return ``fields`` with the values that ``design`` has, and what else must stay with them."""
-    held = [path for path in (*fields, *design.origin.held) if is_field(path)]
-    has_own_groups = any(path.startswith(NODE_GROUPS) and path != SPOT_SHARE for path in fields)
-    if "mesh.kind" in held:  # answering it again must not install a mesh that was a manual step
-        held.append("mesh.install")
-    if cluster_exists(design):
-        held += FIXED_BY_DEPLOYMENT
-        if design.goals.needs_monitoring and design.observability.metrics != TEAM:
-            held.append("observability.metrics")  # another backend would lose the history
-    holds_groups = has_own_groups or cluster_exists(design)
-    # Cluster Autoscaler can be added to an imported cluster without replacing a node.
-    if holds_groups and not is_imported(design):
-        held.append(AUTOSCALER)
+    holders = map_holders(design, fields)
+    held, holds_groups = filter(is_field, holders), NODE_GROUPS in holders
     sized = frozenset(
         pool.name
         for pool in design.nodes.pools

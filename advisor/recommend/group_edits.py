@@ -24,8 +24,8 @@ from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, KarpenterHost, PoolKind
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import follows_from_answers, read_given
+from advisor.recommend.edit import edit
+from advisor.recommend.given import follows_from_answers
 from advisor.recommend.recommender import Recommender
 from advisor.recommend.stored_nodes import release_for_answer
 from advisor.recommend.type_comparison import TypeOption
@@ -74,10 +74,7 @@ def can_remove_node_group(design: Design, group: NodePool, catalog: Catalog) -> 
 
 def derive_around_groups(design: Design, context: DerivationContext) -> Design:
     """Derive again what the user has not set."""
-    if not follows_from_answers(design):
-        return design
-    given = read_given(design, list_given_fields(design))
-    return derive_design(given, context).design
+    return edit(design, (), context).design if follows_from_answers(design) else design
 
 
 def choose_type_option(
@@ -117,7 +114,7 @@ def release_node_counts(design: Design, name: str, context: DerivationContext) -
     given, counts = list_given_fields(design), {format_group_path(name, f) for f in COUNT_FIELDS}
     if not follows_from_answers(design) or given.isdisjoint(counts):
         return design
-    return derive_around_groups(record_given_fields(design, given - counts), context)
+    return edit(design, (), context, release=counts).design
 
 
 def answer_group_questions(

@@ -106,7 +106,9 @@ class DesignRequirements:
     @property
     def effective_zone_capacity(self) -> ZoneLossCapacity:
         """The capacity level that the proposals are sized for."""
-        return self.zone_capacity or get_default_capacity_level(self.environment)
+        return self.zone_capacity or get_default_capacity_level(
+            self.environment, self.hours_per_week
+        )
 
     @property
     def needs(self) -> dict[str, Any]:
@@ -185,7 +187,7 @@ def list_default_goals(values: Mapping[str, Any]) -> dict[str, Any]:
         "goals.environment": environment.value,
         "goals.availability_percent": goals.availability_percent,
         "goals.survive_zone_loss": goals.survive_zone or CAPACITY_FIELD in values,
-        CAPACITY_FIELD: get_default_capacity_level(environment).value,
+        CAPACITY_FIELD: get_default_capacity_level(environment, hours).value,
     }
 
 
@@ -307,15 +309,12 @@ def complete_goals(
     survive_zone: bool | None,
     hours_per_week: int,
 ) -> Goals:
-    """Fill in the goals that are None.
-
-    A part-time cluster keeps no spare nodes for an AZ outage, because its minimum size is zero.
-    """
+    """Fill in the goals that are None."""
     if environment is None:
         modest = survive_zone is False and (availability_percent or 100) <= _DEVELOPMENT_PERCENT
         environment = Environment.DEVELOPMENT if modest else Environment.PRODUCTION
     development = environment == Environment.DEVELOPMENT
     if survive_zone is None:
-        survive_zone = not development and hours_per_week == HOURS_PER_WEEK
+        survive_zone = not development
     default_percent = _DEVELOPMENT_PERCENT if development else _DEFAULT_PERCENT
     return Goals(environment, availability_percent or default_percent, survive_zone, hours_per_week)

@@ -69,4 +69,6 @@ def explain_node_count(decision: Decision, design: Design, pool: str, catalog: C
     load = peak if must_hold_peak(design) else usual
     if must_keep_spare_nodes(design):
         return f"The cluster serves {load} with one AZ down, without launching nodes."
+    if group.min < group.desired:
+        return f"The autoscaler adds the nodes for {load}, and removes those that stay empty."
     return f"The cluster serves {load}."

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -12,6 +13,7 @@ from advisor.decisions.zone_count import pin_node_groups
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
+    COUNT_FIELDS,
     HELD_TYPES,
     RULES_VERSION,
     format_group_path,
@@ -37,7 +39,12 @@ from advisor.recommend.stages import Choice
 from advisor.recommend.stages.choice import apply_choices
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR, choose_subnets
 from advisor.sizing.allowances import SAMPLE_PODS
-from advisor.sizing.counts import price_node_groups, resize_node_groups, with_node_groups
+from advisor.sizing.counts import (
+    price_node_groups,
+    resize_node_groups,
+    set_minimum_sizes,
+    with_node_groups,
+)
 from advisor.sizing.group_roles import list_workers_first
 
 if TYPE_CHECKING:
@@ -58,7 +65,7 @@ class _PlannedNodes(NamedTuple):
 
 class _SteadyType(NamedTuple):
     name: str
-    """The type that a node group gets without a budget or a shortage of IP addresses."""
+    """The type that a node group gets without a shortage of IP addresses."""
     lacks_addresses: bool
     usual_type: str
 
@@ -68,9 +75,6 @@ class NodeRequest(NamedTuple):
 
     spot_share: float = 0
     """The share of the worker vCPUs to run on Spot Instances, as nearly as possible."""
-    takes_cheapest_type: bool = False
-    is_confirmed: bool = True
-    """Whether the pods must pass the full number of arrival orders."""
     spot_must_pay: bool = False
     """Whether the nodes stay On-Demand unless Spot costs less."""
 
@@ -84,7 +88,7 @@ def size_nodes(design: Design, given: Given, request: NodeRequest, catalog: Cata
         UnschedulableWorkloadError: The design's node platform cannot run one of the workloads.
     """
     if given.holds_groups:
-        return resize_node_groups(design, catalog, keep=given.sized_groups)
+        return count_nodes_again(design, given, catalog)
     planned = _plan_nodes(design, given, request, catalog).design
     if given.holds_types or _can_fit_network(planned, given, catalog):
         return planned
@@ -93,6 +97,14 @@ def size_nodes(design: Design, given: Given, request: NodeRequest, catalog: Cata
         if _can_fit_network(larger, given, catalog):
             return larger
     return planned  # a rule reports the shortage
+
+
+def count_nodes_again(design: Design, given: Given, catalog: Catalog) -> Design:
+    """Return ``design`` with the counts that its node groups need, apart from the user's own."""
+    resized = resize_node_groups(design, catalog, keep=given.sized_groups)
+    if design.origin.needs_all_orders:
+        return add_nodes_for_unlucky_orders(resized, catalog, given.sized_groups)
+    return resized
 
 
 def size_nodes_again(
@@ -133,7 +145,7 @@ def _plan_nodes(
     if any(subnet.id for subnet in list_pod_subnets(design) or design.network.subnets):
         keep.append("network.prefix_delegation")  # an existing subnet may have no free /28 left
     held = _read_node_types(given.design) if given.holds_types else None
-    rule = TypeRule(bool(request.spot_share), request.takes_cheapest_type, held, least_vcpus)
+    rule = TypeRule(bool(request.spot_share), held, least_vcpus)
     fleets = plan_fleets(design, catalog, keep=keep, rule=rule)
     planned = fleets.design
     if request.spot_share:
@@ -146,9 +158,9 @@ def _plan_nodes(
             return abs(compute_spot_share(layout, catalog) - request.spot_share)
 
         planned = min(layouts, key=measure_distance)
-    if request.is_confirmed:
-        planned = _add_nodes_for_unlucky_orders(planned, catalog)
-    return _PlannedNodes(planned, fleets.usual_type)
+    if design.origin.needs_all_orders:
+        planned = add_nodes_for_unlucky_orders(planned, catalog)
+    return _PlannedNodes(set_minimum_sizes(planned, catalog), fleets.usual_type)
 
 
 def _read_node_types(design: Design) -> NodeTypes:
@@ -166,8 +178,10 @@ def needs_confirmation(design: Design) -> bool:
     return bool(design.workload.shapes) and has_fixed_nodes(design)
 
 
-def _add_nodes_for_unlucky_orders(design: Design, catalog: Catalog) -> Design:
-    """The sizer tries few arrival orders."""
+def add_nodes_for_unlucky_orders(
+    design: Design, catalog: Catalog, keep: Collection[str] = ()
+) -> Design:
+    """Return ``design`` with the nodes for the full number of arrival orders; itself if it has."""
     if not needs_confirmation(design):
         return design
     size, peak, lose_zone = list_size_checks(design)[0]
@@ -177,8 +191,27 @@ def _add_nodes_for_unlucky_orders(design: Design, catalog: Catalog) -> Design:
     )
     if verdict.fits is not False:
         return design
-    resized = resize_node_groups(design, catalog, orders=CONFIRMING_ORDERS)
+    resized = resize_node_groups(design, catalog, keep=keep, orders=CONFIRMING_ORDERS)
     return max(design, resized, key=lambda each: sum(pool.desired for pool in each.nodes.pools))
+
+
+def describe_missing_nodes(design: Design, catalog: Catalog) -> str:
+    """Return a warning if a derived design fails the full number of arrival orders; else empty."""
+    if not has_derived_architecture(design):
+        return ""
+    grown = add_nodes_for_unlucky_orders(design, catalog)
+    answers = [
+        f"--answer pool-{field}:{new.name}={getattr(new, field)}"
+        for old, new in zip(design.nodes.pools, grown.nodes.pools, strict=True)
+        for field in COUNT_FIELDS
+        if getattr(new, field) > getattr(old, field)
+    ]
+    if not answers:
+        return ""
+    return (
+        f"Pods stay Pending on the running nodes in some of {CONFIRMING_ORDERS} random arrival "
+        f"orders. To add the missing nodes, run k8s-advisor ask with {' '.join(answers)}"
+    )
 
 
 def count_confirming_orders(design: Design) -> int:
@@ -219,8 +252,6 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
             f"The subnets have too few IP addresses for {name} nodes at maximum size. "
             "Fewer, larger nodes fit."
         )
-    if name != own and design.goals.monthly_budget_usd is not None:
-        return f"This type is the cheapest for exactly these pods. Without a budget, use {name}."
     if name == own and usual_type:
         return (
             f"At exactly this size, it costs over 10% less than {usual_type}, which is the better "
@@ -242,7 +273,7 @@ def find_type_without_addresses(design: Design, catalog: Catalog) -> str:
 
 def _plan_steady_type(design: Design, group: NodePool, catalog: Catalog) -> _SteadyType:
     own = group.instance_types[0]
-    request = NodeRequest(compute_spot_share(design, catalog), is_confirmed=False)
+    request = NodeRequest(compute_spot_share(design, catalog))
     try:
         steady, usual_type = _plan_nodes(design, _hold_subnets(design), request, catalog)
     except AdvisorError:

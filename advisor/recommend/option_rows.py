@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cached_property
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor import decisions
 from advisor.decisions import Decision, Option
@@ -26,10 +26,13 @@ from advisor.recommend.cost_change import (
     compute_worker_row_change,
 )
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
-from advisor.recommend.layouts import SPOT_TOLERANCE, compute_spot_share, describe_instances
+from advisor.recommend.layouts import describe_instances
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
+
+if TYPE_CHECKING:
+    from advisor.recommend.edit import Edit
 
 _REQUESTED_RESOURCES: Final = {CPU_REQUESTS: "CPU", MEMORY_REQUESTS: "memory"}
 _LIMITS: Final = {"pods": "pod slots", "volumes": "volume attachments"}
@@ -68,6 +71,8 @@ class OptionRow:
     """For a platform question: whether the export sets the option up."""
     withholds_saving: bool = False
     """Whether the design's total falls only because the export leaves the option out."""
+    edit: Edit | None = None
+    """What to commit for the option. None if it is current or rejected."""
 
     @property
     def has_no_effect(self) -> bool:
@@ -140,8 +145,7 @@ class OptionRow:
         if round(change.nodes_usd):
             own = self._compare_cost(self.baseline).whole_dollars
             nodes = change.whole_dollars - own  # so that the rounded parts add up
-            split = _describe_split(format_dollar_change(own), nodes)
-            return f"{split}: the budget now allows less Spot" if self._needs_less_spot else split
+            return _describe_split(format_dollar_change(own), nodes)
         if self.with_prerequisite is not None:
             later = compute_cost_change(self.baseline, self.with_prerequisite).describe("/month")
             return later and f"{later} once it has {self.needs}"
@@ -181,16 +185,6 @@ class OptionRow:
             return False
         old, new = ([pool.instance_types for pool in d.nodes.pools] for d in (before, after))
         return old == new and self.node_count != self.baseline.plan.facts["nodes_desired"]
-
-    @property
-    def _needs_less_spot(self) -> bool:
-        """Whether the option saves enough for the budget to be met with more On-Demand nodes."""
-        before, after = self.baseline, self._result
-        budget, catalog = after.design.goals.monthly_budget_usd, after.scenarios.catalog
-        if budget is None or after.bill.total > budget or self.cost_change.nodes_usd < 0:
-            return False
-        old, new = (compute_spot_share(each.design, catalog) for each in (before, after))
-        return new < old - SPOT_TOLERANCE
 
     @property
     def monthly_usd(self) -> Decimal | None:

@@ -23,14 +23,21 @@ from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
 from advisor.plan.addresses import plan_addresses
 from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.kubernetes_version import describe_expired_version
-from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.workloads import get_default_pod_requests
 from advisor.recommend.alternatives import Alternatives
-from advisor.recommend.budget_offers import Offer, Wish, find_size_offer, iter_offers_for_same_pods
-from advisor.recommend.concessions import join_concessions
-from advisor.recommend.confirmation import confirm_scheduling
+from advisor.recommend.budget_offers import (
+    SAVINGS_PLAN,
+    Offer,
+    Wish,
+    find_size_offer,
+    iter_offers_for_same_pods,
+    pays_on_demand,
+)
+from advisor.recommend.concessions import NO_SPARE_NODES, join_concessions
+from advisor.recommend.confirmation import ADDED_NODES_NOTE, confirm_scheduling
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import Derivation
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.edit import edit
 from advisor.recommend.estimates import find_closest_workload_profile
 from advisor.recommend.given import TOOL
 from advisor.recommend.layouts import uses_spot
@@ -64,6 +71,14 @@ _NAMES_OF_GOALS: Final[dict[str, str]] = {
     ScenarioId.ZONE: Wish.ZONE.value,
 }
 """The names under which JSON reports a goal that is given up."""
+_NEVER_STATED: Final = (
+    Wish.X86,
+    Wish.SIZE,
+    Wish.COMMITMENT,
+    Wish.LEAN,
+    Wish.EKS,
+    Wish.INTERRUPTIONS,
+)
 _NOTABLY_CHEAPER: Final = Decimal("0.99")
 _SELF_MANAGED_MAY_PAY_FROM_VCPUS: Final = 40
 _ENGINE_PLATFORMS: Final = {
@@ -118,16 +133,13 @@ class Proposals:
     )
     trade_off: str = ""
     """What the recommended design gives up for the budget, or why it is not the cheapest."""
-    confirm_alternatives: Callable[[], Proposals] | None = field(
-        default=None, repr=False, compare=False
-    )
     lean: Proposal | None = None
     """For a small production workload: a design that gives up goals which were only assumed."""
 
-    @cached_property
+    @property
     def confirmed(self) -> Proposals:
-        """The same proposals, once the alternatives too have passed all arrival orders."""
-        return self.confirm_alternatives() if self.confirm_alternatives else self
+        """The same proposals. An alternative passes all arrival orders when it is exported."""
+        return self
 
     @cached_property
     def by_platform(self) -> tuple[Proposal, ...]:
@@ -161,7 +173,7 @@ class Proposals:
         alone = [each.wishes[0] for each in self.compromises if len(each.wishes) == 1]
         if Wish.SPARE_CAPACITY in alone:  # every goal can be met within the budget
             return ()
-        stated = tuple(wish for wish in alone if wish not in (Wish.X86, Wish.SIZE))
+        stated = tuple(wish for wish in alone if wish not in _NEVER_STATED)
         return stated if len(stated) > 1 else ()
 
 
@@ -171,16 +183,14 @@ def propose(
     *,
     compare_graviton: bool = True,
     progress: Callable[[int, int], None] = lambda *_: None,
-    confirms: bool = False,
     show_first: Callable[[Proposals], object] | None = None,
     stop_if_cancelled: Callable[[], object] = lambda: None,
 ) -> Proposals:
     """Return designs that fit the workload, survive the required scenarios and have no errors.
 
-    ``compare_graviton`` derives one more design. ``confirms`` gives the alternatives the full
-    number of arrival orders, as they need before they are saved. ``show_first`` gets the
-    recommended or closest design alone, before any other is derived. For a missed budget, it is
-    called again with the size that fits.
+    ``compare_graviton`` derives one more design. ``show_first`` gets the recommended or closest
+    design alone, before any other is derived. For a missed budget, it is called again with the
+    size that fits.
 
     Raises:
         UnschedulableWorkloadError: No platform can run one of the workloads.
@@ -190,12 +200,8 @@ def propose(
     catalog = context.catalog
     _require_instance_prices(wishes.region, catalog)
     progress(0, 2)
-    confirms = confirms or not (wishes.shapes or wishes.largest_pod)
     given = convert_to_given(wishes, catalog)
-    alternatives = Alternatives(
-        given, context, confirms=confirms, stop_if_cancelled=stop_if_cancelled
-    )
-    confirm = partial(propose, wishes, context, compare_graviton=compare_graviton, confirms=True)
+    alternatives = Alternatives(given, context, stop_if_cancelled=stop_if_cancelled)
     best = alternatives.recommended
     _require_every_price(best)
     alone = _propose_alone(wishes, best, catalog) if show_first else None
@@ -203,7 +209,7 @@ def propose(
         show_first(alone)
     progress(1, 2)
     stop_if_cancelled()
-    size_offer = find_size_offer(given, best, context)
+    size_offer = find_size_offer(best, context)
     smaller = (_build_compromise(size_offer, catalog),) if size_offer else ()
     if show_first and alone and smaller:
         show_first(replace(alone, compromises=(*alone.compromises, *smaller)))
@@ -217,7 +223,7 @@ def propose(
         list_best_by_platform=partial(_list_best_by_platform, alternatives, fitting),
         list_platforms=partial(_list_cheapest_by_platform, alternatives),
         graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,
-        confirm_alternatives=None if confirms else confirm,
+        trade_off=f"{proposals.trade_off} {_offer_savings_plan(best, context)}".strip(),
         lean=_propose_lean(alternatives, catalog) if fitting else None,
     )
 
@@ -242,6 +248,7 @@ def _assemble_proposals(
     notes = (
         describe_expired_version(best.design, catalog, best.evaluation.today),
         describe_zone_limit(wishes.region),
+        ADDED_NODES_NOTE if best.design.origin.needs_all_orders else "",
         *summarize_addresses(best.design, catalog),
     )
     return Proposals(
@@ -292,7 +299,7 @@ def _select_proposals(alternatives: Alternatives, catalog: Catalog) -> tuple[Pro
     runner_up = _find_runner_up(winner, fitting)
     proposals = []
     for candidate, titles in assign_titles([winner, *fitting], winner, runner_up).items():
-        is_full = alternatives.confirms or candidate is winner
+        is_full = candidate is winner
         proposal = _build_proposal(candidate, catalog, titles, is_full=is_full)
         reason = _explain_design(best) if candidate is winner else ""
         proposals.append(replace(proposal, reason=reason))
@@ -301,9 +308,9 @@ def _select_proposals(alternatives: Alternatives, catalog: Catalog) -> tuple[Pro
 
 def _propose_lean(alternatives: Alternatives, catalog: Catalog) -> Proposal | None:
     lean = alternatives.lean
-    if lean is None or _explain_rejection(lean):
+    if lean is None or lean.exceeds_budget or _explain_rejection(lean):
         return None
-    return _build_proposal(_measure(lean), catalog, (LEAN,), is_full=alternatives.confirms)
+    return _build_proposal(_measure(lean), catalog, (LEAN,), is_full=False)
 
 
 def _may_be_cheaper_without_eks(design: Design) -> bool:
@@ -328,18 +335,46 @@ def _find_runner_up(winner: Candidate, others: Sequence[Candidate]) -> Candidate
 
 
 def _explain_design(derivation: Derivation) -> str:
-    """Return what decided the node platform, after the need that rules out EKS."""
-    questions = ["autoscaler"]
-    if derivation.design.goals.needs_control_plane_access:
-        questions.insert(0, "control-plane")
-    choices = derivation.choices
-    if (
-        derivation.design.autoscaling.engine
-        is not derivation.without_budget.design.autoscaling.engine
-    ):
-        settings = explain_eviction_settings(derivation.design)
-        return f"This is the best design within your budget. {settings}".rstrip()
-    return " ".join(choices[question].full_reason for question in questions)
+    """Return what the budget gave up, the need that rules out EKS, and what decided the nodes."""
+    design, choices = derivation.design, derivation.choices
+    reasons = [_describe_concessions(derivation)]
+    if design.goals.needs_control_plane_access:
+        reasons.append(choices["control-plane"].full_reason)
+    if design.autoscaling.engine is derivation.without_budget.design.autoscaling.engine:
+        reasons.append(choices["autoscaler"].full_reason)
+    else:
+        reasons.append(explain_eviction_settings(design))
+    return " ".join(filter(None, reasons))
+
+
+def _describe_concessions(best: Derivation) -> str:
+    if not best.concessions:
+        return ""
+    aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
+    sentences = [f"{aim}, this design {join_concessions(best.concessions)}."]
+    if NO_SPARE_NODES in best.design.origin.conceded:
+        outage = best.evaluation.scenarios[ScenarioId.ZONE]
+        sentences.append(f"In an AZ outage, {outage.cause}.")
+    known = Candidate("", best.without_budget).problems
+    for rule, finding in best.candidate.problems.items():
+        if rule not in known:
+            sentences.append(f'It then has the warning {rule}, "{finding.title}".')
+    return " ".join(sentences)
+
+
+def _offer_savings_plan(best: Derivation, context: DerivationContext) -> str:
+    """Price the way to meet the budget without any concession, if a commitment is one."""
+    ideal = best.without_budget.design
+    if not best.concessions or best.exceeds_budget or not pays_on_demand(ideal):
+        return ""
+    covered = edit(ideal, [SAVINGS_PLAN], context).require_derivation()
+    if covered.evaluation.bill.unpriced:
+        return ""
+    verdict = "is still over the budget" if covered.exceeds_budget else "also fits"
+    return (
+        "With a one-year Compute Savings Plan, the design without concessions costs "
+        f"{format_whole_dollars(covered.total)}/month, and {verdict}."
+    )
 
 
 def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
@@ -354,20 +389,16 @@ def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
 def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
     """Say what the design does for its budget, or else why it uses Spot or does not."""
     if best.concessions:
-        listed = join_concessions(best.concessions)
         ideal = format_whole_dollars(best.without_budget.bill.total)
-        aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
         platform = label_platform(best.without_budget.design)
+        lead = "" if fitting else _describe_concessions(best)  # otherwise the reason has them
         return (
-            f"{aim}, this design {listed}. "
-            f"Without a budget, the recommendation is {platform} for {ideal}/month."
+            f"{lead} Without a budget, the recommendation is {platform} for {ideal}/month.".strip()
         )
     if uses_spot(best.design):
-        is_production = best.design.goals.environment == "production"
-        if is_production and best.design.workload.hours_per_week >= HOURS_PER_WEEK:
+        if best.design.goals.environment == "production":
             return ""  # its pods select Spot
-        case = "For part-time work" if is_production else "Outside production"
-        return f"{case}, the lower price of Spot is worth the interruptions."
+        return "Outside production, the lower price of Spot is worth the interruptions."
     if fitting and uses_spot(fitting[0].design):
         return "On-Demand nodes avoid Spot interruptions."
     return ""
@@ -488,11 +519,11 @@ def _iter_compromises(
     yield first
     if not closest.exceeds_budget and TOOL not in alternatives.given.fields:
         return  # only the price and the tool set one goal against another
-    for offer in iter_offers_for_same_pods(alternatives.given, best, context):
+    for offer in iter_offers_for_same_pods(best, context):
         if (offer.wish,) != first.wishes:
             yield _build_compromise(offer, catalog)
 
 
 def _build_compromise(offer: Offer, catalog: Catalog) -> Compromise:
-    proposal = _build_proposal(_measure(offer.derivation), catalog)
+    proposal = _build_proposal(_measure(offer.derivation), catalog, is_full=False)
     return Compromise((offer.wish.value,), proposal, offer=offer)

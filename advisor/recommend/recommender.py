@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
@@ -12,37 +12,31 @@ from advisor.changes import describe_losses, list_losses
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.decisions.decision import Value
 from advisor.decisions.ingress_traffic import TRAFFIC_QUESTIONS
-from advisor.decisions.offers import is_option_possible, name_tool
+from advisor.decisions.offers import name_tool
 from advisor.decisions.registry import are_values_equal, find_node_group
-from advisor.decisions.stated_pods import STATED_POD_FIELDS
 from advisor.decisions.zone_count import choose_zones
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_assumed
-from advisor.model.changes import Changes, apply_changes
-from advisor.model.company import COMPANY_FIELDS
-from advisor.model.derived_fields import has_derived_architecture, is_field
+from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design, cluster_exists, is_imported
-from advisor.model.frameworks import FRAMEWORKS_FIELD
-from advisor.model.ingress_traffic import retire_unused_defaults
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend import node_options
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
 from advisor.recommend.advice import Accepted, Advice, Departure, Recommendation
-from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext, QuestionKey
+from advisor.recommend.answered_fields import list_fields_of_question
+from advisor.recommend.answers import (
+    Answer,
+    AnswerContext,
+    QuestionKey,
+    forget_answer,
+)
 from advisor.recommend.capacity_level import advise_on_capacity_level
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.editing import (
-    derive_after_answer,
-    derive_after_changes,
-    record_answer_in_design,
-    replace_unusable_karpenter,
-    take_back_answer,
-)
-from advisor.recommend.estimates import mark_default_estimates
+from advisor.recommend.edit import Answers, Edit, edit, may_change_nodes
 from advisor.recommend.etcd_size import DATABASE_SIZE
-from advisor.recommend.given import follows_from_answers
-from advisor.recommend.node_counts import follow_changes
+from advisor.recommend.given import MANAGED, Holder, follows_from_answers
+from advisor.recommend.node_counts import COUNT_QUESTIONS
 from advisor.recommend.nodes import choose_instance_types
 from advisor.recommend.objections import (
     find_objection,
@@ -59,30 +53,21 @@ from advisor.recommend.ordering import (
     build_scope,
 )
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
-from advisor.recommend.regulated_baseline import follow_frameworks
 from advisor.recommend.selection import describe_remaining_problem, select_option
-from advisor.recommend.set_aside import (
-    MOVING_QUESTIONS,
-    restore_answers,
-    restore_vpc,
-    set_answers_aside,
-)
 from advisor.recommend.stages import STAGED_QUESTIONS, Choice
 from advisor.recommend.stages.cidrs import CIDR_FIELDS
 from advisor.recommend.stages.subnets import CUSTOM_NETWORKING
 from advisor.recommend.stars import recommend_choice
 from advisor.recommend.stored_nodes import (
     hold_stored_nodes,
-    release_for_answer,
-    release_stored_nodes,
+    release_holds,
 )
 from advisor.rules import RuleBook
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
-from advisor.update_behavior import keep_control_plane_zones
 
 _MOST_ROWS: Final = 20
 """Longer lists, such as Regions, are previewed one option at a time."""
-_WORKLOAD: Final = ("workload.", *STATED_POD_FIELDS)
+_SELF_MANAGED_FIELDS: Final = ("etcd.topology", "etcd.members", "control_plane.count")
 _COUNT_QUESTIONS: Final = ("pool-min", "pool-max")
 
 
@@ -110,7 +95,6 @@ class Recommender:
         self._catalog = catalog
         self.derivation_context = DerivationContext(evaluate, catalog, rules)
         self._context = context or AnswerContext()
-        self._applier = AnswerApplier(evaluate, catalog, self._context)
         self._design: Design | None = None
         self._baseline: Evaluation | None = None
         self._choices: Mapping[str, Choice] | None = None
@@ -131,75 +115,42 @@ class Recommender:
         self, design: Design, decision: Decision, value: Value, pool: str | None = None
     ) -> Design:
         """Return ``design`` with an answer. Raises ``DesignError`` if that is not possible."""
-        if decision.path in COMPANY_FIELDS:  # nothing follows from it, so the nodes stay
-            return apply_changes(design, {decision.path: value})
-        after = self._derive_with_answer(design, Answer(decision, value, pool))
-        after = retire_unused_defaults(design, after)
-        if cluster_exists(design):
-            return keep_control_plane_zones(design, after, design.provisioner.tool)
-        return after
+        return self.edit(design, [Answer(decision, value, pool)]).design
 
-    def _derive_with_answer(self, design: Design, answer: Answer) -> Design:
-        decision, _, pool = answer
-        is_new_workload = decision.path.startswith(_WORKLOAD) and not answer.holds_in(design)
-        if self._context.is_preset and is_new_workload:
-            design = mark_default_estimates(design, self._catalog)
-        if not has_derived_architecture(design) or pool is not None:
-            return self._apply_answer(self._hold_stored_nodes(design, answer), answer)
-        if not is_field(decision.path):  # nothing follows from a description
-            return self._apply_answer(design, answer)
-        before = self._hold_stored_nodes(design, answer)
-        if not answer.holds_in(design):
-            before = release_for_answer(before, decision.path)
-        before = restore_vpc(before, answer)
-        if self._context.keeps_answers:
-            before = restore_answers(before, answer, self.derivation_context)
-        after = self._apply_answer(before, answer)
-        if self._context.keeps_answers or decision.id in MOVING_QUESTIONS:
-            return set_answers_aside(before, after, answer, self._catalog)
-        if decision.path == FRAMEWORKS_FIELD:
-            return follow_frameworks(before, after, answer, self._catalog)
-        return after
+    def edit(
+        self, design: Design, answers: Answers, release: Collection[str | Holder] = ()
+    ) -> Edit:
+        """Return the result of ``edit`` for this run. Raises ``AdvisorError``."""
+        run = self._context
+        start = (
+            self._hold_stored_nodes(design) if may_change_nodes(design, answers, run) else design
+        )
+        result = edit(start, answers, self.derivation_context, release=release, run=run)
+        return replace(result, before=design)
 
-    def apply_changes(self, design: Design, changes: Changes) -> Design:
-        """Return ``design`` with a fix or a saving, and with the nodes that an answer would get."""
-        if has_derived_architecture(design):
-            held = self._hold_stored_nodes(design)
-            after = derive_after_changes(held, changes, self.derivation_context)
-        else:
-            edited = apply_changes(design, changes)
-            after = follow_changes(design, edited, self._catalog, self._context.kept_groups)
-        return retire_unused_defaults(design, after)
-
-    def _hold_stored_nodes(self, design: Design, answer: Answer | None = None) -> Design:
+    def _hold_stored_nodes(self, design: Design) -> Design:
         """Every option of a question starts from the same design, so the result is kept."""
-        if answer is not None and answer.holds_in(design) and not self._context.keeps_answers:
-            return design
         if self._held is None or self._held[0] is not design:
             self._held = design, hold_stored_nodes(design, self.derivation_context)
         return self._held[1]
 
-    def _apply_answer(self, design: Design, answer: Answer) -> Design:
-        decision, _, pool = answer
-        if not (has_derived_architecture(design) and self._derives_after(answer, design)):
-            result = self._applier.apply(design, answer)
-            is_chosen = decision.id == "autoscaler" or ("autoscaler", None) in self._context.fixed
-            if follows_from_answers(design) and not is_chosen:
-                result = replace_unusable_karpenter(design, result, self._catalog)
-            return record_answer_in_design(design, result, answer)
-        patched = design
-        if not answer.holds_in(design):
-            patched = self._applier.apply(design, answer, resize=pool is not None)
-        if not (decision.pool or is_field(decision.path)):
-            return patched
-        return derive_after_answer(design, patched, answer, self._context, self.derivation_context)
-
-    def _derives_after(self, answer: Answer, design: Design) -> bool:
-        """Without ``keeps_answers``, only another node platform has its nodes planned again."""
-        if self._context.keeps_answers:
-            return True
-        is_switch = answer.decision.id == "autoscaler" and not answer.holds_in(design)
-        return is_switch and is_option_possible(answer.decision, answer.value, design)
+    def hand_back(self, design: Design, decision: Decision, pool: str | None) -> Edit:
+        """Take the recommendation. In a derived design, it then follows later answers again."""
+        advice, context = (
+            self.advise(design, decision, pool).recommendation,
+            self.derivation_context,
+        )
+        taken = Edit(design, design, context)
+        if advice is not None and not advice.is_current:  # it removes the answers that it excludes
+            taken = self.edit(design, [Answer(decision, advice.value, pool)])
+        if not has_derived_architecture(design):
+            return taken
+        after = derive_without_answer(taken.design, decision, pool, context)
+        if advice and not overrules_advice(design, decision, advice):
+            answer = Answer(decision, advice.value, pool)
+            if not answer.holds_in(after):  # no derivation would keep it
+                return self.edit(design, [answer])
+        return Edit(design, after, context, run=forget_answer(self._context, after, decision, pool))
 
     def accept_all(
         self, design: Design, *, keep_answers: bool = False, since: Design | None = None
@@ -294,13 +245,15 @@ class Recommender:
         if answer.holds_in(design):
             return OptionRow(option, path, True, baseline, baseline, design, decision=decision)
         try:
-            result = self.apply(design, *answer)
-            evaluation = self._evaluate(result)
+            edited = self.edit(design, [answer])
+            result, evaluation = edited.design, edited.evaluation
         except AdvisorError as error:
             option = replace(option, switches_to="")
             return OptionRow(option, path, False, baseline, None, None, error.message)
         option = replace(option, switches_to=_name_switch(decision, design, result))
-        row = OptionRow(option, path, False, baseline, evaluation, result, decision=decision)
+        row = OptionRow(
+            option, path, False, baseline, evaluation, result, decision=decision, edit=edited
+        )
         return price_on_same_nodes(assume_shared_gateway(row, self._evaluate), self._evaluate)
 
     def _find_option(self, design: Design, answer: Answer) -> Option:
@@ -386,15 +339,17 @@ class Recommender:
             if not is_given or is_kept or decision.path in CONTROL_PLANE_FIELDS:
                 return choice
             # A given answer also constrains the other stages and the concessions.
-            free = take_back_answer(design, decision.path)
-            return self._derive_choices(free, replace(run, fixed=fixed)).get(decision.id)
+            free = self._derive_choices(design, replace(run, fixed=fixed), decision.path)
+            return free.get(decision.id)
         except UnschedulableWorkloadError:
             return None
 
-    def _derive_choices(self, design: Design, run: AnswerContext) -> Mapping[str, Choice]:
+    def _derive_choices(
+        self, design: Design, run: AnswerContext, *free: str
+    ) -> Mapping[str, Choice]:
         keeps = has_derived_architecture(design)
-        if keeps:  # what the design holds from earlier rules is not what is recommended
-            design = release_stored_nodes(design)
+        # What the design holds from earlier rules is not what is recommended.
+        design = release_holds(self._hold_stored_nodes(design), (Holder.RULES, *free))
         return derive_recommended(design, run, self.derivation_context, keep_answers=keeps).choices
 
     def _advise_by_sizer(
@@ -499,6 +454,27 @@ class Recommender:
             return None
         usd = row.cost_change.shown_usd
         return Departure(decision, pool, current.option.label, recommendation, usd)
+
+
+def derive_without_answer(
+    design: Design, decision: Decision, pool: str | None, context: DerivationContext
+) -> Design:
+    """Derive ``design`` again as if the question had never been answered."""
+    design = hold_stored_nodes(design, context)
+    released = release_holds(design, list_fields_of_question(design, decision, pool))
+    if released == design:
+        return design
+    # The answer may have been all that ruled out EKS.
+    stays = decision.path in _SELF_MANAGED_FIELDS and not design.control_plane.managed
+    return edit(released, [{MANAGED: False}] if stays else (), context).design
+
+
+def overrules_advice(design: Design, decision: Decision, advice: Recommendation) -> bool:
+    """Return whether the derived answer wins over a recommendation that differs from it."""
+    if decision.id in COUNT_QUESTIONS:  # their advice accepts any count that is large enough
+        return True
+    # A stage recommends IPv6 or Auto Mode only because the user chose it.
+    return advice.is_current and decision.id in STAGED_QUESTIONS and follows_from_answers(design)
 
 
 def list_architecture_questions(design: Design) -> list[tuple[Decision, str | None]]:

@@ -5,9 +5,8 @@ External etcd displaces kops, for example, and a smaller number of AZs the subne
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import replace
 from typing import Final
 
 from advisor.catalog import Catalog
@@ -27,9 +26,7 @@ from advisor.model.design import Design, SetAside
 from advisor.model.node_zones import count_node_zones
 from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.recommend.answers import Answer
-from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import read_given
+from advisor.recommend.given import Given, read_given
 from advisor.recommend.layouts import get_chosen_spot_share
 from advisor.recommend.patches import build_patch
 
@@ -70,7 +67,7 @@ def restore_vpc(design: Design, answer: Answer) -> Design:
     return _set_vpc_aside(restored, record_given_fields(fewer, list_given_fields(restored)))
 
 
-def restore_answers(design: Design, answer: Answer, context: DerivationContext) -> Design:
+def restore_answers(design: Design, answer: Answer, derive: Callable[[Given], Design]) -> Design:
     """Return ``design`` as it would be without the earlier answer to the same question."""
     path = answer.decision.path
     entry = design.origin.set_aside.get(path)
@@ -84,10 +81,9 @@ def restore_answers(design: Design, answer: Answer, context: DerivationContext) 
     try:
         values = {field: _read_value(entry, field, design) for field in fields}
         given = read_given(_keep_nodes_in_one_zone(design, values), others).add(values)
-        share = float(entry.values[SPOT_SHARE]) if SPOT_SHARE in entry.values else None
-        if share is not None:
-            given = replace(given, fields=given.fields | {SPOT_SHARE})
-        restored = derive_design(given, context, spot_share=share).design
+        if SPOT_SHARE in entry.values:
+            given = given.add({SPOT_SHARE: entry.values[SPOT_SHARE]})
+        restored = derive(given)
     except (AdvisorError, TypeError, ValueError):  # the file was edited, or the pods changed
         return design
     for field in filter(is_field, others):

@@ -30,8 +30,8 @@ from advisor.plan.pod_subnets import list_vpc_cidrs
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.scaled_workload import scale_count, scale_workload
 from advisor.recommend import sibling_fields
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.given import Given
 from advisor.recommend.starting_design import build_starting_design
 
@@ -73,7 +73,7 @@ def derive_sibling(
     elif applications := values.get("workload.applications"):
         values["workload.applications"] = [each | {"runs_on": None} for each in applications]
     given = Given(base, frozenset(fields), values, holds_groups=bool(pools))
-    return derive_design(given, context).design
+    return fit_budget(given, context).design
 
 
 def _list_kept_answers(original: Design, given: Iterable[str], catalog: Catalog) -> dict[str, Any]:

@@ -6,11 +6,15 @@ keeps the resources that a new one would not get.
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
+
 from advisor.decisions.conditions import lacks_public_subnets, uses_kops
+from advisor.decisions.decision import Value
 from advisor.decisions.geographies import suggest_second_region
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
+    HELD_MINIMUMS,
     HELD_TAINTS,
     HELD_TRAFFIC_PATH,
     HELD_TYPES,
@@ -21,23 +25,49 @@ from advisor.model.derived_fields import (
     list_given_fields,
     record_given_fields,
     record_held_fields,
+    update_origin,
 )
 from advisor.model.design import Design
 from advisor.model.labels import SYSTEM_TAINT
 from advisor.model.vocabulary import Scheme
+from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.plan.provisioning import vpc_exists
+from advisor.plan.resources import HOURS_PER_WEEK
+from advisor.recommend.concessions import CONCESSIONS, tolerates_spot
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derive import derive_design
 from advisor.recommend.etcd_size import DATABASE_SIZE, SIZED_FOR_DATABASE, list_etcd_differences
-from advisor.recommend.given import AUTOSCALER, MANAGED, read_given
+from advisor.recommend.given import (
+    AUTOSCALER,
+    HELD_BEYOND_NODES,
+    HELD_FOR_BUDGET,
+    HELD_GOALS,
+    MANAGED,
+    Holder,
+    read_given,
+)
+from advisor.recommend.layouts import uses_spot
 from advisor.recommend.needed_resources import FLOW_LOGS, list_unused_addons
+from advisor.recommend.nodes import needs_confirmation
 from advisor.sizing.cluster_services import SERVICE_SIZE_FIELDS
+from advisor.sizing.minimums import choose_minimum_sizes
 
 _CNI = "network.cni"
 _NODE_FIELDS = (AUTOSCALER, HELD_TYPES)
 _SYSTEM_FIELDS = (HELD_TAINTS, *SERVICE_SIZE_FIELDS)
 _OTHER_REGIONS = ("regions.backup_regions", "regions.additional")
-_CONCEDED_FIELDS = (MANAGED, "placement.zones", "network.nat.mode", "network.node_subnets")
+_NAT, _ZONES, _SUBNETS = "network.nat.mode", "placement.zones", "network.node_subnets"
+_HOURS = "workload.hours_per_week"
+_DECIDED_AGAIN_BY = {
+    "goals.environment": (*HELD_GOALS, SPOT_SHARE, _ZONES, _NAT, _SUBNETS),
+    "goals.survive_zone_loss": (*HELD_GOALS, _ZONES, _NAT),
+    CAPACITY_FIELD: HELD_GOALS,
+    "goals.required_scenarios": (_ZONES, _NAT),
+    "goals.network_access": (_NAT, _SUBNETS),
+    "goals.allow_spot": (SPOT_SHARE,),
+    DATABASE_SIZE: SIZED_FOR_DATABASE,
+}
+"""The holds that end with a new answer, besides that of its own field."""
 
 
 def hold_stored_nodes(design: Design, context: DerivationContext) -> Design:
@@ -47,19 +77,67 @@ def hold_stored_nodes(design: Design, context: DerivationContext) -> Design:
     design, held = _keep_stored_resources(design), list(design.origin.held)
     if uses_kops(design) and is_derived(design, _CNI) and _CNI not in held:
         held.append(_CNI)  # any later answer could lead to an ALB, and so to Cilium's ENI mode
-    # What is held can change what a budget gives up, so compare again until nothing differs.
-    while differing := _list_differences(record_held_fields(design, held), context):
-        if set(differing) <= set(held):
-            break
-        held += (path for path in differing if path not in held)
+    if choose_minimum_sizes(design, context.catalog):
+        held.append(HELD_MINIMUMS)
+    design = record_held_fields(design, held)
+    design = update_origin(design, fitted_usd=design.goals.monthly_budget_usd)
+    # The nodes follow from what is held, so compare again until nothing differs.
+    while (derived := _derive(design, context)) is not None:
+        explained = _explain_differences(design, derived)
+        if explained is design:
+            return _explain_node_counts(design, derived, context)
+        design = explained
+    return design
+
+
+def _derive(design: Design, context: DerivationContext) -> Design | None:
+    try:
+        return derive_design(read_given(design, list_given_fields(design)), context).design
+    except AdvisorError:  # the edit reports it
+        return None
+
+
+def _explain_differences(design: Design, derived: Design) -> Design:
+    """Record a concession if today's list has it, so that it ends with its condition."""
+    origin = design.origin
+    if goals := _list_unheld(design, derived, HELD_GOALS):
+        return record_held_fields(design, (*origin.held, *goals))
+    for each in CONCESSIONS if origin.fitted_usd is not None else ():
+        is_open = each.id not in origin.conceded and each.path not in (SPOT_SHARE, AUTOSCALER)
+        is_made = each.shows_in(design) and not each.shows_in(derived)
+        if is_open and is_made and each.is_allowed(design):
+            return update_origin(design, conceded=(*origin.conceded, each.id))
+    held = dict.fromkeys((*origin.held, *_list_differences(design, derived)))
     return record_held_fields(design, held)
 
 
-def release_stored_nodes(design: Design) -> Design:
-    """Return ``design`` with nodes that follow today's rules. Its other resources stay."""
-    if _has_earlier_rules(design):
-        design = _keep_stored_resources(design)
-    return record_held_fields(design, ())
+def _explain_node_counts(design: Design, derived: Design, context: DerivationContext) -> Design:
+    """Earlier rules sized every design for all arrival orders, and recorded no Spot concession."""
+    origin, variants = design.origin, []
+    if needs_confirmation(design) and derived.nodes != design.nodes:
+        variants.append(update_origin(design, needs_all_orders=True))
+    if origin.fitted_usd is not None and SPOT_SHARE in origin.held and tolerates_spot(design):
+        free = _release(design, [SPOT_SHARE])
+        rows = (c.id for c in CONCESSIONS if c.path == SPOT_SHARE and c.shows_in(design))
+        variants += (update_origin(free, conceded=(*origin.conceded, row)) for row in rows)
+    for variant in variants:
+        if (result := _derive(variant, context)) and result.nodes == design.nodes:
+            return variant
+    return design
+
+
+def release_holds(design: Design, released: Collection[str | Holder]) -> Design:
+    """Return ``design`` with these fields, and all that these holders have, as derived."""
+    if not (released and has_derived_architecture(design)):
+        return design
+    if Holder.RULES in released:
+        design = record_held_fields(design, ())
+    fields = [path for path in released if isinstance(path, str)]
+    for path in fields:
+        design = release_for_answer(design, path)
+    if not fields:
+        return design
+    return record_given_fields(design, list_given_fields(design).difference(fields))
 
 
 def _has_earlier_rules(design: Design) -> bool:
@@ -79,19 +157,20 @@ def _keep_stored_resources(design: Design) -> Design:
     return record_given_fields(design, list_given_fields(design).union(kept)) if kept else design
 
 
-def _list_differences(design: Design, context: DerivationContext) -> list[str]:
+def _list_unheld(design: Design, derived: Design, fields: Iterable[str]) -> list[str]:
+    unheld = (path for path in fields if path not in design.origin.held)
+    return [path for path in unheld if paths.get(design, path) != paths.get(derived, path)]
+
+
+def _list_differences(design: Design, derived: Design) -> list[str]:
     given = read_given(design, list_given_fields(design))
-    try:
-        derived = derive_design(given, context, confirms=False).design
-    except AdvisorError:  # the edit reports it
-        return []
-    traffic = [p for p in HELD_TRAFFIC_PATH if paths.get(design, p) != paths.get(derived, p)]
-    unheld = [path for path in traffic if path not in given.held]
-    if unheld and design.control_plane.managed == derived.control_plane.managed:
+    architecture = HELD_FOR_BUDGET if design.origin.fitted_usd is not None else ()
+    if unheld := _list_unheld(design, derived, architecture):
         return unheld[:1]  # the others, and the nodes, may follow from it
+    unheld = _list_unheld(design, derived, HELD_TRAFFIC_PATH)
+    if unheld and design.control_plane.managed == derived.control_plane.managed:
+        return unheld[:1]
     differing = list_etcd_differences(design, derived)
-    if design.goals.monthly_budget_usd is not None:
-        differing += [p for p in _CONCEDED_FIELDS if paths.get(design, p) != paths.get(derived, p)]
     if given.holds_groups:
         return differing
     differing += [p for p in SERVICE_SIZE_FIELDS if paths.get(design, p) != paths.get(derived, p)]
@@ -99,9 +178,12 @@ def _list_differences(design: Design, context: DerivationContext) -> list[str]:
         differing.append(HELD_TAINTS)
     if any(path in _SYSTEM_FIELDS and path not in given.held for path in differing):
         return differing  # with these held, today's rules may give the same nodes
-    if _describe_nodes(design) != _describe_nodes(derived):
+    if uses_spot(design) != uses_spot(derived) and SPOT_SHARE not in given.held:
+        return [*differing, SPOT_SHARE]
+    has_same_types = _describe_nodes(design) == _describe_nodes(derived)
+    if not has_same_types:
         differing += _NODE_FIELDS
-    if given.holds_types and _describe_spot(design) != _describe_spot(derived):
+    if (given.holds_types or has_same_types) and _describe_spot(design) != _describe_spot(derived):
         differing.append(SPOT_SHARE)
     return differing
 
@@ -119,18 +201,17 @@ def _describe_spot(design: Design) -> object:
     return [(pool.name, pool.spot_percent, pool.on_demand_base) for pool in design.nodes.pools]
 
 
-def release_for_answer(design: Design, path: str) -> Design:
+def release_for_answer(design: Design, path: str, value: Value = None) -> Design:
     """Return ``design`` without the holds that an answer for ``path`` decides again."""
-    held = design.origin.held
+    held = set(design.origin.held)
     if path == MANAGED:  # that is another cluster
-        remaining = []
-    elif path == AUTOSCALER:  # another platform replaces the nodes anyway
-        remaining = [each for each in held if each in HELD_TRAFFIC_PATH]
-    elif path.startswith("goals."):
-        staying = (*_NODE_FIELDS, *_SYSTEM_FIELDS, *SIZED_FOR_DATABASE, *HELD_TRAFFIC_PATH)
-        remaining = [each for each in held if each in staying]
-    elif path == DATABASE_SIZE:
-        remaining = [each for each in held if each not in SIZED_FOR_DATABASE]
-    else:
-        remaining = [each for each in held if each != path]
-    return record_held_fields(design, remaining) if len(remaining) < len(held) else design
+        return _release(design, held.difference(HELD_GOALS))
+    if path == AUTOSCALER:  # another platform replaces the nodes anyway
+        return _release(design, held - {*HELD_BEYOND_NODES, *HELD_FOR_BUDGET, SPOT_SHARE})
+    if (path, value) == (_HOURS, HOURS_PER_WEEK):
+        return _release(design, (*HELD_GOALS, SPOT_SHARE))
+    return _release(design, (path, *_DECIDED_AGAIN_BY.get(path, ())))
+
+
+def _release(design: Design, fields: Collection[str]) -> Design:
+    return update_origin(design, held=tuple(p for p in design.origin.held if p not in fields))

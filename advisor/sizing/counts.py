@@ -11,6 +11,7 @@ from typing import Final
 from advisor.catalog import Catalog, Price
 from advisor.cost.rates import get_region_rates
 from advisor.model import paths
+from advisor.model.derived_fields import may_shrink_below_load
 from advisor.model.design import Design, is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.shapes import PodShape
@@ -43,6 +44,7 @@ from advisor.sizing.allowances import (
 )
 from advisor.sizing.group_roles import FEWEST_NODES, choose_smallest_sizes, list_dedicated_groups
 from advisor.sizing.inputs import SizingInputs, collect_sizing_inputs
+from advisor.sizing.minimums import choose_minimum_sizes
 from advisor.sizing.unschedulable import explain_pending_pods
 
 MAX_CLUSTER_NODES: Final = 5_000
@@ -81,7 +83,8 @@ def compute_resize_changes(
         No changes if the counts are right, if the workload or an instance type is unknown, or if
         no number of these instances fits the workload.
     """
-    resized = count_nodes(design, catalog, keep=keep, orders=orders) or design
+    counted = count_nodes(design, catalog, keep=keep, orders=orders)
+    resized = set_minimum_sizes(counted, catalog, keep) if counted else design
     pairs = zip(design.nodes.pools, resized.nodes.pools, strict=True)
     return {
         f"nodes.pools[{index}].{field}": getattr(new, field)
@@ -89,6 +92,13 @@ def compute_resize_changes(
         for field in _COUNT_FIELDS
         if old.name not in keep and getattr(new, field) != getattr(old, field)
     }
+
+
+def set_minimum_sizes(design: Design, catalog: Catalog, keep: Collection[str] = ()) -> Design:
+    """Return ``design`` with the sizes of ``choose_minimum_sizes``, unless it predates them."""
+    sizes = choose_minimum_sizes(design, catalog, keep) if may_shrink_below_load(design) else {}
+    pools = (p.model_copy(update={"min": sizes.get(p.name, p.min)}) for p in design.nodes.pools)
+    return with_node_groups(design, pools) if sizes else design
 
 
 def add_missing_nodes(design: Design, catalog: Catalog, *, simulate: bool = True) -> Design:

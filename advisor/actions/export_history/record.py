@@ -10,7 +10,7 @@ from typing import Any
 from advisor.actions.export_history.target_design import convert_to_target
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.history import HistoryEntry
-from advisor.model.derived_fields import update_origin
+from advisor.model.derived_fields import RECORD_FIELDS, update_origin
 from advisor.model.design import Design, Origin, is_imported
 from advisor.model.document import read_design, write_design
 from advisor.model.shapes import PodShape
@@ -81,7 +81,7 @@ def _replace_shapes(design: Design, shapes: tuple[PodShape, ...]) -> Design:
 def _reduce_design(design: Design) -> Design:
     # The imported file can be large, and a local path does not belong in Git.
     links = ("baseline", "location", "written", "file", "sha256")
-    answers = ("exists", "given", "derived", "set_aside", "rules_version", "held", "spot_share")
+    answers = ("exists", *RECORD_FIELDS)
     blank = Origin()
     return update_origin(design, **{name: getattr(blank, name) for name in (*links, *answers)})
 

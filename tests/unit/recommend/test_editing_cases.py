@@ -3,6 +3,15 @@
 from types import SimpleNamespace
 
 import pytest
+from advisor.recommend.editing import (
+    derive_after_answer,
+    derive_after_changes,
+    record_answer_in_design,
+    record_new_needs,
+    replace_unusable_karpenter,
+    take_back_answer,
+)
+from advisor.recommend.hand_back import derive_without_answer, forget_answer, overrules_advice
 
 from advisor.model import paths
 from advisor.model.derived_fields import (
@@ -15,14 +24,6 @@ from advisor.model.derived_fields import (
 from advisor.recommend import editing, hand_back
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.answers import AnswerContext, get_question
-from advisor.recommend.editing import (
-    derive_after_answer,
-    derive_after_changes,
-    record_answer_in_design,
-    record_new_needs,
-    replace_unusable_karpenter,
-    take_back_answer,
-)
 from advisor.recommend.estimates import (
     CPU_REQUESTS,
     ESTIMATES,
@@ -33,7 +34,6 @@ from advisor.recommend.estimates import (
     list_estimates,
     mark_default_estimates,
 )
-from advisor.recommend.hand_back import derive_without_answer, forget_answer, overrules_advice
 from advisor.recommend.ordering import Criterion
 from tests.support.tables import KUBEADM_STACK, named_cases, workers
 from tests.unit.recommend.records import (

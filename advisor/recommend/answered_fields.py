@@ -1,4 +1,4 @@
-"""Keeps a design's record true after an answer, and derives what follows from the answer."""
+"""Decides which fields count as given after an answer, a fix or a saving."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from advisor import decisions
 from advisor.catalog import Catalog
+from advisor.decisions import Decision
 from advisor.decisions.autoscaler_switch import can_export_karpenter
 from advisor.decisions.offers import (
     Provisioner,
@@ -21,6 +22,7 @@ from advisor.model.changes import Changes, apply_changes
 from advisor.model.derived_fields import (
     COUNT_FIELDS,
     NODE_GROUPS,
+    PLANNED_FIELDS,
     SPOT_SHARE,
     format_group_path,
     has_derived_architecture,
@@ -36,10 +38,9 @@ from advisor.model.node_platforms import uses_karpenter
 from advisor.model.shapes import has_only_totals
 from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler, Tool
 from advisor.recommend.answers import Answer, AnswerContext
-from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.estimates import list_estimates
-from advisor.recommend.given import AUTOSCALER, MANAGED, TOOL, Given, read_given
+from advisor.recommend.fix_answers import is_count
+from advisor.recommend.given import AUTOSCALER, COMMITMENT, MANAGED, TOOL, Given, read_given
 from advisor.recommend.layouts import compute_spot_share
 from advisor.recommend.nodes import NodeRequest, size_nodes
 from advisor.recommend.patches import apply_patch, build_patch
@@ -64,10 +65,10 @@ def record_answer_in_design(before: Design, after: Design, answer: Answer) -> De
     return record_given_fields(after, fields)
 
 
-def derive_after_answer(
-    before: Design, patched: Design, answer: Answer, run: AnswerContext, context: DerivationContext
-) -> Design:
-    """Derive the design again, with the answer in place of any earlier one that it excludes.
+def read_given_with_answer(
+    before: Design, patched: Design, answer: Answer, run: AnswerContext, catalog: Catalog
+) -> Given:
+    """Return what to derive from: the answer, and the earlier ones that it does not exclude.
 
     Args:
         patched: ``before`` with the answer and its dependent changes.
@@ -77,24 +78,40 @@ def derive_after_answer(
         fields.add(MANAGED)  # CloudFormation and Cluster API alone would mean EKS
     if answer.pool is None and _needs_conceded_control_plane(before, {path: answer.value}):
         fields.add(MANAGED)
-    given = read_given(_narrow_derived_types(before, patched, fields, context.catalog), fields)
+    given = read_given(_narrow_derived_types(before, patched, fields, catalog), fields)
     if answer.decision.id not in MOVING_QUESTIONS:
         # A dependent change is no answer, so the earlier answers keep their values.
         earlier = {p: paths.get_plain(before, p) for p in fields if is_field(p) and p != path}
         if answer.decision.id == "tool":
             earlier.pop(MANAGED, None)
         given = given.add(earlier)
-    given = _remove_excluded_answers(given, before, path, context.catalog)
-    return derive_design(given, context).design
+    return _remove_excluded_answers(given, before, path, catalog)
 
 
-def derive_after_changes(design: Design, changes: Changes, context: DerivationContext) -> Design:
-    """Derive the design again with ``changes`` as given, as if each were an answer."""
-    edited = apply_changes(design, changes)
-    fields = set(list_given_fields(edited))
+def read_given_with_changes(design: Design, changes: Changes) -> Given:
+    """Return what to derive from, with ``changes`` as given. A derived count stays derived."""
+    fields, edited = set(list_given_fields(design)), design
+    values = {p: value for p, value in changes.items() if is_field(p) or p == SPOT_SHARE}
+    if changes.keys() - {*values, COMMITMENT}:
+        edited = apply_changes(design, changes)
+        counts = {path for path in design.origin.derived if is_count(path)}
+        fields |= list_given_fields(edited) - counts
+    if COMMITMENT in changes:
+        covered = [i for i, p in enumerate(design.nodes.pools) if not i or p.spot_percent < 100]
+        purchases = {f"nodes.pools[{index}].purchase": changes[COMMITMENT] for index in covered}
+        edited = apply_changes(edited, purchases)
     if _needs_conceded_control_plane(design, changes):
         fields.add(MANAGED)
-    return derive_design(read_given(edited, fields), context).design
+    return read_given(edited, fields.union(values)).add(values)
+
+
+def list_fields_of_question(design: Design, decision: Decision, pool: str | None) -> list[str]:
+    """Return what to release, so that the answer to a question follows the others again."""
+    if pool is None:
+        return [decision.path]
+    name, field = find_node_group(design, pool).name, decision.path.rpartition("[].")[2]
+    # The other fields share one entry, so releasing it would lose the labels and taints too.
+    return [decision.path, *([format_group_path(name, field)] if field in PLANNED_FIELDS else ())]
 
 
 def _needs_conceded_control_plane(design: Design, changes: Changes) -> bool:
@@ -192,13 +209,6 @@ def _remove_excluded_answers(given: Given, before: Design, path: str, catalog: C
     remaining = given.remove(excluded)
     kept = {**{p: implied[p] for p in excluded if p in implied}, **remaining.values}
     return replace(remaining, values=kept)
-
-
-def take_back_answer(design: Design, path: str) -> Design:
-    """Return ``design`` with the value of ``path`` recorded as derived."""
-    if not has_derived_architecture(design):
-        return design
-    return record_given_fields(design, list_given_fields(design) - {path})
 
 
 def record_new_needs(before: Design, after: Design) -> Design:

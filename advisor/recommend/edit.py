@@ -1,0 +1,235 @@
+"""The one operation that changes a design: for answers, fixes, savings, offers and alternatives.
+
+A derived design is built again from what is held. Any other design is changed in place.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Final
+
+from advisor.decisions.offers import is_option_possible
+from advisor.decisions.stated_pods import STATED_POD_FIELDS
+from advisor.evaluate import Evaluation
+from advisor.model.changes import Changes, apply_changes
+from advisor.model.company import COMPANY_FIELDS
+from advisor.model.derived_fields import has_derived_architecture, is_field, list_given_fields
+from advisor.model.design import Design, cluster_exists
+from advisor.model.frameworks import FRAMEWORKS_FIELD
+from advisor.model.ingress_traffic import retire_unused_defaults
+from advisor.recommend.answered_fields import (
+    read_given_with_answer,
+    read_given_with_changes,
+    record_answer_in_design,
+    replace_unusable_karpenter,
+)
+from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext
+from advisor.recommend.budget import fit_budget
+from advisor.recommend.concessions import join_concessions, list_concessions
+from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.derive import derive_design
+from advisor.recommend.estimates import mark_default_estimates
+from advisor.recommend.fix_answers import has_counts, list_open_changes, sets_only_counts
+from advisor.recommend.given import BUDGET, Given, Holder, follows_from_answers, read_given
+from advisor.recommend.node_counts import follow_changes
+from advisor.recommend.regulated_baseline import follow_frameworks
+from advisor.recommend.set_aside import (
+    MOVING_QUESTIONS,
+    restore_answers,
+    restore_vpc,
+    set_answers_aside,
+)
+from advisor.recommend.stored_nodes import (
+    hold_stored_nodes,
+    release_for_answer,
+    release_holds,
+)
+from advisor.update_behavior import keep_control_plane_zones
+
+Answers = Sequence[Answer | Changes]
+"""Answers to questions, and values by field path that no single question sets."""
+FOLLOW: Final = AnswerContext(keeps_answers=True)
+_WORKLOAD: Final = ("workload.", *STATED_POD_FIELDS)
+
+
+@dataclass(frozen=True, eq=False)
+class Edit:
+    """A change that is ready to be shown, and to be committed as it is."""
+
+    before: Design
+    design: Design
+    context: DerivationContext = field(repr=False)
+    answers: Answers = ()
+    notes: tuple[str, ...] = ()
+    """What the user must know beyond the answers, such as a concession that ended."""
+    derivation: Derivation | None = None
+    """None if the design was changed in place."""
+    run: AnswerContext | None = None
+    """What the session knows afterwards, if that does not follow from ``answers``."""
+
+    @cached_property
+    def evaluation(self) -> Evaluation:
+        """The cost, availability and findings of ``design``."""
+        return self.context.evaluate(self.design)
+
+    def require_derivation(self) -> Derivation:
+        """Return ``derivation``, for a caller that has edited a derived design."""
+        assert self.derivation is not None
+        return self.derivation
+
+
+def edit(
+    design: Design,
+    answers: Answers,
+    context: DerivationContext,
+    *,
+    release: Collection[str | Holder] = (),
+    run: AnswerContext = FOLLOW,
+) -> Edit:
+    """Release holds, set the answers, derive what is not held, and fit the budget if that is due.
+
+    Args:
+        answers: If empty, the design is only derived again.
+        release: Fields, and holders that give up all of theirs. ``Holder.BUDGET`` fits again.
+        run: Says whether the rest of the design follows, and which answers are fixed.
+
+    Raises:
+        AdvisorError: An answer is not possible, or no node platform can then run the workload.
+    """
+    start = hold_stored_nodes(design, context) if may_change_nodes(design, answers, run) else design
+    editor = _Editor(release_holds(start, release), context, run)
+    fits = Holder.BUDGET in release or _is_fit_due(start, answers, run)
+    for position, answer in enumerate(answers):
+        editor.fits = fits and position == len(answers) - 1
+        if isinstance(answer, Answer):
+            editor.set_answer(answer)
+        else:
+            editor.set_values(answer, follows_answer=position > 0)
+    if not answers:
+        editor.fits = fits
+        editor.derive_again()
+    after, derivation = retire_unused_defaults(design, editor.design), editor.derivation
+    if cluster_exists(design):
+        after = keep_control_plane_zones(design, after, design.provisioner.tool)
+    if derivation is not None:
+        derivation = replace(derivation, design=after)
+    notes = _describe_concessions(start, after) if derivation else ()
+    return Edit(design, after, context, answers, notes, derivation)
+
+
+def may_change_nodes(design: Design, answers: Answers, run: AnswerContext) -> bool:
+    """Return False for a description, a company's setting, and an answer that changes nothing."""
+    if len(answers) != 1 or not isinstance(answer := answers[0], Answer):
+        return True
+    path = answer.decision.path
+    if path in COMPANY_FIELDS or not (answer.pool or is_field(path)):
+        return False
+    return run.keeps_answers or not answer.holds_in(design)
+
+
+def _is_fit_due(design: Design, answers: Answers, run: AnswerContext) -> bool:
+    """A budget selects when it changes. A running cluster gets only offers."""
+    if not (run.keeps_answers and follows_from_answers(design)):
+        return False
+    amounts = [a.value for a in answers if isinstance(a, Answer) and a.decision.path == BUDGET]
+    if not answers:  # the budget may have changed in the file, or by a plain answer
+        amounts.append(design.goals.monthly_budget_usd)
+    return any(amount != design.origin.fitted_usd for amount in amounts)
+
+
+def _describe_concessions(before: Design, after: Design) -> tuple[str, ...]:
+    old, new = ({each.summary: each for each in list_concessions(d)} for d in (before, after))
+    notes = []
+    if made := [summary for summary in new if summary not in old]:
+        notes.append(f"For the budget, the design {join_concessions(made)}.")
+    for summary, concession in old.items():
+        if not concession.shows_in(after) and concession.path not in after.origin.given:
+            notes.append(f"The design no longer {summary}.")
+    return tuple(notes)
+
+
+class _Editor:
+    """Takes a design through the answers of one edit."""
+
+    def __init__(self, design: Design, context: DerivationContext, run: AnswerContext) -> None:
+        self.design, self.fits = design, False
+        self.derivation: Derivation | None = None
+        self._context, self._catalog, self._run = context, context.catalog, run
+        self._applier = AnswerApplier(context.evaluate, context.catalog, run)
+
+    def derive_again(self) -> None:
+        if has_derived_architecture(self.design):
+            given = read_given(self.design, list_given_fields(self.design))
+            sized = given.sized_groups | self._run.kept_groups
+            self.design = self._derive(replace(given, sized_groups=sized))
+
+    def set_values(self, changes: Changes, *, follows_answer: bool) -> None:
+        if follows_answer and not (changes := list_open_changes(self.design, changes)):
+            return
+        design = self.design
+        if not has_derived_architecture(design):
+            edited = apply_changes(design, changes)
+            self.design = follow_changes(design, edited, self._catalog, self._run.kept_groups)
+            return
+        for path in changes:
+            design = release_for_answer(design, path)
+        self.design = self._derive(read_given_with_changes(design, changes))
+        if sets_only_counts(changes) and not has_counts(self.design, changes, design):
+            # No other answer leads to these counts, so they are the answer.
+            self.design = apply_changes(design, changes)
+            self.derive_again()
+
+    def set_answer(self, answer: Answer) -> None:
+        design, (decision, value, pool) = self.design, answer
+        if decision.path in COMPANY_FIELDS:  # nothing follows from it, so the nodes stay
+            self.design = apply_changes(design, {decision.path: value})
+            return
+        is_new = not answer.holds_in(design)
+        if self._run.is_preset and is_new and decision.path.startswith(_WORKLOAD):
+            design = mark_default_estimates(design, self._catalog)
+        if not (has_derived_architecture(design) and pool is None and is_field(decision.path)):
+            self.design = self._apply(design, answer)
+            return
+        before = release_for_answer(design, decision.path, value) if is_new else design
+        before = restore_vpc(before, answer)
+        if self._run.keeps_answers:
+            before = restore_answers(before, answer, self._derive)
+        after = self._apply(before, answer)
+        if self._run.keeps_answers or decision.id in MOVING_QUESTIONS:
+            after = set_answers_aside(before, after, answer, self._catalog)
+        elif decision.path == FRAMEWORKS_FIELD:
+            after = follow_frameworks(before, after, answer, self._catalog)
+        self.design = after
+
+    def _apply(self, design: Design, answer: Answer) -> Design:
+        decision, _, pool = answer
+        if not (has_derived_architecture(design) and self._derives_after(answer, design)):
+            result = self._applier.apply(design, answer)
+            is_chosen = decision.id == "autoscaler" or ("autoscaler", None) in self._run.fixed
+            if follows_from_answers(design) and not is_chosen:
+                result = replace_unusable_karpenter(design, result, self._catalog)
+            return record_answer_in_design(design, result, answer)
+        patched = design
+        if not answer.holds_in(design):
+            patched = self._applier.apply(design, answer, resize=pool is not None)
+        if not (decision.pool or is_field(decision.path)):
+            return patched
+        given = read_given_with_answer(design, patched, answer, self._run, self._catalog)
+        return self._derive(given)
+
+    def _derives_after(self, answer: Answer, design: Design) -> bool:
+        """Without ``keeps_answers``, only another node platform has its nodes planned again."""
+        if self._run.keeps_answers:
+            return True
+        is_switch = answer.decision.id == "autoscaler" and not answer.holds_in(design)
+        return is_switch and is_option_possible(answer.decision, answer.value, design)
+
+    def _derive(self, given: Given) -> Design:
+        if self.fits:
+            self.derivation = fit_budget(given.release_for_budget(), self._context)
+        else:
+            self.derivation = derive_design(given, self._context)
+        return self.derivation.design
