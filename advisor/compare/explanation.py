@@ -6,10 +6,9 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from advisor.compare import compute_known_differences, split_compared_costs
-from advisor.compare.causes import Cause
-from advisor.compare.part_causes import find_part_causes
+from advisor.compare import compute_known_differences
 from advisor.compare.risks import Risks, find_risks, list_own_outages
+from advisor.cost_causes.part_causes import ExplainedPart, explain_parts
 from advisor.evaluate import Evaluation
 from advisor.model.siblings import are_siblings
 from advisor.recommend.cost_change import compute_cost_change
@@ -17,17 +16,6 @@ from advisor.scenarios import ScenarioResult
 
 _MAX_PARTS_OF_PAIR: Final = 3
 _MAX_PARTS_OF_SEVERAL: Final = 1
-_MIN_SHARE_OF_LARGEST: Final = Decimal("0.25")
-
-
-class ExplainedPart(NamedTuple):
-    """A part of the cost, its difference from the first design per month, and the causes."""
-
-    label: str
-    usd: Decimal
-    causes: tuple[Cause, ...]
-    dollars: int
-    """``usd`` as the table shows it."""
 
 
 class Explanation(NamedTuple):
@@ -57,7 +45,7 @@ def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
         usd, rivals = differences[position], {position: (other, first), 0: (first, other)}
         cheaper = next((at for at, pair in rivals.items() if usd and _is_cheaper(*pair)), None)
         risks = {at: find_risks(*pair) for at, pair in rivals.items() if cheaper in (at, None)}
-        parts = _explain_parts(first, other, max_parts)
+        parts = explain_parts(first, other, max_parts)
         outages = () if cheaper is None else list_own_outages(*reversed(rivals[cheaper]))
         explanations.append(Explanation(position, usd, parts, cheaper, risks, outages))
     return explanations
@@ -66,24 +54,3 @@ def explain_differences(evaluations: Sequence[Evaluation]) -> list[Explanation]:
 def _is_cheaper(design: Evaluation, rival: Evaluation) -> bool:
     usd = compute_cost_change(rival, design).shown_usd
     return usd is not None and usd < 0
-
-
-def _explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[ExplainedPart, ...]:
-    if not first.bill.omits_same_items(other.bill):
-        return ()
-    parts = [part for part in split_compared_costs((first, other)) if part.spread and part.differs]
-    large = [part for part in parts if part.spread >= _MIN_SHARE_OF_LARGEST * parts[0].spread]
-    # The largest part can go against the total, and alone would then explain the opposite.
-    is_costlier = other.bill.total > first.bill.total
-    parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
-    leading = parts_with_total[:1]
-    shown = [*leading, *(part for part in large if part not in leading)][:limit]
-    return tuple(
-        ExplainedPart(
-            part.label,
-            part.amounts[1] - part.amounts[0],
-            tuple(find_part_causes(part, first, other)),
-            part.dollars[1] - part.dollars[0],
-        )
-        for part in shown
-    )

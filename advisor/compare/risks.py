@@ -5,10 +5,10 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import NamedTuple
 
-from advisor.compare.causes import Change
-from advisor.compare.instance_causes import PricedInstances
 from advisor.cost.charges import Category
 from advisor.cost.rates import COMMITMENT_YEARS
+from advisor.cost_causes.causes import Change
+from advisor.cost_causes.instance_causes import PricedInstances
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.assumed_fields import is_stand_in

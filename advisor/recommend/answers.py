@@ -33,7 +33,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.text import printable
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import Cni, Tool
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend.estimates import estimate_workload, get_estimate_basis, list_estimates
 from advisor.recommend.node_counts import COUNT_QUESTIONS, adjust_node_counts, copy_node_counts
@@ -163,11 +163,18 @@ class AnswerApplier(NamedTuple):
         if decision.path == "placement.region":
             result = _keep_zones_assumed(design, result)
         leaves_eks = design.control_plane.managed and not result.control_plane.managed
-        if leaves_eks and self.context.keeps_answers and decision.path not in CONTROL_PLANE_FIELDS:
+        is_cni = decision.id == "cni"
+        keeps_eks = self.context.keeps_answers or (is_cni and has_derived_architecture(design))
+        if leaves_eks and keeps_eks and decision.path not in CONTROL_PLANE_FIELDS:
+            hint = "Choose another option, or first change the control plane or the autoscaler."
+            if is_cni and is_option_possible(decision, Cni.CILIUM, design):
+                hint = (
+                    "Choose Cilium as an overlay (cni=cilium), or first change the control plane."
+                )
             raise DesignError(
                 f"k8s-advisor cannot export {decisions.label(decision.path, value)} for "
                 f"{get_platform_name(design)}.",
-                hint="Choose another option, or first change the control plane or the autoscaler.",
+                hint=hint,
             )
         result = complete_settings(design, result, keep=(decision.path,))
         if get_estimate_basis(result) == get_estimate_basis(design):

@@ -16,6 +16,7 @@ class Demand(Enum):
     """The first case that applies to a design."""
 
     WITHOUT_EKS = auto()
+    LONG_JOBS = auto()
     STEADY = auto()
     ONLY_DATABASES = auto()
     PART_TIME = auto()
@@ -40,6 +41,7 @@ def classify_demand(design: Design, karpenter_from_vcpus: float) -> Demand:
     vcpus, (peak_vcpus, _) = workload.cpu_requests_vcpus, compute_peak_requests(design)
     cases = {
         Demand.WITHOUT_EKS: not design.control_plane.managed,
+        Demand.LONG_JOBS: workload.longest_run_hours is not None,
         Demand.STEADY: _is_steady(workload),
         Demand.ONLY_DATABASES: _has_only_databases(workload),
         Demand.PART_TIME: workload.hours_per_week < HOURS_PER_WEEK,

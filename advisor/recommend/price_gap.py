@@ -3,22 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from decimal import Decimal
 
-from advisor.cost.parts import sum_lines
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.dollars import format_whole_dollars
-from advisor.model.node_platforms import NODE_PLATFORM_NAMES, uses_karpenter
-from advisor.model.shapes import has_only_totals
+from advisor.model.node_platforms import uses_karpenter
+from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler
-from advisor.plan.node_groups import is_reserved_for_addons
 from advisor.recommend.cost_change import (
     compute_cost_change,
     is_materially_cheaper,
-    list_node_lines,
 )
 from advisor.recommend.layouts import uses_spot
+from advisor.recommend.platform_names import label_platform
 
 
 def find_counterpart(
@@ -34,48 +31,39 @@ def find_counterpart(
 
 
 def explain_price_gap(chosen: Evaluation, others: Iterable[Evaluation]) -> str:
-    """Say what a cheaper node platform among ``others`` means for ``chosen``; empty if none is."""
+    """Say why a node platform among ``others`` costs less than ``chosen``; empty if none does."""
     design, others = chosen.design, list(others)
 
     def find(engine: NodeAutoscaler) -> Evaluation | None:
         return find_counterpart(design, others, engine, is_eks=design.control_plane.managed)
 
     if uses_karpenter(design):
-        node_groups = find(NodeAutoscaler.CLUSTER_AUTOSCALER)
-        return _describe_break_even(chosen, node_groups) if node_groups else ""
-    rivals = filter(None, map(find, (NodeAutoscaler.KARPENTER, NodeAutoscaler.AUTO_MODE)))
-    cheaper = [rival for rival in rivals if is_materially_cheaper(rival, chosen)]
-    # A budget gives each platform its own share of Spot, which then causes the gap.
-    if not cheaper or design.goals.monthly_budget_usd is not None:
+        rival = find(NodeAutoscaler.CLUSTER_AUTOSCALER)
+    elif design.goals.monthly_budget_usd is None:
+        rivals = filter(None, map(find, (NodeAutoscaler.KARPENTER, NodeAutoscaler.AUTO_MODE)))
+        cheaper = (each for each in rivals if is_materially_cheaper(each, chosen))
+        rival = min(cheaper, key=lambda each: each.bill.total, default=None)
+    else:  # a budget gives each platform its own concessions, which then cause the gap
         return ""
-    cheapest = min(cheaper, key=lambda rival: rival.bill.total)
-    name = NODE_PLATFORM_NAMES[cheapest.design.autoscaling.engine]
-    saving = f"{name} costs {_format_gap(chosen, cheapest)} less"
-    if has_only_totals(design.workload.shapes):
-        return f"{saving} at this pod count, because of rounding to whole nodes."
-    return f"{saving}, because these pods happen to pack better on its nodes."
+    if rival is None or not (cause := explain_saving(chosen, rival)):
+        return ""
+    gap = format_whole_dollars(compute_cost_change(rival, chosen).whole_dollars)
+    return f"{label_platform(rival.design)} costs {gap}/month less. {cause}"
 
 
-def _describe_break_even(karpenter: Evaluation, node_groups: Evaluation) -> str:
-    change = compute_cost_change(node_groups, karpenter)
-    workers_usd = _sum_worker_cost(karpenter)
-    if not workers_usd or change.usd is None or change.whole_dollars <= 0:
+def explain_saving(chosen: Evaluation, rival: Evaluation) -> str:
+    """Give the first reason of ``compare``; empty unless ``rival`` is known to cost less."""
+    change = compute_cost_change(chosen, rival)
+    if change.usd is None or change.whole_dollars >= 0:
         return ""
-    percent = max(1, round(100 * change.usd / workers_usd))
-    return (
-        f"To break even with node groups, Karpenter must save "
-        f"{_format_gap(karpenter, node_groups)}, or about {percent}% of its worker cost."
+    # Imported lazily: most recommendations have no cheaper rival.
+    from advisor.cost_causes.part_causes import explain_parts
+    from advisor.cost_causes.wording import describe_causes
+
+    names = label_platform(rival.design), label_platform(chosen.design)
+    return " ".join(
+        f"The largest saving is {format_whole_dollars(-part.dollars)} on "
+        f"{lower_first_word(part.label)}. {describe_causes(part.causes, *names)}"
+        for part in explain_parts(chosen, rival, limit=1)
+        if part.dollars < 0
     )
-
-
-def _format_gap(chosen: Evaluation, cheaper: Evaluation) -> str:
-    return f"{format_whole_dollars(compute_cost_change(cheaper, chosen).whole_dollars)}/month"
-
-
-def _sum_worker_cost(evaluation: Evaluation) -> Decimal | None:
-    """Return the cost of the nodes apart from the system nodes; None if a price is missing."""
-    design = evaluation.design
-    system = {pool.name for pool in design.nodes.pools if is_reserved_for_addons(pool, design)}
-    lines = list_node_lines(evaluation, with_services=False)
-    workers = [line for line in lines if line.group not in system]
-    return None if any(line.amount is None for line in workers) else sum_lines(workers)

@@ -4,19 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from advisor.cost.charges import Category
-from advisor.cost.parts import split_costs
 from advisor.decisions import Decision
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.existing_egress import list_fixed_subnets
-from advisor.model.sentences import lower_first_word
 from advisor.recommend.advice import Recommendation
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Criterion
 from advisor.recommend.preferences import find_reason_to_choose
-from advisor.recommend.price_gap import explain_price_gap
+from advisor.recommend.price_gap import explain_price_gap, explain_saving
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.stages import Choice
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
@@ -41,8 +37,9 @@ def recommend_choice(
         values = (format_answer(row.option.value), format_answer(choice.value))
         if condition := find_reason_to_choose(decision.id, *values):
             rival, alternative = row, row.describe_as_alternative(winner, condition)
-            if decision.path in CONTROL_PLANE_FIELDS:
-                alternative = f"{alternative} {_explain_lower_total(row, winner)}".rstrip()
+            if decision.path in CONTROL_PLANE_FIELDS and winner.evaluation and row.evaluation:
+                saving = explain_saving(winner.evaluation, row.evaluation)
+                alternative = f"{alternative} {saving}".rstrip()
             break
     gap = _explain_platform_price(decision, choice, winner, others)
     return Recommendation(
@@ -66,22 +63,3 @@ def _explain_platform_price(
     if not is_preferred or winner.evaluation is None:
         return ""
     return explain_price_gap(winner.evaluation, filter(None, (row.evaluation for row in others)))
-
-
-def _explain_lower_total(row: OptionRow, winner: OptionRow) -> str:
-    """A control plane that costs more can have the lower total, because other parts change too."""
-    before, after = winner.evaluation, row.evaluation
-    change = row.compare_cost_with(winner).shown_usd
-    if before is None or after is None or change is None or change >= 0:
-        return ""
-    parts = split_costs((before.design, after.design), (before.bill, after.bill))
-    changes = {part.label: part.amounts[1] - part.amounts[0] for part in parts}
-    extra = round(sum(changes.pop(part, 0) for part in (Category.CONTROL_PLANE, Category.ETCD)))
-    if extra <= 0:
-        return ""
-    largest = min(changes, key=changes.__getitem__)
-    return (
-        f"Its control plane costs {format_whole_dollars(extra)} more, but the rest of the cluster "
-        f"costs {format_whole_dollars(extra - change)} less. The largest saving is on "
-        f"{lower_first_word(largest)}."
-    )

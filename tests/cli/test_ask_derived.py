@@ -167,12 +167,12 @@ def test_an_option_is_printed_with_its_own_price(ask):
 
 
 @pytest.mark.slow
-def test_only_plain_ask_leaves_eks_for_a_cni_and_says_so(ask):
-    design, text = ask("cni=cilium-eni", options="--no-input --keep-answers", code=2)
+@pytest.mark.parametrize("option", ["--keep-answers", "--recommended", ""])
+def test_a_cni_keeps_a_recommended_design_on_eks_and_offers_the_overlay(ask, option):
+    design, text = ask("cni=cilium-eni", options=f"--no-input {option}", code=2)
     assert design.control_plane.managed
     assert "k8s-advisor cannot export" in text
-    design, text = ask("cni=cilium-eni", options="--no-input")
-    assert (design.provisioner.tool, "This switches from EKS to kops" in text) == ("kops", True)
+    assert "(cni=cilium)" in text
 
 
 @pytest.mark.slow

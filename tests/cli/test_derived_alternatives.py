@@ -87,7 +87,7 @@ def test_a_new_spot_node_pool_falls_back_to_on_demand():
 @pytest.mark.slow
 def test_propose_shows_the_price_of_the_spare_nodes(proposed):
     text = " ".join(summarize_proposals(proposed, Screen(), name=None).split())
-    spare = int(re.search(r"Spare capacity for an AZ outage is \$(\d+)", text)[1])
+    spare = int(re.search(r"\$(\d+) for spare capacity", text)[1])
     # 2 of the 6 nodes, each $126 for the instance and under $25 for its volume and fees
     assert 2 * 126 < spare < 2 * 151
 

@@ -1,6 +1,7 @@
 """``propose`` and ``ask`` take each need as a goal, and say when they cannot meet one."""
 
 import json
+import re
 
 import pytest
 import yaml
@@ -155,3 +156,14 @@ def test_pods_get_the_instances_that_they_select(run, tmp_path, selector, reques
     (tmp_path / "pod.yaml").write_text(yaml.safe_dump(pod), encoding="utf-8")
     _, _, designs = propose(run, "--load", str(tmp_path / "pod.yaml"), "--region", "us-east-1")
     assert instance_type in {pool["instance_types"][0] for pool in designs[0]["nodes"]["pools"]}
+
+
+@pytest.mark.slow
+def test_the_price_gap_and_the_assumptions_come_from_the_estimates(run):
+    arguments = ("propose", "--pods", "60", "--region", "us-east-1", "--survive", "region", "-v")
+    summary, _, details = " ".join(run(*arguments).stdout.split()).partition("More assumptions:")
+    assert "on other Regions. EKS Auto Mode runs 1 node in us-west-2 instead of 3." in summary
+    first, rest = ([*map(float, re.findall(r"\$([\d.]+) for ", t))] for t in (summary, details))
+    assert len(first) == 3
+    assert [*first, rest[0]] == sorted([*first, rest[0]], reverse=True)
+    assert "The first total omits what your team provides" in details

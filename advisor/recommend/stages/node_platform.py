@@ -33,6 +33,13 @@ def choose_autoscaler(design: Design) -> Iterator[Choice]:
 def choose_by_demand(design: Design) -> Choice:
     """Choose between node groups and Karpenter, for a team that operates its nodes."""
     vcpus, threshold = design.workload.cpu_requests_vcpus, get_threshold("karpenter_from_vcpus")
+    demand = classify_demand(design, threshold)
+    if demand is Demand.LONG_JOBS:
+        reason = (
+            f"Your jobs run for up to {design.workload.longest_run_hours} h. Karpenter can wait "
+            "for them before it replaces a node, and node groups cannot."
+        )
+        return Choice(_KARPENTER, reason, rival=_AUTO_MODE)
     estimated = "an estimated " if has_estimated_vcpus(design, bundled()) else ""
     requests = f"The pods request {estimated}{vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
     if any(shape.lacks_requests for shape in design.workload.shapes):
@@ -65,11 +72,9 @@ def choose_by_demand(design: Design) -> Choice:
             "nodes that suit such a spike, and removes them afterwards."
         ),
         Demand.VARYING: (
-            "Karpenter can save money by consolidating nodes after peaks. "
-            f"{requests}, so there are enough nodes to consolidate. "
-            "The price does not include the saving."
+            f"{requests}. From {threshold:g} vCPUs, Karpenter saves you work: it picks instance "
+            "types for the pods, and takes others when EC2 runs out of one."
         ),
     }
-    demand = classify_demand(design, threshold)
     rival = _NODE_GROUPS if demand.autoscaler is NodeAutoscaler.KARPENTER else _KARPENTER
     return prefer(demand.autoscaler.value, "node-platform", reasons[demand], rival)

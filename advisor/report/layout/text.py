@@ -2,17 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
-
-def format_count(number: int, noun: str, plural: str = "") -> str:
-    """Format a count with its noun: ``no errors``, ``1 error`` or ``2 errors``."""
-    return f"{number or 'no'} {noun if number == 1 else plural or noun + 's'}"
-
-
-def join_words(words: Sequence[str]) -> str:
-    """Join words as in a sentence: ``a, b and c``."""
-    return " and ".join(filter(None, (", ".join(words[:-1]), *words[-1:])))
+from advisor.model.sentences import format_count as format_count
+from advisor.model.sentences import join_words as join_words
 
 
 def label_with_colon(label: str) -> str:

@@ -73,7 +73,7 @@ def build_summary(
         f"Findings: {summarize_finding_counts(evaluation.findings)}.",
         scheduling,
         " ".join(list_outcomes(evaluation.scenarios)),
-        describe_required_capacity(evaluation.design),
+        describe_required_capacity(evaluation.scenarios),
         describe_unprotected(evaluation.scenarios),
         _describe_single_points_of_failure(evaluation, architecture)
         if has_known_instances(design)

@@ -9,6 +9,7 @@ from typing import Any, Final
 from pydantic_core import to_jsonable_python
 
 from advisor.addons.cluster import lacks_internet_egress
+from advisor.cost.excluded_charges import describe_team_charge
 from advisor.decisions.needs import NEEDS
 from advisor.model.design import Design
 from advisor.model.document import write_design
@@ -40,6 +41,7 @@ from advisor.report.search.figures import (
     figures_data,
     format_figures,
 )
+from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
 from advisor.report.search.proposal_notes import list_assumptions, list_scheduling_notes
 from advisor.report.search.scenario_matrix import build_scenario_matrix
 from advisor.report.wording import downtime
@@ -106,7 +108,11 @@ def format_proposal_details(
         yield _format_scenarios(titled, screen)
     yield from _format_node_groups(found, screen)
     yield _format_platform_costs(found, screen)
-    assumptions = (f"{each.text} ({each.option})" for each in list_assumptions(wishes, found))
+    assumptions = list(map(str, rank_assumptions(found)[SUMMARIZED_ASSUMPTIONS:]))
+    assumptions += (f"{each.text} ({each.option})" for each in list_assumptions(wishes, found))
+    shown = found.recommended or found.closest
+    if shown and (team_charge := describe_team_charge(shown.design)):
+        assumptions.append(f"The first total omits {team_charge}")
     yield format_list("More assumptions:", omit_repeats(assumptions, summary), screen)
     notes = (*list_scheduling_notes(wishes, found), *describe_proposal_prices(wishes, found))
     yield from map(screen.wrap, omit_repeats(notes, summary))

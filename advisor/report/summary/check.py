@@ -127,7 +127,8 @@ def _format_end(
     """Return the blocks below the findings. A command is its label and then its arguments."""
     cluster = result.cluster
     gaps = summarize_design_gaps(cluster.design, screen.width, _list_unknown_values(result))
-    conditions = " ".join((describe_required_capacity(cluster.design), *_describe_waivers(result)))
+    capacity = describe_required_capacity(cluster.evaluation.scenarios)
+    conditions = " ".join((capacity, *_describe_waivers(result)))
     notes = screen.format_notes([gaps.minor, conditions, _describe_coverage(result)])
     for label, *arguments in commands:
         notes += (

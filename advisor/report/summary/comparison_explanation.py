@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from advisor.compare.explanation import ExplainedPart, Explanation, explain_differences
+from advisor.compare.explanation import Explanation, explain_differences
 from advisor.compare.risks import Risks
+from advisor.cost_causes.part_causes import ExplainedPart
+from advisor.cost_causes.wording import describe_causes
 from advisor.evaluate import Evaluation
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
@@ -14,7 +16,6 @@ from advisor.recommend import Verdict
 from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
-from advisor.report.wording.cost_causes import describe_causes
 from advisor.report.wording.outages import name_event
 from advisor.report.wording.scenario_outcomes import explain_change_with_cause, name_times
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult

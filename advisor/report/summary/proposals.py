@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.actions.propose import ProposalResult, name_saved_proposal
+from advisor.decisions.geographies import describe_backup_location
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
 from advisor.recommend.budget_offers import Offer, Wish
@@ -16,10 +17,9 @@ from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.layout.text import join_words
+from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
 from advisor.report.search.proposal_notes import (
     BACKUP_OPTION,
-    REPAIR_OPTION,
-    list_assumptions,
     list_manifest_changes,
 )
 from advisor.report.search.proposals import (
@@ -29,7 +29,7 @@ from advisor.report.search.proposals import (
     describe_requirements,
     list_shortlisted_proposals,
 )
-from advisor.report.summary.total_caveats import describe_incomplete_prices, describe_total_scope
+from advisor.report.summary.total_caveats import describe_incomplete_prices
 from advisor.report.summary.trade_offs import describe_scenario_differences
 from advisor.report.wording.controls import describe_regulated_cost
 from advisor.report.wording.designs import (
@@ -41,19 +41,7 @@ from advisor.report.wording.lean import describe_lean_losses
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.totals import format_total
-from advisor.sizing.spare_cost import estimate_spare_cost
 
-_MAIN_OPTIONS: Final = (
-    "--environment",
-    "--peak-factor",
-    "--survive-zone",
-    "--no-survive-zone",
-    "--no-spot",
-    "--graviton",
-    BACKUP_OPTION,
-    REPAIR_OPTION,
-)
-"""The options whose assumptions change the price most, or make a design unusable."""
 _OFFER_OPTIONS: Final = {
     Wish.ON_DEMAND: "remove --no-spot",
     Wish.X86: "add --graviton",
@@ -79,16 +67,16 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
         action = _describe_saving(titled, name)
     else:
         action = _describe_offer_options(found)
+    abroad = describe_backup_location(shown.design) if shown else ""
     notes: tuple[str | Cell, ...] = (
         join_sentences(
             f"Sized for {describe_requirements(requirements)}.",
             describe_request_estimates(found, result.estimated_pods),
             _describe_stated_requests(result.workload),
-            _describe_spare(shown) if shown else "",
         ),
         join_sentences(
             _describe_assumptions(requirements, found),
-            describe_total_scope(shown.evaluation) if shown else "",
+            f"{abroad} ({BACKUP_OPTION})." if abroad else "",
         ),
         *result.notes_on_defaults,
         describe_regulated_cost(shown.evaluation) if shown else "",
@@ -148,17 +136,6 @@ def _spell_offer(offer: Offer) -> str:
     return f"use {' '.join(options)}"
 
 
-def _describe_spare(proposal: Proposal) -> str:
-    evaluation = proposal.evaluation
-    spare = estimate_spare_cost(evaluation, evaluation.scenarios.catalog)
-    if spare is None:
-        return ""
-    price = f"Spare capacity for an AZ outage is {format_dollars(spare)} of the price"
-    if proposal.has_fixed_nodes or proposal.design.workload.shapes:
-        return f"{price} (--zone-capacity)."
-    return f"{price} (--zone-capacity), and needs pods that spread across the AZs."
-
-
 def _format_table(
     titled: Sequence[tuple[str, Proposal]], baseline: Proposal, screen: Screen
 ) -> list[str]:
@@ -204,14 +181,11 @@ def _describe_saving(titled: Sequence[tuple[str, Proposal]], name: str | None) -
 
 
 def _describe_assumptions(requirements: DesignRequirements, found: Proposals) -> str:
-    """Name the main assumptions, each with the option that changes it."""
-    sentences = [
-        f"{assumption.text} ({assumption.option})."
-        for assumption in list_assumptions(requirements, found)
-        if assumption.option in _MAIN_OPTIONS
-    ]
+    """Name the most expensive assumptions, each with the option that changes it."""
+    priced = "; ".join(map(str, rank_assumptions(found)[:SUMMARIZED_ASSUMPTIONS]))
     is_on_demand = requirements.commitment is Purchase.ON_DEMAND
-    sentences.append(
-        "No Savings Plan (--commitment)." if is_on_demand else "Prices include the commitment."
+    return join_sentences(
+        f"{requirements.environment.value.capitalize()} cluster (--environment).",
+        "No Savings Plan (--commitment)." if is_on_demand else "Prices include the commitment.",
+        f"Most expensive assumptions, per month: {priced}." if priced else "",
     )
-    return f"Assumptions: {' '.join(sentences)}"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from advisor.cost.charges import Charge
-from advisor.cost.excluded_charges import describe_team_charge
 from advisor.evaluate import Evaluation
 from advisor.model.design import is_imported
 from advisor.model.text import printable
@@ -40,13 +39,3 @@ def describe_manual_charges(evaluation: Evaluation) -> str:
     if not usd or is_imported(evaluation.design):
         return ""
     return f"includes {format_dollars(usd)} for GuardDuty, which you enable manually"
-
-
-def describe_total_scope(evaluation: Evaluation) -> str:
-    """Name what a table's first total includes although no export creates it, and omits."""
-    clauses = []
-    if manual := describe_manual_charges(evaluation):
-        clauses.append(manual)
-    if team_charge := describe_team_charge(evaluation.design):
-        clauses.append(f"omits {team_charge}")
-    return f"The first total {', and '.join(clauses)}." if clauses else ""

@@ -8,6 +8,7 @@ from typing import Any, Final
 from advisor.durations import format_duration
 from advisor.model.design import Design
 from advisor.model.text import printable
+from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
 from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.report.layout.text import capitalize_first, join_words, lowercase_first
@@ -130,9 +131,18 @@ def describe_capacity_level(design: Design) -> str:
     return f"Capacity after an AZ outage: {level}{origin} ({LEVEL_DESCRIPTIONS[level]})."
 
 
-def describe_required_capacity(design: Design) -> str:
-    """Name the capacity level if it determines the number of nodes, or return ""."""
-    return describe_capacity_level(design) if must_survive_zone_outage(design) else ""
+def describe_required_capacity(results: ScenarioResults) -> str:
+    """Name the capacity level if it determines the number of nodes, and the wait that it allows."""
+    cluster = results.cluster
+    if not must_survive_zone_outage(cluster.design):
+        return ""
+    level = describe_capacity_level(cluster.design)
+    # With pod shapes, the share takes a simulation of every AZ, which is too slow for `check`.
+    if cluster.zone_loss_capacity is not ZoneLossCapacity.WAIT or cluster.design.workload.shapes:
+        return level
+    if (impact := results[ScenarioId.ZONE].protectable).waiting:
+        return f"{level} The workloads are then {lowercase_first(describe_impact(impact))}."
+    return level
 
 
 def describe_exception(result: ScenarioResult) -> str:

@@ -12,7 +12,7 @@ from advisor.evaluate import evaluate
 from advisor.plan.monitoring import measure_monitored_size
 from advisor.recommend.cost_change import compute_cost_change
 from advisor.report.summary.comparison_costs import build_caveat_rows
-from advisor.report.summary.total_caveats import describe_manual_charges, describe_total_scope
+from advisor.report.summary.total_caveats import describe_manual_charges
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.totals import (
     append_exclusions,
@@ -230,4 +230,3 @@ GUARDDUTY = {"security.runtime_monitoring": True}
 )
 def test_a_priced_manual_step_is_named(changes, expected):
     assert describe_manual_charges(price(changes)) == expected
-    assert describe_total_scope(price(changes)) == (expected and f"The first total {expected}.")

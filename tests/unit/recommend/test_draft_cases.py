@@ -308,11 +308,17 @@ def test_draft(answers, choices, settings, expected):
             "share the node subnets",
         ),
         "a moved CIDR is explained": (PEER, "vpc-range", "10.1.0.0/16", "already use"),
-        "Karpenter has its break-even": (
+        "long jobs decide the platform": (
+            {"workload.longest_run_hours": 24},
+            "autoscaler",
+            "karpenter",
+            "up to 24 h",
+        ),
+        "Karpenter claims no saving": (
             {"workload.pods": 200},
             "autoscaler",
             "karpenter",
-            "by consolidating nodes",
+            "saves you work",
         ),
     },
 )

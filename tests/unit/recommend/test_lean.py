@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend.lean import is_worth_offering, list_lean_answers
-from advisor.report.summary.total_caveats import describe_total_scope
+from advisor.report.search.priced_assumptions import price_assumed_charges
 from advisor.report.wording.lean import list_lean_losses, summarize_lean_design
 from tests.support.tables import named_cases, workers
 from tests.unit.recommend.records import NAT, TWO_ZONES, derive, eks, give, kops
@@ -57,8 +57,18 @@ def test_each_loss_is_named(changes, loss):
     assert ("AZ failure" in summarize_lean_design(lean, first)) is (GOAL in changes)
 
 
-def test_the_summary_says_what_the_total_covers():
-    with_guardduty = describe_total_scope(derive().evaluation)
-    assert "for GuardDuty, which you enable manually, and omits" in with_guardduty
-    without = describe_total_scope(derive({GUARDDUTY: False}).evaluation)
-    assert without.startswith("The first total omits what your team provides (monitoring, logging")
+@named_cases(
+    "answers, is_assumed",
+    {"no answer": ({}, True), "on": ({GUARDDUTY: True}, False), "off": ({GUARDDUTY: False}, False)},
+)
+def test_only_an_unanswered_charge_is_an_assumption(answers, is_assumed):
+    options = [each.option for each in price_assumed_charges(derive(answers).evaluation)]
+    assert ("ask --answer runtime-monitoring" in options) is is_assumed
+
+
+def test_the_price_of_snapshots_includes_their_copies():
+    volumes = {"workload.stateful_gib": 12288, "workload.stateful_volumes": 3}
+    kept, dropped = derive(volumes), derive(volumes | {"storage.snapshots": False})
+    largest = max(price_assumed_charges(kept.evaluation))
+    assert largest.subject.startswith("EBS snapshots and their copies in ")
+    assert largest.usd == kept.evaluation.bill.total - dropped.evaluation.bill.total

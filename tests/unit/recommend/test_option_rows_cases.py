@@ -49,7 +49,6 @@ from tests.unit.recommend.records import (
     mark,
     node_line,
     option_row,
-    pods,
     reject_workload,
     sketch,
 )
@@ -514,25 +513,22 @@ WITH_SYSTEM = {"autoscaling.engine": "karpenter"} | groups(
 
 
 @named_cases(
-    "other_usd, lines, saving",
+    "lines, is_explained",
     {
-        "8.6%": (46, [node_line(40, "system"), node_line(1000)], "$86/month, or about 9%"),
-        "4.2%": (2, [node_line(40, "system"), node_line(1000)], "$42/month, or about 4%"),
-        "never 0%": (2, [node_line(1000)], "$2/month, or about 1%"),
-        "the same total": (0, [node_line(1000)], ""),
-        "cheaper already": (100, [node_line(800)], ""),
-        "no workers": (1085, [node_line(40, "system")], ""),
-        "a missing price": (100, [node_line(1000), node_line(None)], ""),
+        "system nodes": ([node_line(40, "system"), node_line(1000)], True),
+        "the same total": ([node_line(1000)], False),
+        "cheaper already": ([node_line(800)], False),
+        "a missing price": ([node_line(1100), node_line(None)], False),
     },
 )
-def test_saving_that_matches_node_groups(other_usd, lines, saving):
-    karpenter = sketch(other_usd, eks(WITH_SYSTEM), lines=lines)
-    sentence = f"To break even with node groups, Karpenter must save {saving} of its worker cost."
-    assert explain_price_gap(karpenter, [sketch(1000)]) == (saving and sentence)
+def test_why_node_groups_cost_less_than_karpenter(lines, is_explained):
+    karpenter = sketch(100, eks(WITH_SYSTEM), lines=lines)
+    text = explain_price_gap(karpenter, [sketch(100, lines=[node_line(1000)])])
+    lead = "EKS with node groups costs $40/month less. The largest saving is $40 on system nodes."
+    assert text.startswith(lead) if is_explained else not text
 
 
-PACKING = "less, because these pods happen to pack better on its nodes."
-ROUNDING = "less at this pod count, because of rounding to whole nodes."
+CHEAPER = "EKS with Karpenter costs $100/month less"
 
 
 @named_cases(
@@ -540,16 +536,11 @@ ROUNDING = "less at this pod count, because of rounding to whole nodes."
     {
         "no other": ({}, [], ""),
         "within 2%": ({}, [(990, eks(KARPENTER))], ""),
-        "Karpenter": ({}, [(900, eks(KARPENTER))], f"Karpenter costs $100/month {ROUNDING}"),
+        "Karpenter": ({}, [(900, eks(KARPENTER))], CHEAPER),
         "the cheapest of two": (
             {},
             [(900, eks(KARPENTER)), (800, eks(AUTO_MODE))],
-            f"Auto Mode costs $200/month {ROUNDING}",
-        ),
-        "listed pods": (
-            pods(),
-            [(900, eks(KARPENTER))],
-            f"Karpenter costs $100/month {PACKING}",
+            "EKS Auto Mode costs $200/month less",
         ),
         "only with Spot": ({}, [(900, eks(KARPENTER, SPOT))], ""),
         "another control plane": ({}, [(900, kops(KARPENTER))], ""),
@@ -558,7 +549,8 @@ ROUNDING = "less at this pod count, because of rounding to whole nodes."
     },
 )
 def test_why_another_node_platform_costs_less(own, others, sentence):
-    assert explain_price_gap(sketch(1000, eks(own)), [sketch(*o) for o in others]) == sentence
+    text = explain_price_gap(sketch(1000, eks(own)), [sketch(*o) for o in others])
+    assert text.partition(".")[0] == sentence
 
 
 @named_cases(
@@ -574,7 +566,7 @@ def test_only_a_preferred_platform_has_a_price_to_justify(question, criterion, i
     rival = option_row(question, "other", sketch(900, eks(KARPENTER)))
     choice = Choice("own", "A reason.", criterion)
     sentence = stars._explain_platform_price(get_question(question), choice, winner, [rival])
-    assert sentence == (f"Karpenter costs $100/month {ROUNDING}" if is_explained else "")
+    assert sentence.partition(".")[0] == (CHEAPER if is_explained else "")
 
 
 ROUTING = "network.zone_aware_routing"

@@ -7,7 +7,10 @@ import pytest
 
 from advisor import api, presets
 from advisor.compare import _build_instance_count_rows, compare, split_compared_costs
-from advisor.compare.causes import (
+from advisor.compare.explanation import explain_differences
+from advisor.compare.risks import _may_be_worse, find_risks, list_own_outages
+from advisor.cost.charges import Category, Charge
+from advisor.cost_causes.causes import (
     Change,
     ChargeAmount,
     ChargeQuantity,
@@ -15,23 +18,20 @@ from advisor.compare.causes import (
     Reserve,
     SpareNodes,
 )
-from advisor.compare.explanation import explain_differences
-from advisor.compare.instance_causes import (
+from advisor.cost_causes.instance_causes import (
     PricedInstances,
     _grow_to_requirements,
     _sum_requested_vcpus,
     find_instance_causes,
 )
-from advisor.compare.part_causes import COUNTED_CHARGES, METERED_CHARGES
-from advisor.compare.risks import _may_be_worse, find_risks, list_own_outages
-from advisor.cost.charges import Category, Charge
+from advisor.cost_causes.part_causes import COUNTED_CHARGES, METERED_CHARGES
+from advisor.cost_causes.wording import describe_causes
 from advisor.model import paths
 from advisor.recommend import choose_design
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.comparison import format_comparison_details
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_explanation import describe_explanations
-from advisor.report.wording.cost_causes import describe_causes
 from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import eks, sketch

@@ -156,6 +156,8 @@ class OtherRegions:
 
     kind: ClassVar = "other-regions"
     copies: Change[RegionCopies]
+    nodes: Change[int] | None = None
+    """The nodes of standbys that are smaller than their primary, if the cost follows them."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,11 @@ from collections.abc import Iterator, Sequence
 from math import isclose, log, prod
 from typing import Final
 
-from advisor.compare.causes import (
+from advisor.cost.charges import Charge
+from advisor.cost.lines import Line, MissingPrice
+from advisor.cost.parts import sum_lines
+from advisor.cost.rates import get_region_rates
+from advisor.cost_causes.causes import (
     AddonRequests,
     Cause,
     Change,
@@ -29,10 +33,6 @@ from advisor.compare.causes import (
     SpareNodes,
     WorkloadSize,
 )
-from advisor.cost.charges import Charge
-from advisor.cost.lines import Line, MissingPrice
-from advisor.cost.parts import sum_lines
-from advisor.cost.rates import get_region_rates
 from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import NodeAutoscaler, Purchase
 from advisor.plan.capacity import compute_cluster_capacity

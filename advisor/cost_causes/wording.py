@@ -6,12 +6,11 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from advisor.compare import causes
-from advisor.compare.causes import Cause, Change, Instances, PurchaseMix, Reserve
 from advisor.cost.charges import Charge
 from advisor.cost.rates import PURCHASE_NAMES
-from advisor.report.layout.amounts import format_usd
-from advisor.report.layout.text import format_count, join_words
+from advisor.cost_causes import causes
+from advisor.cost_causes.causes import Cause, Change, Instances, PurchaseMix, Reserve
+from advisor.model.sentences import format_count, join_words
 
 _ZONE_WORDS: Final = {
     2: ("two", "half"),
@@ -220,6 +219,9 @@ def _describe_other_regions(cause: causes.OtherRegions, names: _Names) -> _Sente
         return names.say_of_baseline(f"has {old}")
     if old == new:
         regions = join_words(cause.copies.after.clusters)
+        if cause.nodes is not None:
+            nodes = format_count(cause.nodes.after, "node")
+            return names.say(f"runs {nodes} in {regions} instead of {cause.nodes.before}")
         return _Sentence("Each design", f"repeats its primary cluster in {regions}")
     return names.say(f"has {new} instead of {old}")
 
@@ -264,7 +266,7 @@ def _describe_amount(charge: Charge, usd: Change[Decimal], names: _Names) -> _Se
         return names.say(f"pays for {name}")
     if not usd.after:
         return names.say_of_baseline(f"pays for {name}")
-    return names.say(f"pays {format_usd(usd.after)} for {name} instead of {format_usd(usd.before)}")
+    return names.say(f"pays ${usd.after:,.2f} for {name} instead of ${usd.before:,.2f}")
 
 
 def _name_charge(charge: Charge) -> str:

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
-from typing import Final, Literal
+from typing import Final, Literal, NamedTuple
 
-from advisor.compare.causes import (
+from advisor.cost.charges import Category, Charge
+from advisor.cost.lines import Line
+from advisor.cost.parts import OTHER_REGIONS, SYSTEM_NODES, CostPart, split_costs, sum_lines
+from advisor.cost_causes.causes import (
     Cause,
     Change,
     ChargeAmount,
@@ -19,10 +22,7 @@ from advisor.compare.causes import (
     RegionPrices,
     SystemNodes,
 )
-from advisor.compare.instance_causes import PricedInstances, find_instance_causes
-from advisor.cost.charges import Category, Charge
-from advisor.cost.lines import Line
-from advisor.cost.parts import OTHER_REGIONS, SYSTEM_NODES, CostPart, sum_lines
+from advisor.cost_causes.instance_causes import PricedInstances, find_instance_causes
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler, RegionMode
@@ -52,6 +52,42 @@ METERED_CHARGES: Final = frozenset(
 """Charges whose quantity is in a unit that a reader can picture, such as GB."""
 _MOST: Final = Decimal("0.75")
 """If the largest charge accounts for less of a difference, the next one is named too."""
+_MIN_SHARE_OF_LARGEST: Final = Decimal("0.25")
+
+
+class ExplainedPart(NamedTuple):
+    """A part of the cost, its difference from the first design per month, and the causes."""
+
+    label: str
+    usd: Decimal
+    causes: tuple[Cause, ...]
+    dollars: int
+    """``usd`` as the table shows it."""
+
+
+def explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[ExplainedPart, ...]:
+    """Return the largest differences, led by one that moves the total in its direction."""
+    if not first.bill.omits_same_items(other.bill):
+        return ()
+    split = split_costs(
+        (first.design, other.design), (first.bill, other.bill), separates_regions=True
+    )
+    parts = [part for part in split if part.spread and part.differs]
+    large = [part for part in parts if part.spread >= _MIN_SHARE_OF_LARGEST * parts[0].spread]
+    # The largest part can go against the total, and alone would then explain the opposite.
+    is_costlier = other.bill.total > first.bill.total
+    parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
+    leading = parts_with_total[:1]
+    shown = [*leading, *(part for part in large if part not in leading)][:limit]
+    return tuple(
+        ExplainedPart(
+            part.label,
+            part.amounts[1] - part.amounts[0],
+            tuple(find_part_causes(part, first, other)),
+            part.dollars[1] - part.dollars[0],
+        )
+        for part in shown
+    )
 
 
 def find_part_causes(part: CostPart, before: Evaluation, after: Evaluation) -> list[Cause]:
@@ -81,6 +117,10 @@ def _find_architecture_cause(
     owner = new if is_costlier else old
     if part.label == OTHER_REGIONS:
         copies = Change(_find_region_copies(before), _find_region_copies(after))
+        nodes = Change(*map(_count_instances, part.lines))
+        follows_nodes = nodes.differs and (nodes.after > nodes.before) == is_costlier
+        if copies.after.standby_percent and follows_nodes:
+            return OtherRegions(copies, nodes)
         # The same backup Regions cost more only if more is copied, which the charges show.
         return OtherRegions(copies) if copies.differs or copies.after.clusters else None
     if part.label == SYSTEM_NODES and not all(part.lines) and owner.instances.counts:
@@ -99,6 +139,12 @@ def _find_architecture_cause(
         if place.differs and not (is_external.before and is_external.after):
             return EtcdPlacement(place)
     return None
+
+
+def _count_instances(lines: Sequence[Line]) -> int:
+    """A resource has a line for each purchase option, and each starts with its whole quantity."""
+    hourly = _select_lines(lines, Charge.INSTANCE_HOURS)
+    return int(sum({(x.region, x.resource): x.factors[0].value for x in hourly}.values()))
 
 
 def _find_region_copies(design: Design) -> RegionCopies:

@@ -1,0 +1,1 @@
+"""Finds and words why two designs differ in cost, for comparisons and recommendations alike."""
