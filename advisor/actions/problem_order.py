@@ -126,7 +126,7 @@ def list_failed_scenarios(scenarios: ScenarioResults) -> list[ScenarioResult]:
     return sorted(
         (*missed, *down),
         key=lambda result: (
-            -result.judged.workloads.outcome.rank,
+            -result.for_goal.workloads.outcome.rank,
             -result.api.outcome.rank,
             result.scenario.id is not ScenarioId.ZONE,  # its fix includes most of the others
         ),
@@ -179,7 +179,10 @@ def _group_failures(evaluation: Evaluation, findings: Findings) -> list[RankedPr
         new = tuple(finding for finding in outage.findings if finding not in known)
         for position, group in enumerate(groups):
             shares_finding = any(finding in group.findings for finding in outage.findings)
-            if shares_finding or group.failures[0].judged.cause == outage.failures[0].judged.cause:
+            if (
+                shares_finding
+                or group.failures[0].for_goal.cause == outage.failures[0].for_goal.cause
+            ):
                 groups[position] = RankedProblem(
                     group.kind, group.findings + new, group.failures + outage.failures
                 )
@@ -195,8 +198,8 @@ def _iter_outages(scenarios: ScenarioResults, findings: Findings) -> Iterator[Ra
     for result in list_failed_scenarios(scenarios):
         scenario = result.scenario.id
         rules: set[str] = set()
-        for state in scenarios.assess([result.judged.component]).judged.states:
-            if state.impact.cause == result.judged.cause:
+        for state in scenarios.assess([result.for_goal.component]).for_goal.states:
+            if state.impact.cause == result.for_goal.cause:
                 rules.update(_EXPLAINING_RULES.get((scenario, state.name), ()))
         explaining = tuple(finding for finding in candidates if finding.shared_rule in rules)
         is_excluded = not explaining and not rules.isdisjoint(findings.left_out)

@@ -68,7 +68,7 @@ class Assessment(NamedTuple):
     """None if the capacity level makes no difference."""
 
     @property
-    def judged(self) -> Assessment:
+    def for_goal(self) -> Assessment:
         """The same failure, in which new nodes count only as far as the capacity level allows."""
         return self.at_goal_level or self
 
@@ -84,13 +84,13 @@ class Assessment(NamedTuple):
 
 
 def assess_failure(cluster: RunningCluster, components: Iterable[str]) -> Assessment:
-    """Return what happens when ``components`` fail. The goals decide only ``judged``."""
+    """Return what happens when ``components`` fail. The goals decide only ``for_goal``."""
     failure = Failure.of(components, cluster)
-    judged = _assess_at_level(cluster, failure._replace(level=cluster.zone_loss_capacity))
-    if not judged.failure.zones:
-        return judged
-    actual = _assess_zone_loss(cluster, failure, judged)
-    return judged if actual is judged else actual._replace(at_goal_level=judged)
+    for_goal = _assess_at_level(cluster, failure._replace(level=cluster.zone_loss_capacity))
+    if not for_goal.failure.zones:
+        return for_goal
+    actual = _assess_zone_loss(cluster, failure, for_goal)
+    return for_goal if actual is for_goal else actual._replace(at_goal_level=for_goal)
 
 
 def _assess_zone_loss(cluster: RunningCluster, failure: Failure, known: Assessment) -> Assessment:

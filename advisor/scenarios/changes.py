@@ -50,18 +50,18 @@ class ScenarioChange(NamedTuple):
         return self.after.api.cause if self.is_api_only else self.after.cause
 
     @property
-    def judged(self) -> ScenarioChange:
-        """The change as each design's capacity level judges it."""
-        return ScenarioChange(self.before.judged, self.after.judged)
+    def for_goal(self) -> ScenarioChange:
+        """The change as it counts for each design's capacity level."""
+        return ScenarioChange(self.before.for_goal, self.after.for_goal)
 
     @property
     def deciding(self) -> ScenarioChange:
-        """This change or, if one level judges equal outcomes, the judged one.
+        """This change or, if the outcomes and the levels are equal, ``for_goal``.
 
         A wait for new nodes and a lasting shortage are both "degraded", but are not as good.
         """
         is_one_level = self.before.capacity_level is self.after.capacity_level
-        return self.judged if is_one_level and not any(self._outcome_steps) else self
+        return self.for_goal if is_one_level and not any(self._outcome_steps) else self
 
     @property
     def _steps(self) -> tuple[int, ...]:
@@ -95,8 +95,8 @@ def list_differences(
 def list_regressions(
     before: Iterable[ScenarioResult], after: Iterable[ScenarioResult]
 ) -> tuple[ScenarioChange, ...]:
-    """Return the scenarios that are judged worse. A change is safe only if there are none."""
-    return tuple(change for change in map(ScenarioChange, before, after) if change.judged.worse)
+    """Return the scenarios that get worse for the goal. A safe change has none."""
+    return tuple(change for change in map(ScenarioChange, before, after) if change.for_goal.worse)
 
 
 def list_unconfirmed_fixes(

@@ -42,7 +42,7 @@ class ScenarioResult(NamedTuple):
     """None if the capacity level makes no difference."""
 
     @property
-    def judged(self) -> ScenarioResult:
+    def for_goal(self) -> ScenarioResult:
         """The result by which goals and rankings decide. Reports show this result's own outcome.
 
         New nodes count only as far as ``capacity_level`` allows, and waiting for them is no loss.
@@ -56,8 +56,8 @@ class ScenarioResult(NamedTuple):
 
     @property
     def avoidable(self) -> Impact:
-        """The judged impact, without the workloads in ``unprotected``. It decides ``met``."""
-        return choose_leading_impact(self.judged.protectable, self.api)
+        """The impact for the goal, without the workloads in ``unprotected``. It decides ``met``."""
+        return choose_leading_impact(self.for_goal.protectable, self.api)
 
     @property
     def outcome(self) -> Outcome:
@@ -77,12 +77,12 @@ class ScenarioResult(NamedTuple):
     @property
     def met(self) -> bool:
         """Whether a goal to survive the scenario is met, apart from ``unprotected``."""
-        return self.judged.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
+        return self.for_goal.protectable.outcome is self.api.outcome is Outcome.UNAFFECTED
 
     @property
     def has_exceptions(self) -> bool:
         """Whether it is ``met`` only because no choice of nodes protects what fails."""
-        return self.met and not self.judged.survived
+        return self.met and not self.for_goal.survived
 
     @property
     def is_undecided(self) -> bool:
@@ -135,8 +135,8 @@ class ScenarioResults:
 
     @property
     def missed(self) -> tuple[ScenarioResult, ...]:
-        """The judged results of the required scenarios that are not met, or not known to be."""
-        return tuple(result.judged for result in self.required if not result.met)
+        """The ``for_goal`` results of the required scenarios that are not known to be met."""
+        return tuple(result.for_goal for result in self.required if not result.met)
 
     @cached_property
     def unprotected(self) -> tuple[UnprotectedWorkload, ...]:
@@ -145,7 +145,7 @@ class ScenarioResults:
         reasons = (explain_unprotected(application, self.cluster) for application in applications)
         known = {workload.name: workload for workload in reasons if workload}
         for zone in self.cluster.zones if self._design.workload.shapes else ():
-            assessment = self.assess([f"zone:{zone}"]).judged
+            assessment = self.assess([f"zone:{zone}"]).for_goal
             names = {state.name for state in assessment.states if state.unprotected}
             for stranded in assessment.rescheduling.stranded if assessment.rescheduling else ():
                 workload = explain_stranded(stranded.pods)
@@ -158,7 +158,7 @@ class ScenarioResults:
         return tuple(known.values())
 
     def at_level(self, level: ZoneLossCapacity) -> ScenarioResults:
-        """Return the results of the same nodes, judged by another capacity after an AZ outage."""
+        """Return the results of the same nodes, for another capacity after an AZ outage."""
         if level is self.cluster.zone_loss_capacity:
             return self
         goals = self._design.goals.model_copy(update={"capacity_after_zone_loss": level})
@@ -186,8 +186,8 @@ class ScenarioResults:
         result = self._combine(scenario, components, assessments)
         if not any(each.at_goal_level for each in assessments):
             return result
-        judged = self._combine(scenario, components, [each.judged for each in assessments])
-        return result._replace(at_goal_level=judged)
+        for_goal = self._combine(scenario, components, [each.for_goal for each in assessments])
+        return result._replace(at_goal_level=for_goal)
 
     def _combine(
         self, scenario: Scenario, components: Sequence[Component], assessments: Sequence[Assessment]

@@ -129,7 +129,7 @@ def _iter_indispensable_zones(cluster: RunningCluster) -> Iterator[tuple[str, ..
         for zones in combinations(cluster.worker_zones, size):
             if any(smaller <= set(zones) for smaller in known):
                 continue
-            capacity = assess_failure(cluster, [f"zone:{zone}" for zone in zones]).judged.capacity
+            capacity = assess_failure(cluster, [f"zone:{zone}" for zone in zones]).for_goal.capacity
             if capacity.outcome in (Outcome.DEGRADED, Outcome.DOWN):
                 known.append(set(zones))
                 yield zones

@@ -138,11 +138,11 @@ class _Search:
         self._catalog = catalog
         result = trial(evaluation.scenarios)
         # What the capacity level requires comes first. After that, a fix ends the wait for nodes.
-        self._aims_at_level = any(_rank(result.judged))
+        self._aims_at_level = any(_rank(result.for_goal))
         self.before = self._rank(result)
 
     def _rank(self, result: ScenarioResult | Assessment) -> _Ranks:
-        return _rank(result.judged if self._aims_at_level else result)
+        return _rank(result.for_goal if self._aims_at_level else result)
 
     def run(self, *, add_nodes: bool) -> Iterator[tuple[_Plan, _Ranks]]:
         """Yield each single change that helps, and a combination if that achieves more."""

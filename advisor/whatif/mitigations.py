@@ -27,10 +27,13 @@ def find_mitigations(
     found: FailureSimulation, evaluation: Evaluation, catalog: Catalog, evaluator: Evaluator
 ) -> tuple[OutageMitigation, ...]:
     """Return the changes that would help, most effective and cheapest first; none if survived."""
-    judged = found.assessment.judged
-    if found.survived and (found.scenario or judged).judged.workloads.outcome is Outcome.UNAFFECTED:
+    for_goal = found.assessment.for_goal
+    if (
+        found.survived
+        and (found.scenario or for_goal).for_goal.workloads.outcome is Outcome.UNAFFECTED
+    ):
         return ()
-    pods = judged.rescheduling
+    pods = for_goal.rescheduling
     for_pods = list(_price_pending_fixes(pods, evaluation, catalog, evaluator)) if pods else []
     add_nodes = not any(each.changes for each in for_pods)
     fixes = find_fixes(evaluation, _build_trial(found), catalog, evaluator, add_nodes=add_nodes)

@@ -161,7 +161,7 @@ def test_pods_get_the_instances_that_they_select(run, tmp_path, selector, reques
 @pytest.mark.slow
 def test_the_price_gap_and_the_assumptions_come_from_the_estimates(run):
     arguments = ("propose", "--pods", "60", "--region", "us-east-1", "--survive", "region", "-v")
-    summary, _, details = " ".join(run(*arguments).stdout.split()).partition("More assumptions:")
+    summary, _, details = " ".join(run(*arguments).out.split()).partition("More assumptions:")
     assert "on other Regions. EKS Auto Mode runs 1 node in us-west-2 instead of 3." in summary
     first, rest = ([*map(float, re.findall(r"\$([\d.]+) for ", t))] for t in (summary, details))
     assert len(first) == 3

@@ -54,7 +54,7 @@ def test_published_incidents(run: Run) -> None:
     two = lost(run, "ha-kops", "--incident", "two-zones")
     assert {"API", "Room", "database", "Data"} <= two["down"]
     assert (
-        "2 of 8 nodes healthy, with capacity for 49% of peak demand (73% of normal demand)"
+        "2 of 8 nodes healthy, with capacity for 49% of peak demand (67% of normal demand)"
         in two["said"]["Room"]
     )
     assert all(healer["lacks"] for healer in two["heals"])

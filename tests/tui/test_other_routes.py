@@ -44,7 +44,7 @@ def small():
 
 def test_a_lower_total_names_only_the_parts_that_cost_less(private):
     alternative = private.advise(get_question("control-plane"), None).recommendation.runner_up
-    assert alternative.endswith("The largest saving is on GuardDuty.")
+    assert " on GuardDuty. Only EKS with Karpenter pays for GuardDuty" in alternative
 
 
 def test_removing_an_internal_load_balancer_adds_no_internet_traffic(private):

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.actions.propose import ProposalResult, name_saved_proposal
-from advisor.decisions.geographies import describe_backup_location
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
 from advisor.recommend.budget_offers import Offer, Wish
@@ -20,6 +19,8 @@ from advisor.report.layout.text import join_words
 from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
 from advisor.report.search.proposal_notes import (
     BACKUP_OPTION,
+    REPAIR_OPTION,
+    list_assumptions,
     list_manifest_changes,
 )
 from advisor.report.search.proposals import (
@@ -42,6 +43,8 @@ from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.totals import format_total
 
+_RISK_OPTIONS: Final = (BACKUP_OPTION, REPAIR_OPTION)
+"""The options whose assumptions can rule a design out, whatever they cost."""
 _OFFER_OPTIONS: Final = {
     Wish.ON_DEMAND: "remove --no-spot",
     Wish.X86: "add --graviton",
@@ -67,17 +70,13 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
         action = _describe_saving(titled, name)
     else:
         action = _describe_offer_options(found)
-    abroad = describe_backup_location(shown.design) if shown else ""
     notes: tuple[str | Cell, ...] = (
         join_sentences(
             f"Sized for {describe_requirements(requirements)}.",
             describe_request_estimates(found, result.estimated_pods),
             _describe_stated_requests(result.workload),
         ),
-        join_sentences(
-            _describe_assumptions(requirements, found),
-            f"{abroad} ({BACKUP_OPTION})." if abroad else "",
-        ),
+        _describe_assumptions(requirements, found),
         *result.notes_on_defaults,
         describe_regulated_cost(shown.evaluation) if shown else "",
         describe_routing_offer(shown.evaluation) if shown else "",
@@ -183,9 +182,11 @@ def _describe_saving(titled: Sequence[tuple[str, Proposal]], name: str | None) -
 def _describe_assumptions(requirements: DesignRequirements, found: Proposals) -> str:
     """Name the most expensive assumptions, each with the option that changes it."""
     priced = "; ".join(map(str, rank_assumptions(found)[:SUMMARIZED_ASSUMPTIONS]))
+    risks = (each for each in list_assumptions(requirements, found) if each.option in _RISK_OPTIONS)
     is_on_demand = requirements.commitment is Purchase.ON_DEMAND
     return join_sentences(
         f"{requirements.environment.value.capitalize()} cluster (--environment).",
         "No Savings Plan (--commitment)." if is_on_demand else "Prices include the commitment.",
         f"Most expensive assumptions, per month: {priced}." if priced else "",
+        *(f"{risk.text} ({risk.option})." for risk in risks),
     )

@@ -65,7 +65,7 @@ def test_december_22_2021_hits_pods_that_must_move_and_pull_from_quay(applicatio
 def test_ohio_2022_hits_only_clusters_that_depend_on_one_az():
     for preset in ("eks-standard", "ha-kops", "eks-auto", "spot-saver"):
         assert (
-            replay("2022-07-28", preset).impact.assessment.judged.workloads.outcome
+            replay("2022-07-28", preset).impact.assessment.for_goal.workloads.outcome
             is Outcome.UNAFFECTED
         ), preset
     assert workloads("2022-07-28", "eks-standard", {"nodes.pools[0].zones": [A]})[0] is Outcome.DOWN

@@ -328,7 +328,7 @@ FARGATE = EKS | workers(kind="fargate")
     },
 )
 def test_capacity(changes, failed, outcome):
-    assert evaluate(changes).assess(failed).judged.capacity.outcome is outcome
+    assert evaluate(changes).assess(failed).for_goal.capacity.outcome is outcome
 
 
 DIRECT = {"load_balancing.target_type": "ip"} | requests(20, 2)
@@ -473,7 +473,7 @@ SHIFT = {"control_plane.zonal_shift": True}
     },
 )
 def test_scenario_has_its_worst_outcome(changes, scenario, outcome):
-    assert evaluate(changes)[ScenarioId(scenario)].judged.outcome is outcome
+    assert evaluate(changes)[ScenarioId(scenario)].for_goal.outcome is outcome
 
 
 @named_cases(

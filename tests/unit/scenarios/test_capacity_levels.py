@@ -200,7 +200,7 @@ def test_a_second_karpenter_replica_without_a_node_fails_nothing():
     shapes = [{"name": "shop/web", "replicas": 9, "cpu_millicores": 500, "zone_max_skew": 1}]
     two_system_nodes = sized(2, pool=0) | {"workload.shapes": shapes}
     assessment = evaluate("spot-saver", two_system_nodes).assess([f"zone:{A}"])
-    assert assessment.judged.protectable.outcome is Outcome.UNAFFECTED
+    assert assessment.for_goal.protectable.outcome is Outcome.UNAFFECTED
 
 
 def test_spare_nodes_cover_every_az_that_pods_spread_across():

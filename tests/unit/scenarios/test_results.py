@@ -116,8 +116,8 @@ def test_external_etcd_changes_no_outcome_but_separates_the_failures():
 )
 def test_outcome(preset, changes, scenario, workloads, api):
     result = evaluate(preset, changes)[ScenarioId(scenario)]
-    assert (result.judged.workloads.outcome, result.api.outcome) == (workloads, api), result.cause
-    assert result.judged.survived == (workloads is api is UNAFFECTED)
+    assert (result.for_goal.workloads.outcome, result.api.outcome) == (workloads, api), result.cause
+    assert result.for_goal.survived == (workloads is api is UNAFFECTED)
 
 
 def test_failover_is_unaffected_and_has_a_duration():
