@@ -43,7 +43,8 @@ _BUDGET_RULE: Final = "GOAL-001"
 _COMMITMENT_RULE: Final = "GOAL-007"
 _SHOWN_CONCESSIONS: Final = (
     "control_plane.managed", "autoscaling.engine", "placement.zones", "network.node_subnets",
-    "network.nat.mode",
+    "network.nat.mode", "goals.capacity_after_zone_loss", "observability.metrics",
+    "nodes.pools[0].purchase",
 )  # fmt: skip
 """The derived fields to show beside the changed answers. The picture shows the nodes."""
 

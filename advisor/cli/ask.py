@@ -151,6 +151,7 @@ def ask(
     intro, ending = f"Editing design {initial.name}, based on {start}.", DialogueOutcome.DONE
     if asks:
         ending = Dialogue(session, session.catalog, every=every).run(intro)
+        _fit_new_budget(session, adapted)
     is_complete = ending is DialogueOutcome.DONE or bool(pairs)
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
@@ -166,6 +167,13 @@ def ask(
     _print_folder_notes(cluster, session, target, store)
     _print_routing_offer(session, target.reference, answered, recommended=recommended)
     return _choose_exit_code(ending)
+
+
+def _fit_new_budget(session: Session, opened: Design) -> None:
+    """The dialogue asks for the budget before the pods, which it must select for."""
+    is_new = session.design.goals.monthly_budget_usd != opened.goals.monthly_budget_usd
+    if is_new and session.can_fit_budget:
+        session.commit(session.prepare_fit(), "Fit the budget")
 
 
 def _finish_sibling(
@@ -363,8 +371,11 @@ def _print_cautions(
     *,
     is_preset: bool,
 ) -> None:
+    from advisor.recommend.concessions import describe_changed_concessions
     from advisor.report.wording import recommendations
 
+    for note in describe_changed_concessions(before, after):
+        print_status(note)
     if not is_preset:  # a preset gets the defaults of the environment that it ends up with
         print_kept_account(before, after)
     if stale := recommendations.describe_stale_requests(before, after, reference):
@@ -418,6 +429,7 @@ def _save(
     print_missing_oidc_answers(session.design, target.reference)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
+    _print_budget_offer(session, target.reference)
 
 
 def _print_offer(session: Session, reference: str) -> None:
@@ -434,12 +446,28 @@ def _print_offer(session: Session, reference: str) -> None:
     if follows_from_answers(session.design):
         with suppress(UnschedulableWorkloadError):  # the saved design has a finding for it
             best = session.find_best_design(keep_answers=True)
-            if changes := best.applied:
-                total = format_monthly_total(session.evaluate(best.design).bill)
+            derived = session.evaluate(best.design)
+            if faults := recommendations.describe_underived_faults(session.evaluation, derived):
+                print_status(faults)
+            if (changes := best.applied) or faults:
+                total = format_monthly_total(derived.bill)
                 print_status(recommendations.describe_derivation_offer(changes, total, reference))
                 return
     if not undersized and (offer := session.resize_offer):
         print_status(recommendations.describe_resize_offer(offer))
+
+
+def _print_budget_offer(session: Session, reference: str) -> None:
+    from advisor.report.wording.recommendations import describe_fitting_again
+
+    budget = session.design.goals.monthly_budget_usd
+    if budget is None or session.evaluation.bill.total <= budget:
+        return
+    variant = session.start_variant(session.design)
+    if variant.can_fit_budget and session.design.origin.fitted_usd == budget:
+        with suppress(AdvisorError):  # the saved design has a finding for it
+            if (total := variant.prepare_fit().evaluation.bill.total) <= budget:
+                print_status(describe_fitting_again(total, budget, reference))
 
 
 def _print_newer_choice(session: Session, reference: str) -> None:

@@ -120,7 +120,7 @@ class Alternatives:
         """Return the design with further given answers; None if it cannot run a workload."""
         self._stop_if_cancelled()
         design = self.recommended.design
-        if AUTOSCALER in answers and design.origin.conceded:
+        if AUTOSCALER in answers:
             # Whoever picks a node platform has picked its control plane too.
             answers = {**answers, MANAGED: design.control_plane.managed}
         try:

@@ -4,29 +4,30 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from decimal import Decimal
 from typing import Final
 
-from advisor.model.derived_fields import SPOT_SHARE, update_origin
+from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE, update_origin
 from advisor.recommend.concessions import (
     CONCESSIONS,
     SMALL_CONTROL_PLANE,
     Concession,
     list_concessions,
-    tolerates_spot,
 )
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
 from advisor.recommend.derive import derive_design
-from advisor.recommend.deriver import is_as_sound
+from advisor.recommend.deriver import is_as_sound, prefers_spot
 from advisor.recommend.given import AUTOSCALER, BUDGET, MANAGED, Given
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 
-_PLATFORMS_WITH_SPOT: Final = ("karpenter", "auto-mode")
-"""A NodePool can mix in Spot where node groups have too few nodes for it."""
+_NEAR_MISS: Final = Decimal("0.93")
+"""A row can spoil a later one by a few percent, so such a miss also tries the reverse order."""
+_BY_ID: Final = {concession.id: concession for concession in CONCESSIONS}
 
 
 def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True) -> Derivation:
-    """Return the first design of the list that fits the budget, or else the last and cheapest.
+    """Return the first design of the list that fits the budget, or else the cheapest.
 
     Args:
         is_new: As for ``derive_design``. A design that is changed in place records no concession.
@@ -36,10 +37,20 @@ def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True)
     """
     amount = given.values.get(BUDGET) if is_new else None
     given = given.record(conceded=(), fitted_usd=amount)
-    ideal = best = derive_design(given, context, is_new=is_new)
-    cheaper = iter_cheaper_designs(given, ideal, context, is_new=is_new)
-    while best.exceeds_budget and (following := next(cheaper, None)):
-        best = following
+    ideal = derive_design(given, context, is_new=is_new)
+
+    def select(concessions: Iterable[Concession]) -> Derivation:
+        best = ideal
+        cheaper = iter_cheaper_designs(given, ideal, concessions, context, is_new=is_new)
+        while best.exceeds_budget and (following := next(cheaper, None)):
+            best = following
+        return best
+
+    best = select(CONCESSIONS)
+    if best.exceeds_budget and best.total * _NEAR_MISS <= (
+        ideal.design.goals.monthly_budget_usd or 0
+    ):
+        best = min(best, select(reversed(CONCESSIONS)), key=lambda each: each.total)
     if best.exceeds_budget and given.holds_earlier_nodes:
         free = fit_budget(given.release(), context, is_new=is_new)
         if not free.exceeds_budget:  # only then are the stored nodes worth replacing
@@ -54,7 +65,12 @@ def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True)
 
 
 def iter_cheaper_designs(
-    given: Given, ideal: Derivation, context: DerivationContext, *, is_new: bool = True
+    given: Given,
+    ideal: Derivation,
+    concessions: Iterable[Concession],
+    context: DerivationContext,
+    *,
+    is_new: bool = True,
 ) -> Iterator[Derivation]:
     """Yield ``ideal`` with one more concession at a time, if that saves and breaks no goal."""
 
@@ -67,12 +83,13 @@ def iter_cheaper_designs(
         return result if is_as_sound(result, ideal) else None
 
     best = ideal
-    for concession in CONCESSIONS:
+    for concession in concessions:
         if not _is_open(concession, given, best, ideal):
             continue
         conceded = [*best.design.origin.conceded, concession.id]
-        if concession.id in _PLATFORMS_WITH_SPOT and tolerates_spot(best.design):
-            conceded.append("most-spot")
+        companion = _BY_ID.get(concession.companion)
+        if companion and _is_open(companion, given, best, ideal):
+            conceded.append(companion.id)
         result = derive(conceded)
         if result is None or result.total >= best.total:
             continue
@@ -87,9 +104,10 @@ def _is_open(concession: Concession, given: Given, best: Derivation, ideal: Deri
     if not concession.is_allowed(best.design):
         return False
     if concession.path == SPOT_SHARE:
-        return not (
-            given.holds_groups or given.holds_spot_share or concession.shows_in(ideal.design)
-        )
+        has_it_anyway = prefers_spot(ideal.design) and concession.shows_in(ideal.design)
+        return not (given.holds_groups or given.holds_spot_share or has_it_anyway)
+    if concession.path == HELD_TYPES:
+        return not (given.holds_groups or given.holds_types)
     if concession.path == MANAGED and given.holds_types and given.design.control_plane.managed:
         return False  # the stored nodes are those of EKS
     is_held = concession.path in given.values and concession.id != SMALL_CONTROL_PLANE

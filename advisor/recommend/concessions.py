@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from advisor.decisions.decision import Value
 from advisor.decisions.monitoring import choose_metrics_backend, fits_self_managed_prometheus
 from advisor.model import paths
-from advisor.model.derived_fields import SPOT_SHARE
+from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
 from advisor.model.workload_kinds import is_harmed_by_spot
@@ -47,6 +47,7 @@ class Adjustment:
     """By field path."""
     accepted_rules: frozenset[str] = frozenset()
     """The warnings that it brings on purpose, which no automatic fix may undo."""
+    takes_cheapest_type: bool = False
 
 
 class Concession(NamedTuple):
@@ -57,10 +58,14 @@ class Concession(NamedTuple):
     """What the design then does, as in "uses Spot Instances"."""
     adjustment: Adjustment
     is_allowed: Callable[[Design], bool] = lambda _: True
+    companion: str = ""
+    """The ID of an earlier row that may save only together with this one."""
 
     @property
     def path(self) -> str:
         """The field that it decides. A later concession replaces an earlier one for that field."""
+        if self.adjustment.takes_cheapest_type:
+            return HELD_TYPES
         questions = (get_question(question).path for question in self.adjustment.answers)
         return next(iter((*questions, *self.adjustment.settings)), SPOT_SHARE)
 
@@ -68,6 +73,8 @@ class Concession(NamedTuple):
         """Return whether ``design`` has what the concession asks for, whoever chose it."""
         if self.path == SPOT_SHARE:
             return uses_spot(design)
+        if self.path == HELD_TYPES:  # the type alone does not show how it was chosen
+            return self.id in design.origin.conceded
         if self.id == SMALL_CONTROL_PLANE:  # the instance type gives way to a cheaper equivalent
             size_gib = _SMALL_INSTANCES["control_plane.root.size_gib"]
             return (
@@ -181,8 +188,23 @@ CONCESSIONS: Final = (
         ),
         _may_have_small_control_plane,
     ),
-    Concession("karpenter", "uses Karpenter", Adjustment({"autoscaler": "karpenter"}), _is_eks),
-    Concession("auto-mode", "uses EKS Auto Mode", Adjustment({"autoscaler": "auto-mode"}), _is_eks),
+    Concession(
+        "cheapest-type",
+        "takes the instance type that is cheapest at this size",
+        Adjustment(takes_cheapest_type=True),
+        companion="node-groups",
+    ),
+    # A NodePool can mix in Spot where node groups have too few nodes for it.
+    Concession(
+        "karpenter", "uses Karpenter", Adjustment({"autoscaler": "karpenter"}), _is_eks, "most-spot"
+    ),
+    Concession(
+        "auto-mode",
+        "uses EKS Auto Mode",
+        Adjustment({"autoscaler": "auto-mode"}),
+        _is_eks,
+        "most-spot",
+    ),
 )
 
 
@@ -200,6 +222,17 @@ def list_concessions(design: Design) -> list[Concession]:
         if each.shows_in(design)
         if each.path not in design.origin.given or each.id == SMALL_CONTROL_PLANE
     ]
+
+
+def describe_changed_concessions(before: Design, after: Design) -> tuple[str, ...]:
+    """Name the concessions that an edit made, and those that it ended without being asked to."""
+    made = [each.summary for each in list_concessions(after) if not each.shows_in(before)]
+    notes = [f"For the budget, the design {join_concessions(made)}."] if made else []
+    for each in list_concessions(before):
+        is_answered = each.path in after.origin.given
+        if not (each.shows_in(after) or is_answered):
+            notes.append(f"The design no longer {each.summary}.")
+    return tuple(notes)
 
 
 def join_concessions(summaries: Sequence[str]) -> str:

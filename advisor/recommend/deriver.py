@@ -134,6 +134,8 @@ class Deriver:
         plans_spot = not given.holds_groups and self._spot_share is None
         if adjustment.spot_share is not None and plans_spot:
             return replace(old, spot_share=adjustment.spot_share)
+        if adjustment.takes_cheapest_type and not (given.holds_groups or given.holds_types):
+            return replace(old, takes_cheapest_type=True)
         if not (choices or adjustment.settings):
             return old
         return replace(

@@ -86,6 +86,7 @@ class Overrides:
     spot_share: float = 0
     settings: Mapping[str, Value] = field(default_factory=dict)
     accepted_rules: frozenset[str] = frozenset()
+    takes_cheapest_type: bool = False
     spot_must_pay: bool = False
 
 
@@ -167,7 +168,9 @@ class DraftBuilder:
 
     def _plan_nodes_and_addresses(self) -> None:
         given, catalog, overrides = self._given, self._context.catalog, self._overrides
-        request = NodeRequest(overrides.spot_share, overrides.spot_must_pay)
+        request = NodeRequest(
+            overrides.spot_share, overrides.takes_cheapest_type, overrides.spot_must_pay
+        )
         choices = complete_pod_subnets(self._design, given.values)
         design = size_nodes(apply_choices(self._design, choices), given, request, catalog)
         if not cluster_exists(design):

@@ -27,7 +27,9 @@ from advisor.recommend.answered_fields import (
 )
 from advisor.recommend.answers import Answer, AnswerApplier, AnswerContext
 from advisor.recommend.budget import fit_budget
-from advisor.recommend.concessions import join_concessions, list_concessions
+from advisor.recommend.concessions import (
+    describe_changed_concessions,
+)
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
 from advisor.recommend.derive import derive_design
@@ -116,7 +118,7 @@ def edit(
         after = keep_control_plane_zones(design, after, design.provisioner.tool)
     if derivation is not None:
         derivation = replace(derivation, design=after)
-    notes = _describe_concessions(start, after) if derivation else ()
+    notes = describe_changed_concessions(start, after) if derivation else ()
     return Edit(design, after, context, answers, notes, derivation)
 
 
@@ -138,17 +140,6 @@ def _is_fit_due(design: Design, answers: Answers, run: AnswerContext) -> bool:
     if not answers:  # the budget may have changed in the file, or by a plain answer
         amounts.append(design.goals.monthly_budget_usd)
     return any(amount != design.origin.fitted_usd for amount in amounts)
-
-
-def _describe_concessions(before: Design, after: Design) -> tuple[str, ...]:
-    old, new = ({each.summary: each for each in list_concessions(d)} for d in (before, after))
-    notes = []
-    if made := [summary for summary in new if summary not in old]:
-        notes.append(f"For the budget, the design {join_concessions(made)}.")
-    for summary, concession in old.items():
-        if not concession.shows_in(after) and concession.path not in after.origin.given:
-            notes.append(f"The design no longer {summary}.")
-    return tuple(notes)
 
 
 class _Editor:

@@ -65,7 +65,7 @@ class _PlannedNodes(NamedTuple):
 
 class _SteadyType(NamedTuple):
     name: str
-    """The type that a node group gets without a shortage of IP addresses."""
+    """The type that a node group gets without a budget or a shortage of IP addresses."""
     lacks_addresses: bool
     usual_type: str
 
@@ -75,6 +75,7 @@ class NodeRequest(NamedTuple):
 
     spot_share: float = 0
     """The share of the worker vCPUs to run on Spot Instances, as nearly as possible."""
+    takes_cheapest_type: bool = False
     spot_must_pay: bool = False
     """Whether the nodes stay On-Demand unless Spot costs less."""
 
@@ -145,7 +146,7 @@ def _plan_nodes(
     if any(subnet.id for subnet in list_pod_subnets(design) or design.network.subnets):
         keep.append("network.prefix_delegation")  # an existing subnet may have no free /28 left
     held = _read_node_types(given.design) if given.holds_types else None
-    rule = TypeRule(bool(request.spot_share), held, least_vcpus)
+    rule = TypeRule(bool(request.spot_share), request.takes_cheapest_type, held, least_vcpus)
     fleets = plan_fleets(design, catalog, keep=keep, rule=rule)
     planned = fleets.design
     if request.spot_share:
@@ -252,6 +253,8 @@ def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) ->
             f"The subnets have too few IP addresses for {name} nodes at maximum size. "
             "Fewer, larger nodes fit."
         )
+    if name != own and design.goals.monthly_budget_usd is not None:
+        return f"This type is the cheapest for exactly these pods. Without a budget, use {name}."
     if name == own and usual_type:
         return (
             f"At exactly this size, it costs over 10% less than {usual_type}, which is the better "

@@ -6,7 +6,6 @@ import math
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from decimal import Decimal
 from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
@@ -19,6 +18,7 @@ from advisor.model.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import NODE_POOL_KINDS, Purchase
 from advisor.plan.required_sizes import must_keep_spare_nodes, must_survive_zone_outage
 from advisor.scheduling import count_pods_per_node, is_eligible
+from advisor.sizing.cheapest_types import MOST_FOR_SPOT, choose_cheapest_types
 from advisor.sizing.counts import (
     SCREENING_ORDERS,
     count_nodes,
@@ -48,8 +48,6 @@ Pools = tuple[NodePool, ...]
 
 _PREFIXES: Final = "network.prefix_delegation"
 _SPOT_PERCENTAGES: Final = (50, 70)
-_MOST_FOR_SPOT: Final = Decimal("1.5")
-"""Spot cannot make up for smaller nodes that cost more than this much of the others."""
 _FALLBACK_TYPES_FROM_NODES: Final = 50
 """EC2 can run out of one instance type in an AZ, which a large On-Demand group meets first."""
 
@@ -59,6 +57,8 @@ class TypeRule(NamedTuple):
 
     for_spot: bool = False
     """Whether the caller takes a fleet with Spot, so that Spot prices may decide."""
+    cheapest: bool = False
+    """Whether to take the cheapest types at exactly this size."""
     held: NodeTypes | None = None
     """The types to keep, as far as they can run the pods."""
     least_vcpus: int = 0
@@ -141,6 +141,8 @@ class _FleetPlanner:
         if rule.held and not rule.least_vcpus:
             adds_prefixes = rule.held.adds_prefixes and limits.may_add_prefixes
             yield replace(rule.held, adds_prefixes=adds_prefixes)
+        if rule.cheapest and (cheapest := self._choose_cheapest(smaller=False)):
+            yield cheapest
         with suppress(UnschedulableWorkloadError):
             yield choose_steady_types(self._standard_layout, limits)
         # The design's own DaemonSets leave another space than the allowance does.
@@ -150,6 +152,14 @@ class _FleetPlanner:
     def _standard_layout(self) -> GroupLayout:
         design = apply_standard_addons(self._layout.original)
         return GroupLayout(design, self._layout.catalog, orders=self._layout.orders)
+
+    def _choose_cheapest(self, *, smaller: bool) -> NodeTypes | None:
+        return choose_cheapest_types(
+            self._layout,
+            may_add_prefixes=self._limits.may_add_prefixes,
+            least_vcpus=self._limits.least_vcpus,
+            smaller=smaller,
+        )
 
     @cached_property
     def spot_fleets(self) -> tuple[Pools, ...]:
@@ -163,7 +173,7 @@ class _FleetPlanner:
         # A small cluster gets more nodes only to leave some of them to Spot.
         types = self._choose_smaller_types()
         smaller = types and _get_counter(layout, types)
-        if smaller and smaller.usd < self.counter.usd * _MOST_FOR_SPOT:
+        if smaller and smaller.usd < self.counter.usd * MOST_FOR_SPOT:
             return smaller.spot_fleets
         return ()
 
@@ -182,6 +192,8 @@ class _FleetPlanner:
         return spot_usd < usd
 
     def _choose_smaller_types(self) -> NodeTypes | None:
+        if self._rule.cheapest:
+            return self._choose_cheapest(smaller=True)
         if self._rule.for_spot:  # the ladder has weighed Spot already
             return None
         own = self.counter.types

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Collection, Sequence
+from decimal import Decimal
 
 from advisor.decisions.autoscaler_switch import can_export_karpenter
 from advisor.decisions.field_titles import name_field
 from advisor.decisions.offers import name_tool
+from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.derived_fields import has_derived_architecture, is_derived, list_given_fields
 from advisor.model.design import Design, is_imported
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import NodeAutoscaler, Tool
+from advisor.plan.required_sizes import compute_size_increases
 from advisor.recommend import Departure, OptionRow
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.given import AUTOSCALER, MANAGED, TOOL
@@ -202,9 +206,41 @@ def describe_newer_choice(changes: Sequence[Departure], total: str, reference: s
 def describe_derivation_offer(changes: Sequence[Departure], total: str, reference: str) -> str:
     """Name what would follow from the answers, and the command that applies it."""
     listed = "; ".join(f"{c.decision.title}: {c.recommendation.label}" for c in changes)
+    listed += ". " if listed else ""
     cautions = "".join(f"{c.recommendation.caution} " for c in changes if c.recommendation.caution)
     return (
-        f"With these answers, the recommendation changes too. {listed}. {cautions}"
+        f"With these answers, the recommendation changes too. {listed}{cautions}"
         f"The design then costs {total}. To follow it, run: "
         f"k8s-advisor ask {shlex.quote(reference)} --recommended --keep-answers"
+    )
+
+
+def describe_underived_faults(kept: Evaluation, derived: Evaluation) -> str:
+    """Say what is wrong with a design only because the rest of it did not follow an answer."""
+    faults = [
+        fault
+        for fault, applies in (
+            ("has too few nodes for its workload", _lacks_nodes),
+            ("cannot be exported", _is_rejected),
+        )
+        if applies(kept) and not applies(derived)
+    ]
+    return f"As saved, the design {' and '.join(faults)}." if faults else ""
+
+
+def _lacks_nodes(evaluation: Evaluation) -> bool:
+    return bool(compute_size_increases(evaluation.design, evaluation.scenarios.catalog))
+
+
+def _is_rejected(evaluation: Evaluation) -> bool:
+    findings = evaluation.findings
+    return bool(findings.refused) or any(each.blocks_startup for each in findings.fired)
+
+
+def describe_fitting_again(total: Decimal, budget: int, reference: str) -> str:
+    """Name the command that meets a missed budget with further concessions."""
+    return (
+        f"Further concessions meet the budget, at {format_whole_dollars(total)}/month. To fit it "
+        f"again, run: k8s-advisor ask {shlex.quote(reference)} --answer budget={budget} "
+        "--recommended --keep-answers"
     )

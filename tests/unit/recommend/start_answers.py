@@ -6,8 +6,8 @@ import yaml
 
 from advisor import api
 from advisor.model.vocabulary import Tool
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.needs import DesignRequirements, convert_to_given
 from advisor.recommend.starting_design import build_starting_design
 from tests.unit.recommend.sessions import get_context
@@ -93,4 +93,4 @@ def derive(tool, vcpus, answers=None):
         5 * vcpus, vcpus, 2 * vcpus, "eu-central-1", tool=tool and Tool(tool)
     )
     given = convert_to_given(needs, context.catalog).add(answers or {})
-    return derive_design(given, DerivationContext(context.evaluate, context.catalog, context.rules))
+    return fit_budget(given, DerivationContext(context.evaluate, context.catalog, context.rules))

@@ -6,9 +6,10 @@ import pytest
 
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.recommend import acceptance
+from advisor.recommend import edit as edit_module
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
 from advisor.recommend.answers import AnswerContext
-from advisor.recommend.derive import Derivation
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.stages import Choice
 from tests.support.tables import EXISTING_SUBNETS, PUBLIC_NODES, named_cases, sizes, workers
 from tests.unit.recommend.records import (
@@ -41,11 +42,20 @@ NO_SPOT = {"goals.allow_spot": False}
 @pytest.fixture
 def read_answers(monkeypatch):
     """Return the answers that the derivation would hold."""
-    monkeypatch.setattr(acceptance, "derive_design", lambda given, *_, **__: given)
+    asked = []
+
+    def derive(given, *_, **__):
+        asked.append(given)
+        return Derivation(given.design, None, {}, (), None)
+
+    monkeypatch.setattr(acceptance, "fit_budget", derive)
+    monkeypatch.setattr(edit_module, "fit_budget", derive)
+    monkeypatch.setattr(edit_module, "derive_design", derive)
 
     def run(design, context=None, *, keep=False):
         run = context or AnswerContext()
-        return derive_recommended(design, run, get_derivation_context(), keep_answers=keep)
+        derive_recommended(design, run, get_derivation_context(), keep_answers=keep)
+        return asked[-1]
 
     return run
 

@@ -2,31 +2,30 @@
 
 from dataclasses import replace
 
-from advisor.model.derived_fields import SPOT_SHARE
+from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE, update_origin
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend import budget, budget_offers
 from advisor.recommend.budget_offers import Wish, iter_offers, list_offers_for_design
 from advisor.recommend.concessions import (
-    MOST_SPOT,
-    SOME_SPOT,
-    Adjustment,
-    has_heavy_egress,
-    iter_node_concessions,
-    list_architecture_concessions,
-    prefers_spot,
+    CONCESSIONS,
+    describe_changed_concessions,
+    list_concessions,
 )
-from advisor.recommend.derive import Derivation
-from advisor.recommend.draft import Draft, Overrides
+from advisor.recommend.derivation import Derivation
+from advisor.recommend.deriver import has_heavy_egress, prefers_spot
+from advisor.recommend.edit import Edit
+from advisor.recommend.given import Holder
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import (
+    AUTO_MODE,
     BUDGET,
     DEVELOPMENT,
-    ENGINE,
     ERROR,
     EXISTS,
-    KARPENTER,
+    MANAGED,
     NAT,
     NO_ZONE_GOAL,
+    SPOT,
     STAGING,
     TOOL,
     TWO_ZONES,
@@ -50,7 +49,7 @@ GRAVITON = {"goals.allow_graviton": True}
     "changes, expected",
     {
         "production": ({}, False),
-        "production, one hour less than a week": ({"workload.hours_per_week": 167}, True),
+        "production, one hour less than a week": ({"workload.hours_per_week": 167}, False),
         "staging": (STAGING, True),
         "development": (DEVELOPMENT, True),
         "Spot is ruled out": (DEVELOPMENT | NO_SPOT, False),
@@ -72,197 +71,201 @@ def test_heavy_egress(mode, outbound, expected):
     assert has_heavy_egress(eks({NAT: mode, "workload.outbound_gb_month": outbound})) is expected
 
 
-TWO, ONE_GATEWAY, PUBLIC = (
-    "has 2 AZs instead of 3",
-    "shares one NAT gateway",
-    "avoids NAT charges with public nodes",
-)
-SELF_MANAGED = "runs a self-managed control plane"
-SMALL = "runs one small self-managed control plane node"
+DATABASES = {"workload.runs": ["databases"]}
 
 
 @named_cases(
-    "design, summaries",
+    "concession, design, is_allowed",
     {
-        "production": (eks(), [TWO, ONE_GATEWAY, SELF_MANAGED]),
-        "two AZs": (eks(TWO_ZONES), [ONE_GATEWAY, SELF_MANAGED]),
-        "a given tool": (mark(eks(), TOOL), [TWO, ONE_GATEWAY]),
-        "kops": (kops(), [TWO]),
-        "100 pods in development": (eks(DEVELOPMENT), [TWO, ONE_GATEWAY, PUBLIC, SMALL]),
-        "101 pods in development": (
-            eks(DEVELOPMENT, {"workload.pods": 101}),
-            [TWO, ONE_GATEWAY, PUBLIC, SELF_MANAGED],
+        "Spot": ("some-spot", eks(), True),
+        "Spot for databases": ("some-spot", eks(DATABASES), False),
+        "Spot for jobs": ("most-spot", eks({"workload.longest_run_hours": 24}), False),
+        "Spot that is ruled out": ("most-spot", eks(NO_SPOT), False),
+        "spare nodes": ("no-spare-nodes", eks(), True),
+        "spare nodes without an AZ goal": ("no-spare-nodes", eks(NO_ZONE_GOAL), False),
+        "spare nodes in staging": ("no-spare-nodes", eks({"goals.environment": "staging"}), False),
+        "the team's monitoring": ("prometheus", eks(), False),
+        "two AZs": ("two-azs", eks(), True),
+        "two AZs for etcd": ("two-azs", kops(), False),
+        "two AZs for etcd without an AZ goal": ("two-azs", kops(NO_ZONE_GOAL), True),
+        "two AZs in place of one": ("two-azs", kops(DEVELOPMENT), False),
+        "one gateway": ("one-nat-gateway", eks(NO_ZONE_GOAL), True),
+        "one gateway and an AZ goal": ("one-nat-gateway", eks(), False),
+        "one gateway on kops": ("one-nat-gateway", kops(NO_ZONE_GOAL), False),
+        "one gateway that may not fail": (
+            "one-nat-gateway",
+            eks(NO_ZONE_GOAL, {"goals.required_scenarios": ["nat-gateway"]}),
+            False,
         ),
-        "a private API in development": (
-            kops(DEVELOPMENT, {"goals.network_access": "private-api"}),
-            [TWO, SMALL],
+        "one gateway without egress": (
+            "one-nat-gateway",
+            eks(NO_ZONE_GOAL, {"goals.network_access": "isolated"}),
+            False,
         ),
+        "public nodes": ("public-nodes", eks(DEVELOPMENT), True),
+        "public nodes in staging": ("public-nodes", eks(STAGING), False),
+        "public nodes and a private API": (
+            "public-nodes",
+            eks(DEVELOPMENT, {"goals.network_access": "private-api"}),
+            False,
+        ),
+        "leaving EKS": ("self-managed", eks(DEVELOPMENT), True),
+        "leaving EKS in staging": ("self-managed", eks(STAGING), False),
+        "100 pods": ("small-control-plane", eks(DEVELOPMENT), True),
+        "101 pods": ("small-control-plane", eks(DEVELOPMENT, {"workload.pods": 101}), False),
+        "Karpenter": ("karpenter", eks(), True),
+        "Karpenter on kops": ("karpenter", kops(), False),
     },
 )
-def test_architecture_concessions(design, summaries):
-    assert [each.summary for each in list_architecture_concessions(design)] == summaries
+def test_conditions(concession, design, is_allowed):
+    (row,) = (each for each in CONCESSIONS if each.id == concession)
+    assert row.is_allowed(design) is is_allowed
 
 
-def abbreviate(adjustment):
-    if adjustment.takes_cheapest_type:
-        return "cheapest"
-    shares = {0: "on-demand", SOME_SPOT: "some", MOST_SPOT: "most"}
-    engine = adjustment.answers.get("autoscaler", "").replace("cluster-autoscaler", "groups")
-    return engine or shares[adjustment.spot_share]
+def concede(design, *ids):
+    return update_origin(design, conceded=ids)
 
 
 @named_cases(
-    "design, expected",
+    "design, ids",
     {
-        "Karpenter without Spot": (
-            eks(KARPENTER, NO_SPOT),
-            ["", "cheapest", "groups", "groups cheapest", "auto-mode"],
-        ),
-        "node groups without Spot": (
-            eks(NO_SPOT),
-            ["", "cheapest", "karpenter", "karpenter cheapest", "auto-mode"],
-        ),
-        "kops has no other platform": (
-            kops(),
-            ["", "cheapest", "some", "cheapest some", "most", "cheapest most"],
-        ),
-        "Spot comes last in production": (
-            kops(KARPENTER),
-            ["", "cheapest", "groups", "groups cheapest", "groups some", "groups cheapest some",
-             "groups most", "groups cheapest most", "most"],
-        ),
-        "Spot comes first in development": (
-            kops(DEVELOPMENT),
-            ["", "most", "cheapest most", "on-demand", "cheapest on-demand"],
-        ),
+        "it shows": (concede(eks(TWO_ZONES), "two-azs"), ["two-azs"]),
+        "a repair has undone it": (concede(eks(), "two-azs"), []),
+        "it is an answer": (concede(mark(eks(TWO_ZONES), *TWO_ZONES), "two-azs"), []),
+        "the later of two": (concede(eks(SPOT), "some-spot", "most-spot"), ["most-spot"]),
+        "its condition has ended": (concede(eks(SPOT, DATABASES), "some-spot"), []),
+        "a later release made it": (concede(eks(), "no-backups"), []),
     },
-)  # fmt: skip
-def test_node_concessions_in_order(design, expected):
-    ways = (" ".join(map(abbreviate, way)) for way in iter_node_concessions(design))
-    assert list(dict.fromkeys(ways)) == expected
+)
+def test_concessions_in_effect(design, ids):
+    assert [each.id for each in list_concessions(design)] == ids
+
+
+ON_SPOT = concede(eks(SPOT), "some-spot")
 
 
 @named_cases(
-    "engine, summary",
+    "before, after, notes",
     {
-        "Karpenter": ("karpenter", "replaces Karpenter with node groups"),
-        "no autoscaler": ("none", "switches to node groups"),
+        "made": (eks(), ON_SPOT, ("For the budget, the design uses Spot Instances.",)),
+        "kept": (ON_SPOT, ON_SPOT, ()),
+        "ended": (ON_SPOT, eks(), ("The design no longer uses Spot Instances.",)),
+        "overruled": (ON_SPOT, mark(eks(), SPOT_SHARE), ()),
     },
 )
-def test_a_switch_of_platform_names_the_former_one(engine, summary):
-    switch = next(
-        way[0] for way in iter_node_concessions(eks({ENGINE: engine})) if way and way[0].answers
-    )
-    assert switch.summary == summary
-
-
-def draft(usd, *changes, **stated):
-    design = eks({BUDGET: 1000}, *changes)
-    return Draft(design, sketch(usd, design, **stated), {}, Overrides())
-
-
-class ListedDeriver:
-    """Answers from a table of drafts, by the summaries of all their concessions."""
-
-    def __init__(self, drafts=(), confirmed=()):
-        self.drafts, self.confirmed, self.confirmations = dict(drafts), dict(confirmed), []
-
-    def adjust(self, base, adjustments, reason):
-        if not adjustments:
-            return base
-        made = next((key for key, each in self.drafts.items() if each is base), "")
-        return self.drafts.get(made + "".join(each.summary for each in adjustments))
-
-    def gives_up_needed_eks(self, before, after):
-        return False
-
-    def confirm(self, unconfirmed):
-        self.confirmations.append(unconfirmed.total)
-        return draft(self.confirmed.get(unconfirmed.total, unconfirmed.total))
-
-
-@named_cases(
-    "totals, confirmed, position, total",
-    {
-        "the ideal design costs the budget": ([1000, 900], {}, 0, 1000),
-        "the first that fits, although another is cheaper": ([1001, 990, 900], {}, 1, 990),
-        "confirming adds nodes beyond the budget": ([990, 950], {990: 1100}, 1, 950),
-        "nothing fits": ([1300, 1100, 1200], {}, 1, 1100),
-        "confirming makes the cheapest dearer": ([1300, 1100, 1200], {1100: 1250}, 2, 1200),
-        "confirming makes both dearer": ([1300, 1100, 1200], {1100: 1250, 1200: 1260}, 1, 1250),
-        "confirming leads to a tie": ([1300, 1100, 1200], {1100: 1250, 1200: 1250}, 1, 1250),
-        "the better of two that cost the same": ([1100, 1100], {}, 0, 1100),
-    },
-)
-def test_selection(monkeypatch, totals, confirmed, position, total):
-    entries = [budget.Entry(draft(usd), (index,)) for index, usd in enumerate(totals)]
-    monkeypatch.setattr(budget, "iter_entries", lambda *_: entries)
-    entry = budget.select_for_budget(ListedDeriver(confirmed=confirmed), entries[0].draft)
-    assert (entry.concessions, entry.draft.total) == ((position,), total)
-
-
-def test_a_design_that_cannot_be_the_cheapest_is_not_confirmed(monkeypatch):
-    entries = [budget.Entry(draft(usd), ()) for usd in (1300, 1100, 1100)]
-    monkeypatch.setattr(budget, "iter_entries", lambda *_: entries)
-    deriver = ListedDeriver()
-    budget.select_for_budget(deriver, entries[0].draft)
-    assert deriver.confirmations == [1100]
-
-
-SINGLE = {NAT: "single"}
-
-
-@named_cases(
-    "drafts, listed",
-    {
-        "no concession can run the workload": ({}, [""]),
-        "each concession follows every combination of the earlier ones": (
-            {"z": (1900, TWO_ZONES), "g": (1900, SINGLE), "zg": (1800, TWO_ZONES | SINGLE)},
-            ["", "z", "g", "gz"],
-        ),
-        "the nodes come before the architecture": (
-            {"n": (1900, {}), "z": (1900, TWO_ZONES), "zn": (1800, TWO_ZONES)},
-            ["", "n", "z", "nz"],
-        ),
-        "a concession without effect": ({"z": (2000, {})}, [""]),
-        "just under 5% and $300 dearer": ({"z": (2399, TWO_ZONES)}, ["", "z"]),
-        "5% and $300 dearer": ({"z": (2400, TWO_ZONES)}, [""]),
-        "an architecture that misses a goal": (
-            {"z": (1900, TWO_ZONES, "down"), "zn": (1800, TWO_ZONES)},
-            [""],
-        ),
-        "nodes that miss a goal": ({"n": (1900, {}, "down")}, [""]),
-    },
-)
-def test_list_of_designs(monkeypatch, drafts, listed):
-    zones, gateway, nodes = (Adjustment(summary=letter) for letter in "zgn")
-    monkeypatch.setattr(budget, "list_architecture_concessions", lambda _: [zones, gateway])
-    monkeypatch.setattr(budget, "iter_node_concessions", lambda _: [(), (nodes,)])
-    deriver = ListedDeriver(
-        (key, draft(usd, changes, zone=outcome[0] if outcome else "unaffected"))
-        for key, (usd, changes, *outcome) in drafts.items()
-    )
-    entries = budget.iter_entries(deriver, draft(2000))
-    names = [[each.summary for each in entry.concessions] for entry in entries]
-    assert [set(name) for name in names] == [set(name) for name in listed]
-
-
-def test_the_reason_for_a_concession_names_the_budget():
-    assert "budget of $1,000." in budget.explain_concession(draft(2000))
+def test_notes_on_concessions(before, after, notes):
+    assert describe_changed_concessions(before, after) == notes
 
 
 def result(usd, *changes, **stated):
-    evaluation = draft(usd, *changes, **stated).evaluation
-    return Derivation(evaluation.design, evaluation, {}, (), evaluation, (), usd > 1000)
+    evaluation = sketch(usd, eks({BUDGET: 1000}, *changes), **stated)
+    return Derivation(evaluation.design, evaluation, {}, (), evaluation)
 
 
-def list_offers(monkeypatch, closest, derive, given=None):
-    monkeypatch.setattr(budget_offers, "derive_design", lambda given, _: derive(given))
-    return list(iter_offers(given or give(), closest, get_derivation_context()))
+SHOWN = {
+    "no-spare-nodes": {CAPACITY_FIELD: "wait"},
+    "some-spot": SPOT,
+    "two-azs": TWO_ZONES,
+    "auto-mode": AUTO_MODE,
+}
 
 
+def fit(monkeypatch, totals, given=None):
+    """Fit a budget of $1,000. ``totals`` is by concessions, and any others cannot run the pods."""
+
+    def derive(given, *_, **__):
+        ids = given.design.origin.conceded
+        stated = (
+            totals.get(" ".join(sorted([*ids, *["held"] * given.holds_types]))) or reject_workload()
+        )
+        usd, outcome = stated if isinstance(stated, tuple) else (stated, "unaffected")
+        found = result(usd, *(SHOWN.get(each, {}) for each in ids), zone=outcome)
+        return replace(found, design=concede(found.design, *ids))
+
+    monkeypatch.setattr(budget, "derive_design", derive)
+    return budget.fit_budget(given or give({BUDGET: 1000}), get_derivation_context())
+
+
+@named_cases(
+    "totals, conceded",
+    {
+        "the ideal design costs the budget": ({"": 1000, "no-spare-nodes": 800}, ""),
+        "the first that fits": (
+            {"": 1001, "no-spare-nodes": 990, "no-spare-nodes some-spot": 700},
+            "no-spare-nodes",
+        ),
+        "the rows add up": (
+            {"": 1500, "no-spare-nodes": 1200, "no-spare-nodes some-spot": 900, "some-spot": 990},
+            "no-spare-nodes some-spot",
+        ),
+        "a row that saves nothing": (
+            {"": 1100, "no-spare-nodes": 1100, "some-spot": 900},
+            "some-spot",
+        ),
+        "a row that breaks a goal": ({"": 1100, "two-azs": (900, "down")}, ""),
+        "nothing fits": ({"": 1500, "some-spot": 1300}, "some-spot"),
+        "a near miss": ({"": 1500, "some-spot": 1075, "two-azs": 990}, "two-azs"),
+        "a wider miss": ({"": 1500, "some-spot": 1076, "two-azs": 990}, "some-spot"),
+        "a companion without effect": (
+            {"": 1500, "auto-mode most-spot": 900, "auto-mode": 900},
+            "auto-mode",
+        ),
+        "the cheapest type": ({"": 1100, "cheapest-type": 990}, "cheapest-type"),
+    },
+)
+def test_selection(monkeypatch, totals, conceded):
+    found = fit(monkeypatch, totals)
+    assert list(found.design.origin.conceded) == conceded.split()
+    assert (found.total, found.without_budget.bill.total) == (totals[conceded], totals[""])
+    assert len(found.concessions) == len(conceded.split())
+
+
+@named_cases(
+    "row, given",
+    {
+        "a stated level": ("no-spare-nodes", give({CAPACITY_FIELD: "normal"})),
+        "a chosen share of Spot": ("some-spot", give().add({SPOT_SHARE: 0})),
+        "Spot for the user's node groups": ("some-spot", replace(give(), holds_groups=True)),
+        "their type": ("cheapest-type", replace(give(), holds_groups=True)),
+    },
+)
+def test_no_concession_touches_what_is_held(monkeypatch, row, given):
+    assert fit(monkeypatch, {"": 1500, row: 900}, given).total == 1500
+
+
+@named_cases(
+    "held, free, total",
+    {
+        "the held nodes fit": (1000, 900, 1000),
+        "only other nodes fit": (1001, 900, 900),
+        "neither fits": (1200, 1100, 1200),
+    },
+)
+def test_held_nodes_give_way_only_to_meet_the_budget(monkeypatch, held, free, total):
+    given = replace(give(), held=frozenset({HELD_TYPES}))
+    assert fit(monkeypatch, {"held": held, "": free}, given).total == total
+
+
+def stub_edit(monkeypatch, derive):
+    """Take the result of each edit from a function of its values and of what it releases."""
+
+    def edit(design, answers, context, release):
+        values = {"conceded": design.origin.conceded, **(answers[0] if answers else {})}
+        found = derive(values, release)
+        return Edit(design, found.design, context, derivation=found)
+
+    monkeypatch.setattr(budget_offers, "edit", edit)
+
+
+def list_offers(monkeypatch, closest, derive, given=(MANAGED,)):
+    stub_edit(monkeypatch, derive)
+    closest = replace(closest, design=mark(closest.design, *given))
+    return list(iter_offers(closest, get_derivation_context()))
+
+
+COVERED = {"nodes.pools[0].purchase": "savings-plan-1y"}
 # Listed pods cannot be scaled down, and these goals leave nothing to give up.
-MODEST = pods() | NO_ZONE_GOAL | GRAVITON
+MODEST = pods() | NO_ZONE_GOAL | GRAVITON | COVERED
 ZONE_GOAL = {"goals.survive_zone_loss": True}
 
 
@@ -285,6 +288,20 @@ ZONE_GOAL = {"goals.survive_zone_loss": True}
         ),
         "Spot is ruled out": (NO_SPOT, {}, 1100, ["Spot Instances"]),
         "the Spot share is given": ({}, {SPOT_SHARE: 0}, 1100, ["Spot Instances"]),
+        "no commitment": (
+            {"nodes.pools[0].purchase": "on-demand"},
+            {},
+            1100,
+            ["Compute Savings Plan"],
+        ),
+        "no commitment for part of the week": (
+            {"nodes.pools[0].purchase": "on-demand", "workload.hours_per_week": 60},
+            {},
+            1100,
+            [],
+        ),
+        "a small workload": ({"workload.cpu_requests_vcpus": 2}, {}, 1100, ["Lean production"]),
+        "databases": (DATABASES, {}, 1100, ["Spot despite interruptions"]),
         "x86": ({"goals.allow_graviton": False}, {}, 1100, ["Graviton nodes"]),
         "a raised target": (
             {"goals.availability_percent": 99.95},
@@ -314,7 +331,7 @@ ZONE_GOAL = {"goals.survive_zone_loss": True}
 )
 def test_offers(monkeypatch, changes, given, usd, titles):
     closest = result(usd, MODEST, changes)
-    offers = list_offers(monkeypatch, closest, lambda _: result(900), give(given))
+    offers = list_offers(monkeypatch, closest, lambda *_: result(900), [MANAGED, *given])
     assert [offer.title for offer in offers] == titles
 
 
@@ -335,25 +352,46 @@ def test_the_az_goal_is_offered_only_if_it_saves_more(monkeypatch, totals, title
     offers = list_offers(
         monkeypatch,
         result(1200, MODEST, ZONE_GOAL),
-        lambda given: result(by_level[given.values.get(CAPACITY_FIELD)]),
-        give({CAPACITY_FIELD: "peak"}),
+        lambda values, _: result(by_level[values.get(CAPACITY_FIELD)]),
     )
     assert [offer.title for offer in offers] == titles
 
 
 def test_the_offer_of_spot_releases_the_given_share(monkeypatch):
     seen = []
-    given = replace(give(), fields=frozenset({SPOT_SHARE}))
-    list_offers(monkeypatch, result(1100, MODEST), lambda g: seen.append(g) or result(900), given)
-    assert [each.fields for each in seen] == [{"goals.allow_spot"}]
+    closest, given = result(1100, MODEST), [MANAGED, SPOT_SHARE]
+    list_offers(monkeypatch, closest, lambda _, r: seen.append(r) or result(900), given)
+    assert seen == [(Holder.BUDGET, SPOT_SHARE)]
+
+
+@named_cases(
+    "changes, given, same_concessions, is_offered",
+    {
+        "production": ({}, [], 1294, True),
+        "it is out of reach": ({}, [], 1295, False),
+        "the list of development has it": (
+            DEVELOPMENT | {"goals.availability_percent": 99},
+            [],
+            900,
+            False,
+        ),
+        "an answer needs EKS": ({"control_plane.tier": "xl"}, ["control_plane.tier"], 900, False),
+    },
+)
+def test_leaving_eks_is_an_offer(monkeypatch, changes, given, same_concessions, is_offered):
+    def derive(_, release):
+        return result(900 if release else same_concessions)
+
+    offers = list_offers(monkeypatch, result(1400, MODEST, changes), derive, given)
+    assert [offer.wish for offer in offers] == [Wish.EKS] * is_offered
 
 
 @named_cases(
     "derive",
     {
-        "it is still too dear": lambda _: result(1001),
-        "it has an error": lambda _: result(900, fired=[ERROR]),
-        "a price is missing": lambda _: result(900, lines=[line(None)]),
+        "it is still too dear": lambda *_: result(1001),
+        "it has an error": lambda *_: result(900, fired=[ERROR]),
+        "a price is missing": lambda *_: result(900, lines=[line(None)]),
         "it cannot be derived": reject_workload,
     },
 )
@@ -361,20 +399,15 @@ def test_no_offer(monkeypatch, derive):
     assert list_offers(monkeypatch, result(1100, MODEST, NO_SPOT), derive) == []
 
 
-def list_sizes(monkeypatch, on_closest, on_any=None, given=None):
+def list_sizes(monkeypatch, on_closest, on_any=None, given=()):
     """Return the offers for 100 pods, from the cost of a number of pods."""
 
-    def derive(given):
-        count = given.values["workload.pods"]
-        found = result((on_any or on_closest)(count))
-        return replace(found, design=eks(given.values), adjustments=("other",) if on_any else ())
+    def derive(values, release):
+        cost = on_any if (values.pop("conceded") or release) and on_any else on_closest
+        return replace(result(cost(values["workload.pods"])), design=concede(eks(values), "other"))
 
-    def derive_one(given, concessions, _):
-        cost = on_any if concessions else on_closest
-        return sketch(cost(given.values["workload.pods"]))
-
-    monkeypatch.setattr(budget_offers, "derive_with_concessions", derive_one)
-    return list_offers(monkeypatch, result(1100, NO_ZONE_GOAL, GRAVITON), derive, given)
+    closest = result(1100, NO_ZONE_GOAL, GRAVITON, COVERED, dict(given))
+    return list_offers(monkeypatch, closest, derive, [MANAGED, *given])
 
 
 @named_cases(
@@ -394,6 +427,7 @@ def list_sizes(monkeypatch, on_closest, on_any=None, given=None):
             lambda n: 959 + n,
             ["41 pods instead of 100"],
         ),
+        "a new start takes fewer": (lambda n: 25 * n, lambda n: 27 * n, ["36 pods instead of 100"]),
         "the present size is no offer": (lambda n: 10 * n, None, ["99 pods instead of 100"]),
     },
 )
@@ -402,7 +436,7 @@ def test_the_size_that_fits(monkeypatch, on_closest, on_any, titles):
 
 
 def test_given_requests_shrink_with_the_pods(monkeypatch):
-    given = give({"workload.cpu_requests_vcpus": 50, "workload.memory_requests_gib": 200})
+    given = {"workload.cpu_requests_vcpus": 50, "workload.memory_requests_gib": 200}
     (offer,) = list_sizes(monkeypatch, lambda n: 25 * n, given=given)
     workload = offer.derivation.design.workload
     assert (workload.cpu_requests_vcpus, workload.memory_requests_gib) == (20, 80)
@@ -414,16 +448,16 @@ def test_given_requests_shrink_with_the_pods(monkeypatch):
     {
         "deriving it again would fit": (None, 900, [Wish.BUDGET]),
         "it would not": (None, 1100, [Wish.ON_DEMAND]),
-        "the cluster exists": (EXISTS, 900, []),
+        "the cluster exists": (EXISTS, 900, [Wish.BUDGET]),
         "it cannot be derived": (None, None, []),
     },
 )
 def test_offers_for_an_edited_design(monkeypatch, then, usd, wishes):
-    def derive(given, _):
+    def derive(values, _):
         if usd is None:
             reject_workload()
-        return result(900 if given.values.get("goals.allow_spot") else usd, MODEST, NO_SPOT)
+        return result(900 if values.get("goals.allow_spot") else usd, MODEST, NO_SPOT)
 
-    monkeypatch.setattr(budget_offers, "derive_design", derive)
+    stub_edit(monkeypatch, derive)
     offers = list_offers_for_design(derived(then=then), get_derivation_context())
     assert [offer.wish for offer in offers] == wishes

@@ -6,7 +6,6 @@ import pytest
 
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.recommend import derive as derive_module
-from advisor.recommend.budget import Entry
 from advisor.recommend.concessions import MOST_SPOT, Adjustment
 from advisor.recommend.deriver import Deriver, has_faults, is_as_sound
 from advisor.recommend.draft import Draft, Overrides
@@ -31,7 +30,6 @@ from tests.unit.recommend.records import (
     give,
     kops,
     line,
-    pods,
     reject_workload,
     sketch,
 )
@@ -125,7 +123,7 @@ def test_a_gateway_in_each_az_as_a_saving(changes, per_zone, is_taken):
     "changes, options, with_spot, share",
     {
         "development": (DEVELOPMENT, {}, {}, MOST_SPOT),
-        "part-time production": ({"workload.hours_per_week": 60}, {}, {}, MOST_SPOT),
+        "part-time production": ({"workload.hours_per_week": 60}, {}, {}, 0),
         "production": ({}, {}, {}, 0),
         "the sizer finds no saving": (DEVELOPMENT, {}, {"design": eks()}, 0),
         "Spot adds an error": (DEVELOPMENT, {}, {"fired": [ERROR]}, 0),
@@ -263,177 +261,82 @@ HELD = {"given": replace(give(), held=frozenset({HELD_TYPES}))}
 
 
 @named_cases(
-    "design, options, adjustments, overrides",
+    "design, options, adjustment, overrides",
     {
         "an open answer": (
             eks(),
             {},
-            [GATEWAY],
+            GATEWAY,
             Overrides(
                 {"nat": Choice("single", "why", rival="per-zone")},
                 accepted_rules=GATEWAY.accepted_rules,
             ),
         ),
-        "a given answer": (eks(), {"given": give({NAT: "per-zone"})}, [GATEWAY], None),
-        "the answer that it has": (eks({NAT: "single"}), {}, [GATEWAY], None),
-        "an answer that existing subnets decide": (eks(EXISTING_SUBNETS), {}, [GATEWAY], None),
+        "a given answer": (eks(), {"given": give({NAT: "per-zone"})}, GATEWAY, None),
+        "the answer that it has": (eks({NAT: "single"}), {}, GATEWAY, None),
+        "an answer that existing subnets decide": (eks(EXISTING_SUBNETS), {}, GATEWAY, None),
         "another answer in existing subnets": (
             eks(EXISTING_SUBNETS),
             {},
-            [Adjustment({"cross-zone": True})],
+            Adjustment({"cross-zone": True}),
             Overrides({"cross-zone": Choice(True, "why", rival=False)}),
         ),
-        "a question that does not apply": (kops(), {}, [Adjustment({"zonal-shift": True})], None),
-        "small instances on kops": (kops(), {}, [SMALL], Overrides(settings=SMALL.settings)),
-        "small instances on a given EKS": (
-            eks(),
-            {"given": give({"control_plane.managed": True})},
-            [SMALL],
-            None,
-        ),
-        "no settings on kops": (kops({NAT: "single"}), {}, [GATEWAY], None),
-        "Spot": (eks(), {}, [WITH_SPOT], Overrides(spot_share=0.5)),
-        "Spot for held node groups": (eks(), OWN_GROUPS, [WITH_SPOT], None),
-        "Spot beside a held share": (eks(), {"spot_share": 0}, [WITH_SPOT], None),
-        "the cheapest type, and then Spot": (
+        "a question that does not apply": (kops(), {}, Adjustment({"zonal-shift": True}), None),
+        "small instances on kops": (kops(), {}, SMALL, Overrides(settings=SMALL.settings)),
+        "no settings on kops": (kops({NAT: "single"}), {}, GATEWAY, None),
+        "Spot": (eks(), {}, WITH_SPOT, Overrides(spot_share=0.5)),
+        "Spot for held node groups": (eks(), OWN_GROUPS, WITH_SPOT, None),
+        "Spot beside a held share": (eks(), {"spot_share": 0}, WITH_SPOT, None),
+        "the cheapest type": (
             eks(),
             {},
-            [CHEAPEST, WITH_SPOT],
-            Overrides(spot_share=0.5, takes_cheapest_type=True),
+            CHEAPEST,
+            Overrides(takes_cheapest_type=True),
         ),
-        "the cheapest type for held node groups": (eks(), OWN_GROUPS, [CHEAPEST], None),
-        "the cheapest type beside held types": (eks(), HELD, [CHEAPEST], None),
+        "the cheapest type for held node groups": (eks(), OWN_GROUPS, CHEAPEST, None),
+        "the cheapest type beside held types": (eks(), HELD, CHEAPEST, None),
     },
 )
-def test_adjustments(design, options, adjustments, overrides):
+def test_adjustments(design, options, adjustment, overrides):
     base, deriver = draft(1000, design), StatedDeriver(lambda _: draft(), **options)
     for _ in range(2):
-        adjusted = deriver.adjust(base, adjustments, "why")
+        adjusted = deriver.adjust(base, adjustment, "why")
     assert deriver.built == ([overrides] if overrides else [])
     assert (adjusted is base) is (overrides is None)
 
 
 @named_cases(
-    "design, can_run, is_confirmed",
+    "fields, answers, share",
     {
-        "listed pods on node groups": (eks(pods()), True, True),
-        "only totals": (eks(), True, False),
-        "listed pods on Karpenter": (eks(pods(), KARPENTER), True, False),
-        "no number of nodes passes": (eks(pods()), False, False),
+        "a given share": ({SPOT_SHARE}, {}, 1),
+        "a derived share": (set(), {}, 0),
+        "a new share prevails": ({SPOT_SHARE}, {SPOT_SHARE: 0.25}, 0.25),
     },
 )
-def test_confirming(design, can_run, is_confirmed):
-    deriver = StatedDeriver(lambda _: draft() if can_run else None)
-    assert deriver.confirm(draft(1000, design)).overrides.is_confirmed is is_confirmed
+def test_spot_share_to_plan_for(monkeypatch, fields, answers, share):
+    given, seen = replace(give(), design=eks(SPOT), fields=frozenset(fields)).add(answers), []
 
+    def start(given, _, **options):
+        return StatedDeriver(lambda o: seen.append(o.spot_share) or draft(), given, **options)
 
-@pytest.fixture
-def derive(monkeypatch):
-    """Derive from the draft that ``build`` returns. The budget's list has ``selected``."""
-
-    def run(build, selected=None, given=None, **options):
-        def start(given, context, **keywords):
-            return StatedDeriver(lambda overrides: build(overrides, given), given, **keywords)
-
-        def select(deriver, ideal):
-            return selected or Entry(ideal, ())
-
-        monkeypatch.setattr(derive_module, "Deriver", start)
-        monkeypatch.setattr(derive_module, "select_for_budget", select)
-        return derive_module.derive_design(given or give(), get_derivation_context(), **options)
-
-    return run
-
-
-@named_cases(
-    "changes, outcome, confirms, total, without_budget",
-    {
-        "no budget": ({}, "unaffected", True, 1200, 1200),
-        "an alternative is not confirmed": ({}, "unaffected", False, 1100, 1100),
-        "a budget": ({BUDGET: 1000}, "unaffected", True, 900, 1200),
-        "a budget and a missed goal": ({BUDGET: 1000}, "down", True, 900, 1200),
-    },
-)
-def test_when_the_budget_selects(derive, changes, outcome, confirms, total, without_budget):
-    def build(overrides, _):
-        return draft(1200 if overrides.is_confirmed else 1100, eks(pods(), changes), zone=outcome)
-
-    found = derive(build, Entry(draft(900), (CHEAPEST,)), confirms=confirms)
-    assert (found.evaluation.bill.total, found.without_budget.bill.total) == (total, without_budget)
-
-
-@named_cases(
-    "before, after, summaries",
-    {
-        "Spot is new": ({}, SPOT, ("Spot", "type")),
-        "it had Spot anyway": (SPOT, SPOT, ("type",)),
-        "the sizer found no Spot": ({}, {}, ("type",)),
-    },
-)
-def test_spot_is_named_as_a_concession_only_if_it_changed(derive, before, after, summaries):
-    made = (replace(WITH_SPOT, summary="Spot"), replace(CHEAPEST, summary="type"))
-    cheapest = replace(draft(900, eks(after)), overrides=Overrides(takes_cheapest_type=True))
-    selected = Entry(cheapest, made)
-    found = derive(lambda *_: draft(1100, eks({BUDGET: 1000}, before)), selected)
-    assert (found.concessions, found.adjustments) == (summaries, made)
-
-
-@named_cases(
-    "held, free, total",
-    {
-        "the held nodes fit": (1000, 900, 1000),
-        "only other nodes fit": (1001, 900, 900),
-        "neither fits": (1200, 1100, 1200),
-    },
-)
-def test_held_nodes_give_way_only_to_meet_the_budget(derive, held, free, total):
-    def build(_, given):
-        return draft(held if given.held else free, eks({BUDGET: 1000}))
-
-    found = derive(build, given=HELD["given"])
-    assert (found.evaluation.bill.total, found.exceeds_budget) == (total, total > 1000)
-
-
-@named_cases(
-    "fields, asked, share",
-    {
-        "a given share": ({SPOT_SHARE}, None, 1),
-        "a derived share": (set(), None, 0),
-        "the caller's share prevails": ({SPOT_SHARE}, 0.25, 0.25),
-    },
-)
-def test_spot_share_to_plan_for(derive, fields, asked, share):
-    given = replace(give(), design=eks(SPOT), fields=frozenset(fields))
-    seen = []
-    derive(lambda o, _: seen.append(o.spot_share) or draft(), given=given, spot_share=asked)
+    monkeypatch.setattr(derive_module, "Deriver", start)
+    derive_module.derive_design(given, get_derivation_context())
     assert seen == [share]
 
 
-@named_cases("can_run, total", {"it runs": (True, 900), "it cannot run": (False, None)})
-def test_one_design_of_the_list(monkeypatch, can_run, total):
-    def build(overrides):
-        return (draft(900) if can_run else None) if overrides.takes_cheapest_type else draft()
-
-    monkeypatch.setattr(derive_module, "Deriver", lambda *_, **__: StatedDeriver(build))
-    found = derive_module.derive_with_concessions(give(), (CHEAPEST,), get_derivation_context())
-    assert (found and found.bill.total) == total
-
-
-TIER = {"control_plane.tier": "xl"}
-
-
 @named_cases(
-    "stored, answers, held, before, after, expected",
+    "answers, leaves_eks",
     {
-        "nothing needs EKS": (eks, {}, (), eks, kops, False),
-        "an answer that only EKS has": (eks, TIER, (), eks, kops, True),
-        "the design stays on EKS": (eks, TIER, (HELD_TYPES,), eks, eks, False),
-        "it has left EKS before": (eks, TIER, (HELD_TYPES,), kops, kops, False),
-        "the stored nodes are those of EKS": (eks, {}, (HELD_TYPES,), eks, kops, True),
-        "the stored nodes are self-managed": (kops, {}, (HELD_TYPES,), eks, kops, False),
+        "nothing needs EKS": ({}, True),
+        "an answer that only EKS has": ({"control_plane.tier": "xl"}, False),
+        "a platform that only EKS has": ({ENGINE: "auto-mode"}, False),
+        "a tool for EKS": ({TOOL: "eksctl"}, False),
+        "a given EKS": ({"control_plane.managed": True}, False),
+        "production": ({"goals.environment": "production"}, False),
     },
 )
-def test_whether_a_budget_must_stay_on_eks(stored, answers, held, before, after, expected):
-    given = replace(give(answers), design=stored(), held=frozenset(held))
-    drafts = (draft(design=before()), draft(design=after()))
-    assert StatedDeriver(None, given).gives_up_needed_eks(*drafts) is expected
+def test_whether_a_conceded_control_plane_applies(answers, leaves_eks):
+    given = give(DEVELOPMENT, answers).record(conceded=("small-control-plane",))
+    overrides = StatedDeriver(lambda _: draft(), given).build_ideal().overrides
+    assert list_answers(overrides) == ({"control-plane": False} if leaves_eks else {})
+    assert bool(overrides.settings) is leaves_eks

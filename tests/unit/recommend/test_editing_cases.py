@@ -1,17 +1,6 @@
 """Which fields count as given after an answer, and after it is handed back."""
 
-from types import SimpleNamespace
-
 import pytest
-from advisor.recommend.editing import (
-    derive_after_answer,
-    derive_after_changes,
-    record_answer_in_design,
-    record_new_needs,
-    replace_unusable_karpenter,
-    take_back_answer,
-)
-from advisor.recommend.hand_back import derive_without_answer, forget_answer, overrules_advice
 
 from advisor.model import paths
 from advisor.model.derived_fields import (
@@ -21,9 +10,17 @@ from advisor.model.derived_fields import (
     list_given_fields,
     record_estimates,
 )
-from advisor.recommend import editing, hand_back
+from advisor.recommend import edit as edit_module
 from advisor.recommend.advice import Recommendation
-from advisor.recommend.answers import AnswerContext, get_question
+from advisor.recommend.answered_fields import (
+    read_given_with_answer,
+    read_given_with_changes,
+    record_answer_in_design,
+    record_new_needs,
+    replace_unusable_karpenter,
+)
+from advisor.recommend.answers import AnswerContext, forget_answer, get_question
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.estimates import (
     CPU_REQUESTS,
     ESTIMATES,
@@ -35,6 +32,8 @@ from advisor.recommend.estimates import (
     mark_default_estimates,
 )
 from advisor.recommend.ordering import Criterion
+from advisor.recommend.recommender import derive_without_answer, overrules_advice
+from advisor.recommend.stored_nodes import release_holds
 from tests.support.tables import KUBEADM_STACK, named_cases, workers
 from tests.unit.recommend.records import (
     CATALOG,
@@ -142,10 +141,9 @@ def derivations(monkeypatch):
 
     def derive(given, context):
         calls.append(given)
-        return SimpleNamespace(design=given.design)
+        return Derivation(given.design, None, {}, (), None)
 
-    monkeypatch.setattr(editing, "derive_design", derive)
-    monkeypatch.setattr(hand_back, "derive_design", derive)
+    monkeypatch.setattr(edit_module, "derive_design", derive)
     return calls
 
 
@@ -241,10 +239,9 @@ STACK = kops(KUBEADM_STACK)
         ),
     },
 )
-def test_answers_of_the_next_derivation(derivations, before, patched, answer, tool_last, values):
+def test_answers_of_the_next_derivation(before, patched, answer, tool_last, values):
     run = AnswerContext(chooses_tool_last=tool_last)
-    derive_after_answer(before, patched, answer, run, get_derivation_context())
-    assert [given.values for given in derivations] == [values]
+    assert read_given_with_answer(before, patched, answer, run, CATALOG).values == values
 
 
 MIXED = workers(instance_types=["m6i.large", "m6i.xlarge", "m6a.large"])
@@ -259,15 +256,15 @@ MIXED = workers(instance_types=["m6i.large", "m6i.xlarge", "m6a.large"])
         "it never was one": (mark(eks(MIXED)), eks(MIXED), 3),
     },
 )
-def test_a_node_group_keeps_one_instance_size(derivations, before, patched, types):
+def test_a_node_group_keeps_one_instance_size(before, patched, types):
     answer = ask("autoscaler", patched.autoscaling.engine.value)
-    derive_after_answer(before, patched, answer, AnswerContext(), get_derivation_context())
-    assert len(derivations[0].design.nodes.pools[0].instance_types) == types
+    given = read_given_with_answer(before, patched, answer, AnswerContext(), CATALOG)
+    assert len(given.design.nodes.pools[0].instance_types) == types
 
 
-def test_a_fix_counts_as_an_answer(derivations):
-    derive_after_changes(mark(eks(), CNI), {NAT: "single"}, get_derivation_context())
-    assert derivations[0].values == {CNI: "amazonvpc", NAT: "single"}
+def test_a_fix_counts_as_an_answer():
+    given = read_given_with_changes(mark(eks(), CNI), {NAT: "single"})
+    assert given.values == {CNI: "amazonvpc", NAT: "single"}
 
 
 KARPENTER_ON_KUBEADM = kops(KARPENTER, {TOOL: "kubeadm"})
@@ -291,8 +288,8 @@ def test_karpenter_gives_way_to_a_tool(before, after, engine):
 
 
 def test_taking_back_an_answer():
-    assert list_given_fields(take_back_answer(mark(eks(), NAT, CNI), NAT)) == {CNI}
-    assert take_back_answer(eks(), NAT) == eks()
+    assert list_given_fields(release_holds(mark(eks(), NAT, CNI), [NAT])) == {CNI}
+    assert release_holds(eks(), [NAT]) == eks()
 
 
 def test_only_new_needs_become_given():

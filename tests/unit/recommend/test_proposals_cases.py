@@ -7,11 +7,12 @@ import pytest
 
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
-from advisor.recommend import alternatives, proposals
+from advisor.recommend import edit as edit_module
+from advisor.recommend import proposals
 from advisor.recommend.alternatives import Alternatives
 from advisor.recommend.budget_offers import Offer, Wish
 from advisor.recommend.concessions import MOST_SPOT, SOME_SPOT
-from advisor.recommend.derive import Derivation
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.needs import DesignRequirements, PodRequests
 from advisor.recommend.platform_names import label_platform, name_proposal_platform
 from advisor.recommend.proposals import Compromise, Proposals, propose
@@ -36,6 +37,7 @@ from tests.unit.recommend.records import (
     give,
     kops,
     line,
+    mark,
     pods,
     reject_workload,
     sketch,
@@ -169,17 +171,18 @@ def open_alternatives(monkeypatch):
     def start(recommended, given=None, saving=4, derive_other=None):
         asked = []
 
-        def derive(given, context, spot_share=None, confirms=None):
-            if confirms is None:
-                return recommended
+        def derive(given, context):
             asked.append(given)
-            design = build_variant(given, spot_share, recommended.design.goals)
+            design = build_variant(given, given.design.origin.spot_share, recommended.design.goals)
             if derive_other:
                 return derive_other(design)
             return result(1000 - saving * design.nodes.pools[0].spot_percent, design)
 
-        monkeypatch.setattr(alternatives, "derive_design", derive)
-        found = Alternatives(given or give(), get_derivation_context())
+        monkeypatch.setattr(edit_module, "derive_design", derive)
+        given = given or give()
+        design = mark(recommended.design, *given.fields, held=given.held)
+        recommended = replace(recommended, design=design)
+        found = Alternatives(given, get_derivation_context(), recommended=recommended)
         found.asked = asked
         return found
 
@@ -274,7 +277,7 @@ def run(monkeypatch):
     """Propose from stated derivations."""
 
     def start(best, *platforms, needs=NEEDS, offers=(), options=None, **others):
-        def build(given, context, *, confirms, stop_if_cancelled):
+        def build(given, context, *, stop_if_cancelled):
             stated = {
                 "node_platforms": {each.design.autoscaling.engine: each for each in platforms},
                 "spot_variants": [],
@@ -285,9 +288,7 @@ def run(monkeypatch):
                 "derive_with_spot": lambda design: None,
                 "derive": lambda answers: None,
             }
-            return SimpleNamespace(
-                given=given, confirms=confirms, recommended=best, **stated | others
-            )
+            return SimpleNamespace(given=given, recommended=best, **stated | others)
 
         monkeypatch.setattr(proposals, "Alternatives", build)
         monkeypatch.setattr(proposals, "iter_offers_for_same_pods", lambda *_: offers)

@@ -9,9 +9,10 @@ from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, update_origin
 from advisor.model.design import SetAside
 from advisor.model.zone_goals import CAPACITY_FIELD
+from advisor.recommend import edit as edit_module
 from advisor.recommend import recommender
 from advisor.recommend.answers import AnswerContext, get_question
-from advisor.recommend.derive import Derivation
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.estimates import CPU_REQUESTS
 from advisor.recommend.ordering import Criterion, Objection
 from advisor.recommend.recommender import Recommender, list_architecture_questions
@@ -59,18 +60,22 @@ def steps(monkeypatch):
     """Record the steps of an edit. Each returns its design as it is."""
     taken = []
     positions = {
-        "hold_stored_nodes": ("hold", 0),
         "restore_answers": ("restore", 0),
-        "derive_after_answer": ("derive", 1),
-        "derive_after_changes": ("derive", 0),
         "follow_changes": ("count", 1),
         "replace_unusable_karpenter": ("karpenter", 1),
         "set_answers_aside": ("aside", 1),
     }
     for function, (name, index) in positions.items():
         monkeypatch.setattr(
-            recommender, function, lambda *given, n=name, i=index: taken.append(n) or given[i]
+            edit_module, function, lambda *given, n=name, i=index: taken.append(n) or given[i]
         )
+
+    def derive(given, _):
+        taken.append("derive")
+        return Derivation(given.design, None, {}, (), None)
+
+    monkeypatch.setattr(edit_module, "derive_design", derive)
+    monkeypatch.setattr(recommender, "hold_stored_nodes", lambda d, _: taken.append("hold") or d)
     return taken
 
 
@@ -121,14 +126,14 @@ def test_steps_of_an_answer(steps, design, answer, run, expected):
     "design, expected", {"derived": (DERIVED, "hold derive"), "a preset": (PLAIN, "count")}
 )
 def test_steps_of_a_fix(steps, design, expected):
-    start().apply_changes(design, {NAT: "single"})
+    start().edit(design, [{NAT: "single"}])
     assert steps == expected.split()
 
 
 def test_the_stored_nodes_of_each_design_are_checked_once(steps):
     advisor = start()
     for design in (DERIVED, DERIVED, HELD):
-        assert advisor.apply_changes(design, {}) is design
+        assert advisor.edit(design, ()).design is design
     assert steps.count("hold") == 2
 
 
