@@ -61,6 +61,8 @@ def explain_saving(chosen: Evaluation, rival: Evaluation) -> str:
     from advisor.cost_causes.wording import describe_causes
 
     names = label_platform(rival.design), label_platform(chosen.design)
+    if names[0] == names[1]:  # two tools for one platform
+        names = "That design", "the recommended design"
     return " ".join(
         f"The largest saving is {format_whole_dollars(-part.dollars)} on "
         f"{lower_first_word(part.label)}. {describe_causes(part.causes, *names)}"

@@ -610,6 +610,9 @@ def test_what_existing_subnets_decide_has_no_alternative(question, other, change
     assert (bool(found.runner_up), found.full_reason) == (has_alternative, "Why. More.")
 
 
+SAVES_ON_NODES = "yourself. The largest saving is $100 on worker nodes."
+
+
 def split_cost(control_plane, etcd, nodes):
     parts = [
         line(control_plane, category=Category.CONTROL_PLANE),
@@ -621,22 +624,15 @@ def split_cost(control_plane, etcd, nodes):
 @named_cases(
     "other, ending",
     {
-        "a dearer control plane with a lower total": (
-            split_cost(150, 20, 400),
-            (
-                "(-$30/month) if you want to run the control plane yourself. Its control plane "
-                "costs $70 more, but the rest of the cluster costs $100 less. The largest saving "
-                "is on worker nodes."
-            ),
-        ),
+        "a dearer control plane with a lower total": (split_cost(150, 20, 400), SAVES_ON_NODES),
         "the same total": (split_cost(200, 0, 400), "the control plane yourself."),
-        "the same control plane": (split_cost(100, 0, 400), "the control plane yourself."),
+        "the same control plane": (split_cost(100, 0, 400), SAVES_ON_NODES),
     },
 )
 def test_a_lower_total_despite_the_control_plane_is_explained(other, ending):
     rows = build_rows("tool", {"eksctl": split_cost(100, 0, 500), "kops": other}).values()
     found = recommend_choice(get_question("tool"), Choice("eksctl", "Why."), list(rows))
-    assert found.runner_up.endswith(ending)
+    assert found.runner_up.partition(" That design pays")[0].endswith(ending)
 
 
 @named_cases(

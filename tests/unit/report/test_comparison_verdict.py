@@ -78,4 +78,7 @@ def test_a_gain_and_a_loss_name_their_failures(context):
         "Better if: AZ down, AZ degraded, EC2 launch outage"
         in describe_scenario_differences(auto, standard)[-1]
     )
-    assert "Worse if: EC2 launch outage" in describe_scenario_differences(standard, auto)[0]
+    assert (
+        "Worse if: AZ down, AZ degraded, EC2 launch outage"
+        in describe_scenario_differences(standard, auto)[0]
+    )
