@@ -104,8 +104,6 @@ def propose(
             progress=make_progress_reporter(show_progress),
             **needs,
         )
-        if save is not None or output_format == "json":  # these designs leave the command
-            result = result.confirm()
     finally:
         show_progress("")
     outcome = (result.requirements, result.proposals, result.estimated_pods)

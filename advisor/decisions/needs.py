@@ -461,7 +461,7 @@ NEEDS: Final[tuple[Need, ...]] = (
             Row(
                 "AZ failure",
                 '"Survive" adds spare nodes, so that the other AZs can take over. '
-                "By default, development and part-time clusters accept the outage.",
+                "By default, development clusters accept the outage.",
             ),
             {"Default": None, "Survive": True, "Accept outage": False},
         ),

@@ -340,7 +340,8 @@ def _explain_design(derivation: Derivation) -> str:
     reasons = [_describe_concessions(derivation)]
     if design.goals.needs_control_plane_access:
         reasons.append(choices["control-plane"].full_reason)
-    if design.autoscaling.engine is derivation.without_budget.design.autoscaling.engine:
+    ideal = derivation.without_budget.design
+    if design.autoscaling.engine is ideal.autoscaling.engine or not derivation.concessions:
         reasons.append(choices["autoscaler"].full_reason)
     else:
         reasons.append(explain_eviction_settings(design))

@@ -63,7 +63,7 @@ class ExportResult:
     export: Export
     refused: tuple[Finding, ...]
     warning: str = ""
-    """Why an imported file was regenerated instead of edited."""
+    """Why an imported file was regenerated instead of edited, and which nodes are missing."""
     risks: tuple[str, ...] = ()
     """Effects on a running cluster that the edits of an imported file do not show."""
     outdated: tuple[str, ...] = ()
@@ -131,7 +131,12 @@ def export(cluster: Cluster, target: str, *, tool_version: str | None = None) ->
         hint = f"{error.hint}\n{describe_conversion(cluster, target)}"
         raise UnsupportedControlPlaneError(error.message, hint=hint) from None
     if result.export.holds_design and (unread := _describe_unread_settings(cluster)):
-        return replace(result, warning=f"{result.warning} {unread}".lstrip())
+        result = replace(result, warning=f"{result.warning} {unread}".lstrip())
+    if cluster.design.workload.shapes:
+        from advisor.recommend.nodes import describe_missing_nodes  # slow to import
+
+        if missing := describe_missing_nodes(cluster.design, cluster.context.catalog):
+            result = replace(result, warning=f"{result.warning} {missing}".lstrip())
     return result
 
 

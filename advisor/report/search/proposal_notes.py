@@ -22,7 +22,7 @@ from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.plan.required_sizes import must_keep_spare_nodes
 from advisor.plan.simulation import Method, list_size_checks
 from advisor.plan.type_labels import follows_from_type
-from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS
+from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals
 from advisor.report.layout.text import format_count
@@ -45,7 +45,9 @@ class Assumption(NamedTuple):
 def list_assumptions(wishes: DesignRequirements, found: Proposals) -> list[Assumption]:
     """List the environment, peak, running hours, pod size, Spot use and CPU architecture."""
     nat = ", with one NAT gateway" if _has_one_nat_gateway(found) else ""
-    level = f"After an AZ outage, {LEVEL_DESCRIPTIONS[wishes.effective_zone_capacity]}"
+    shown = found.recommended or found.closest  # its budget may have lowered the level
+    capacity = get_zone_loss_capacity(shown.design) if shown else wishes.effective_zone_capacity
+    level = f"After an AZ outage, {LEVEL_DESCRIPTIONS[capacity]}"
     hours = f"Pods run {wishes.hours_per_week} hours per week; nodes then scale to zero"
     rows = [
         (f"{wishes.environment.value.capitalize()} cluster{nat}", "--environment"),
@@ -77,8 +79,6 @@ def _describe_zone_goal(wishes: DesignRequirements) -> tuple[str, str]:
     is_stated = not wishes.stated.isdisjoint(("goals.survive_zone_loss", CAPACITY_FIELD))
     if is_stated or wishes.environment is Environment.DEVELOPMENT:
         return "", ""
-    if wishes.part_time and not wishes.survive_zone:
-        return "A part-time cluster need not survive an AZ outage", "--survive-zone"
     if wishes.environment is Environment.STAGING and wishes.survive_zone:
         return "Staging has the AZs and NAT gateways of production", "--no-survive-zone"
     return "", ""

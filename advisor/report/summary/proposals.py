@@ -47,6 +47,10 @@ _RISK_OPTIONS: Final = (BACKUP_OPTION, REPAIR_OPTION)
 """The options whose assumptions can rule a design out, whatever they cost."""
 _OFFER_OPTIONS: Final = {
     Wish.ON_DEMAND: "remove --no-spot",
+    Wish.COMMITMENT: f"add --commitment {Purchase.COMPUTE_SAVINGS_PLAN_1Y}",
+    Wish.EKS: "add --tool kops",
+    Wish.LEAN: "give the same answers in the wizard",
+    Wish.INTERRUPTIONS: "give the same answers in the wizard",
     Wish.X86: "add --graviton",
     Wish.AVAILABILITY: "remove --availability",
     Wish.ZONE: "use --no-survive-zone",

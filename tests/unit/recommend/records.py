@@ -13,8 +13,8 @@ from advisor.model.derived_fields import record_given_fields, record_held_fields
 from advisor.model.gaps import Gap, GapKind
 from advisor.plan.resources import ResourceRole
 from advisor.recommend.answers import Answer, get_question
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.given import Given
 from advisor.recommend.option_rows import OptionRow
 from advisor.recommend.ordering import Candidate
@@ -126,7 +126,7 @@ def derive(*answers):
     given = give(*answers)
     key = repr(given.values)
     if key not in _DERIVATIONS:
-        _DERIVATIONS[key] = derive_design(given, get_derivation_context())
+        _DERIVATIONS[key] = fit_budget(given, get_derivation_context())
     return _DERIVATIONS[key]
 
 

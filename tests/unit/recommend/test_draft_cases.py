@@ -247,8 +247,8 @@ SMALL_DISKS = {"control_plane.root.size_gib": 40, "nodes.pools[0].root.size_gib"
         "a tool for EKS rules out the other control plane": (
             {TOOL: "eksctl"},
             {"control-plane": False},
-            SMALL_DISKS,
-            {TOOL: "eksctl", MANAGED: True, "nodes.pools[0].root.size_gib": 64},
+            {},
+            {TOOL: "eksctl", MANAGED: True},
         ),
         "external etcd": ({}, {"etcd-topology": "dedicated"}, {}, {ETCD: "dedicated"}),
         "a peer moves the VPC": (PEER, {}, {}, {"network.vpc_cidr": "10.1.0.0/16"}),

@@ -3,7 +3,7 @@
 import pytest
 
 from advisor.decisions.monitoring import choose_metrics_backend, set_backends
-from advisor.recommend.concessions import iter_node_concessions, list_architecture_concessions
+from advisor.recommend.concessions import list_concessions
 from advisor.recommend.given import read_given
 from advisor.recommend.stages.monitoring import choose_logging, choose_metrics
 from tests.support.tables import named_cases
@@ -106,10 +106,8 @@ def test_an_existing_cluster_keeps_its_metrics(changes, is_held):
     },
 )
 def test_a_budget_may_give_up_the_managed_store(changes, given, expected):
-    design = mark(eks(changes), *given)
-    with_nodes = [each for option in iter_node_concessions(design) for each in option]
-    for concessions in (list_architecture_concessions(design), with_nodes):
-        assert any("metrics" in each.answers for each in concessions) == expected
+    conceded = {METRICS: "prometheus", "origin.conceded": ["prometheus"]}
+    assert bool(list_concessions(mark(eks(changes, conceded), *given))) == expected
 
 
 @pytest.mark.slow

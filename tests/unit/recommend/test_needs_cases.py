@@ -66,7 +66,7 @@ def vpc(*, nodes="private", nat="external", route=True):
         ),
         "a capacity level": ({"zone_capacity": ZoneLossCapacity.PEAK}, {CAPACITY_FIELD}),
         "part-time work": (
-            {"hours_per_week": 60, "survive_zone": False},
+            {"hours_per_week": 60},
             {"workload.hours_per_week"},
         ),
         "no DaemonSets": ({"daemonsets": 0}, {"workload.daemonsets"}),
@@ -144,7 +144,7 @@ def test_contradictions(needs, message):
     "stated, completed",
     {
         "nothing": ((None, None, None, 168), (PRODUCTION, 99.9, True)),
-        "part-time work": ((None, None, None, 167), (PRODUCTION, 99.9, False)),
+        "part-time work": ((None, None, None, 167), (PRODUCTION, 99.9, True)),
         "staging": ((STAGING, None, None, 168), (STAGING, 99.9, True)),
         "development": ((DEVELOPMENT, None, None, 168), (DEVELOPMENT, 99, False)),
         "development with goals": ((DEVELOPMENT, 99.5, True, 168), (DEVELOPMENT, 99.5, True)),

@@ -7,7 +7,9 @@ import pytest
 
 from advisor.errors import DesignError
 from advisor.model.derived_fields import HELD_TYPES, list_given_fields
-from advisor.recommend import group_edits, type_comparison
+from advisor.recommend import edit as edit_module
+from advisor.recommend import type_comparison
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.group_edits import (
     answer_group_questions,
     can_remove_node_group,
@@ -210,9 +212,9 @@ def derivations(monkeypatch):
 
     def derive(given, context):
         calls.append(given)
-        return SimpleNamespace(design=given.design)
+        return Derivation(given.design, None, {}, (), None)
 
-    monkeypatch.setattr(group_edits, "derive_design", derive)
+    monkeypatch.setattr(edit_module, "derive_design", derive)
     return calls
 
 

@@ -9,6 +9,7 @@ from advisor.model.derived_fields import HELD_TYPES, update_origin
 from advisor.plan.simulation import CONFIRMING_ORDERS
 from advisor.recommend import confirmation, node_counts, nodes
 from advisor.recommend.answers import get_question
+from advisor.recommend.edit import Edit
 from advisor.recommend.given import read_given
 from advisor.recommend.node_counts import adjust_node_counts, copy_node_counts, follow_changes
 from advisor.recommend.nodes import (
@@ -193,7 +194,10 @@ def test_nodes_for_unlucky_orders(
 ):
     monkeypatch.setattr(nodes, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits))
     monkeypatch.setattr(nodes, "resize_node_groups", lambda *_, **__: eks(sizes(3, resized, 12)))
-    assert size(eks(changes), NodeRequest(is_confirmed=is_confirmed)).desired == desired
+    assert (
+        size(eks(changes, {"origin.needs_all_orders": is_confirmed}), NodeRequest()).desired
+        == desired
+    )
 
 
 SAMPLE, MORE = {"workload.pods": SAMPLE_PODS}, {"workload.pods": SAMPLE_PODS + 1}
@@ -232,12 +236,27 @@ def test_how_a_proposal_is_simulated(monkeypatch, changes, is_full, simulated):
     assert calls == simulated
 
 
-@named_cases("changes, is_derived", {"totals": ({}, False), "listed pods": (pods(), True)})
-def test_only_listed_pods_are_derived_again_to_confirm_them(monkeypatch, changes, is_derived):
-    monkeypatch.setattr(confirmation, "derive_design", lambda *_: SimpleNamespace(design=None))
-    assert (
-        confirmation.confirm_design(eks(changes), get_derivation_context()) is None
-    ) is is_derived
+@named_cases(
+    "changes, fits, is_stored, desired, note",
+    {
+        "every order fits": ({}, True, False, 3, ""),
+        "a new design": ({}, False, False, 4, "Capacity was added"),
+        "a stored design": ({}, False, True, 3, "ask with --answer pool-desired:workers=4"),
+        "a running cluster": ({"origin.exists": True}, False, False, 3, "pool-desired:workers=4"),
+    },
+)
+def test_confirming_the_nodes(monkeypatch, changes, fits, is_stored, desired, note):
+    def grow(design, *_, **__):
+        return paths.replace(design, sizes(3, 4, 6))
+
+    monkeypatch.setattr(nodes, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits))
+    monkeypatch.setattr(nodes, "resize_node_groups", grow)
+    monkeypatch.setattr(confirmation, "edit", lambda d, _, context: Edit(d, grow(d), context))
+    design = mark(eks(pods(), sizes(3, 3, 6), changes))
+    result = confirmation.confirm_nodes(design, get_derivation_context(), is_stored=is_stored)
+    assert (result.before, result.design.nodes.pools[0].desired) == (design, desired)
+    assert result.design.origin.needs_all_orders is (desired == 4)
+    assert [note in each for each in result.notes] == [True] * bool(note)
 
 
 PLANNED = workers(instance_types=["m6a.xlarge"])

@@ -13,7 +13,7 @@ from advisor.recommend.alternatives import Alternatives
 from advisor.recommend.budget_offers import Offer, Wish
 from advisor.recommend.concessions import MOST_SPOT, SOME_SPOT
 from advisor.recommend.derivation import Derivation
-from advisor.recommend.needs import DesignRequirements, PodRequests
+from advisor.recommend.needs import DesignRequirements
 from advisor.recommend.platform_names import label_platform, name_proposal_platform
 from advisor.recommend.proposals import Compromise, Proposals, propose
 from advisor.recommend.shortlist import select_shortlist
@@ -290,6 +290,8 @@ def run(monkeypatch):
             }
             return SimpleNamespace(given=given, recommended=best, **stated | others)
 
+        covered = SimpleNamespace(require_derivation=lambda: result(950))
+        monkeypatch.setattr(proposals, "edit", lambda *_: covered)
         monkeypatch.setattr(proposals, "Alternatives", build)
         monkeypatch.setattr(proposals, "iter_offers_for_same_pods", lambda *_: offers)
         monkeypatch.setattr(proposals, "find_size_offer", lambda *_: None)
@@ -391,19 +393,25 @@ def test_notes_name_a_region_with_two_azs_and_a_secondary_cidr(run):
             "Why control-plane. Why autoscaler.",
         ),
         "the budget chose the platform": (
-            {"ideal": NODE_POOL},
-            "This is the best design within your budget.",
+            {"ideal": NODE_POOL, "concessions": ("a", "b", "c")},
+            "To fit the budget, this design a, b and c.",
         ),
     },
 )
 def test_reason_for_the_recommended_design(run, best, reason):
     ideal = sketch(1200, best["ideal"]) if "ideal" in best else None
-    found = run(result(1000, best.get("design"), ideal=ideal), result(900, AUTO))
+    found = run(
+        result(1000, best.get("design"), ideal=ideal, concessions=best.get("concessions", ())),
+        result(900, AUTO),
+    )
     assert [each.reason for each in found.fitting] == ["", reason]
     assert found.recommended is found.fitting[1]
 
 
-TO_FIT = "To fit the budget, this design"
+COMMITTED = (
+    "With a one-year Compute Savings Plan, the design without concessions costs $950/month, "
+    "and also fits."
+)
 WITHOUT = "Without a budget, the recommendation is EKS with node groups for $1,200/month."
 PART_TIME = {"workload.hours_per_week": 167}
 WORTH = "the lower price of Spot is worth the interruptions."
@@ -413,10 +421,8 @@ WORTH = "the lower price of Spot is worth the interruptions."
     "design, concessions, variant, sentence",
     {
         "nothing to say": (GROUPS, (), None, ""),
-        "one concession": (GROUPS, ("a",), None, f"{TO_FIT} a. {WITHOUT}"),
-        "three": (GROUPS, ("a", "b", "c"), None, f"{TO_FIT} a, b and c. {WITHOUT}"),
+        "one concession": (GROUPS, ("a",), None, f"{WITHOUT} {COMMITTED}"),
         "Spot in production": (SPOT_GROUPS, (), None, ""),
-        "part-time Spot": (eks(SPOT, PART_TIME), (), None, f"For part-time work, {WORTH}"),
         "Spot in development": (eks(SPOT, DEVELOPMENT), (), None, f"Outside production, {WORTH}"),
         "Spot would cost less": (
             GROUPS,
@@ -450,20 +456,9 @@ def test_graviton_saving(run, changes, on_arm, options, saving):
     assert found.graviton_saving_usd == saving
 
 
-@named_cases(
-    "needs, options, is_full",
-    {
-        "totals": ({}, {}, True),
-        "listed pods": ({"shapes": eks(pods()).workload.shapes}, {}, False),
-        "a largest pod": ({"largest_pod": PodRequests(1, 1)}, {}, False),
-        "before they are saved": ({"largest_pod": PodRequests(1, 1)}, {"confirms": True}, True),
-    },
-)
-def test_alternatives_are_confirmed_on_demand(run, needs, options, is_full):
-    found = run(result(), result(1200, NODE_POOL), needs=replace(NEEDS, **needs), options=options)
-    assert [each.scheduling for each in found.fitting] == [True, is_full]
-    assert [each.scheduling for each in found.confirmed.fitting] == [True, True]
-    assert (found.confirmed is found) is is_full
+def test_only_the_recommended_design_passes_all_arrival_orders(run):
+    found = run(result(), result(1200, NODE_POOL))
+    assert [each.scheduling for each in found.confirmed.fitting] == [True, False]
 
 
 def test_the_largest_pod_and_the_addresses_are_those_of_the_tightest_proposal(run):

@@ -123,7 +123,7 @@ def test_steps_of_an_answer(steps, design, answer, run, expected):
 
 
 @named_cases(
-    "design, expected", {"derived": (DERIVED, "hold derive"), "a preset": (PLAIN, "count")}
+    "design, expected", {"derived": (DERIVED, "hold derive"), "a preset": (PLAIN, "hold count")}
 )
 def test_steps_of_a_fix(steps, design, expected):
     start().edit(design, [{NAT: "single"}])

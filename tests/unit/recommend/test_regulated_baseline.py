@@ -11,7 +11,7 @@ from advisor.decisions.regulated_settings import build_regulated_patch
 from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, record_given_fields
 from advisor.recommend.answers import get_question
-from advisor.recommend.concessions import list_architecture_concessions
+from advisor.recommend.concessions import CONCESSIONS
 from advisor.recommend.given import Given
 from advisor.recommend.lean import list_lean_answers
 from advisor.recommend.regulated_baseline import estimate_regulated_cost, list_unregulated_settings
@@ -164,7 +164,7 @@ def test_neither_the_lean_design_nor_a_concession_gives_up_a_control(frameworks)
     assert "security.runtime_monitoring" in lean
     assert ("network.flow_logs" in lean) == (not frameworks)
     development = paths.replace(design, {"goals.environment": "development"})
-    summaries = [each.summary for each in list_architecture_concessions(development)]
+    summaries = [each.summary for each in CONCESSIONS if each.is_allowed(development)]
     assert ("avoids NAT charges with public nodes" in summaries) == (not frameworks)
 
 

@@ -8,7 +8,8 @@ from advisor.errors import DesignError
 from advisor.model import paths
 from advisor.model.derived_fields import SPOT_SHARE, list_given_fields, update_origin
 from advisor.model.design import SetAside
-from advisor.recommend import existing_vpc, set_aside
+from advisor.recommend import edit as edit_module
+from advisor.recommend.derivation import Derivation
 from advisor.recommend.existing_vpc import move_into_vpc
 from advisor.recommend.set_aside import restore_answers, restore_vpc, set_answers_aside
 from tests.support.tables import EXISTING_SUBNETS, A, B, C, named_cases, workers
@@ -197,18 +198,21 @@ def derivations(monkeypatch):
     """Record each derivation, which returns a design with nothing but its answers."""
     calls = []
 
-    def derive(given, context, spot_share=None):
-        calls.append(SimpleNamespace(given=given, spot_share=spot_share))
-        return SimpleNamespace(design=eks(given.values))
+    def derive(given, context):
+        calls.append(SimpleNamespace(given=given, spot_share=given.design.origin.spot_share))
+        return Derivation(eks(given.values), None, {}, (), None)
 
-    monkeypatch.setattr(set_aside, "derive_design", derive)
-    monkeypatch.setattr(existing_vpc, "derive_design", derive)
+    monkeypatch.setattr(edit_module, "derive_design", derive)
     return calls
 
 
 def restore(entries, answer=None, *changes):
     design = with_entries(mark(eks(TRAEFIK, *changes), INGRESS, NAT, TOOL), entries)
-    return restore_answers(design, answer or ask("ingress", "alb"), get_derivation_context())
+    return restore_answers(
+        design,
+        answer or ask("ingress", "alb"),
+        lambda given: edit_module.derive_design(given, None).design,
+    )
 
 
 @named_cases(
@@ -253,7 +257,7 @@ def test_nothing_returns(derivations, entries, answer):
     },
 )
 def test_an_answer_returns_only_beside_the_others(monkeypatch, derive, kind):
-    monkeypatch.setattr(set_aside, "derive_design", derive)
+    monkeypatch.setattr(edit_module, "derive_design", derive)
     restored = restore({INGRESS: entry(ALB)})
     assert (restored.load_balancing.kind, restored.origin.set_aside) == (kind, {})
 

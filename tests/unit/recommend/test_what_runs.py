@@ -25,8 +25,8 @@ from advisor.model.design import Workload
 from advisor.model.infrastructure import NodePool
 from advisor.model.shapes import PodShape
 from advisor.model.workload_kinds import classify_shape, is_harmed_by_spot, read_kinds
-from advisor.recommend.concessions import prefers_spot
 from advisor.recommend.demand import Demand, classify_demand
+from advisor.recommend.deriver import prefers_spot
 from advisor.report.search.proposal_notes import _iter_node_group_notes
 from tests.support.node_pools import collect
 
