@@ -157,6 +157,7 @@ class Session:
         chooses_tool_last: bool = False,
         keeps_answers: bool = False,
         is_preset: bool = False,
+        recommends: bool = False,
     ) -> None:
         """Start a session.
 
@@ -170,6 +171,7 @@ class Session:
             keeps_answers: Whether each answer derives the rest of a design again, around the
                 answers that the design records.
             is_preset: Whether the requests and the traffic of ``design`` are estimates.
+            recommends: Whether the recommendations are accepted after the answers.
         """
         self._catalog = catalog or bundled()
         self._context = AnswerContext(
@@ -177,6 +179,7 @@ class Session:
             chooses_tool_last=chooses_tool_last,
             keeps_answers=keeps_answers,
             is_preset=is_preset,
+            recommends=recommends,
         )
         self._opened = design
         self._rules = rules

@@ -91,14 +91,16 @@ def recommend(
         keep_answers: Whether the answers that the design already has stay, as in the wizard.
     """
     cluster.require_known_pods()
-    session = start_session(cluster, cluster.design, keeps_answers=keep_answers)
+    session = start_session(cluster, cluster.design, keeps_answers=keep_answers, recommends=True)
     pairs = ((key, _format_value(value)) for key, value in (answers or {}).items())
     fix_answers(session, pairs, cluster.context.catalog)
     is_preset = cluster.input.kind is InputKind.PRESET  # its values are not the user's answers
     return RecommendationResult(cluster, session, keep_answers and not is_preset)
 
 
-def start_session(cluster: Cluster, design: Design, *, keeps_answers: bool = False) -> Session:
+def start_session(
+    cluster: Cluster, design: Design, *, keeps_answers: bool = False, recommends: bool = False
+) -> Session:
     """Start editing ``design``, which is the cluster's or a copy of it."""
     context, is_stored = cluster.context, cluster.input.kind is not InputKind.PRESET
     return Session(
@@ -109,6 +111,7 @@ def start_session(cluster: Cluster, design: Design, *, keeps_answers: bool = Fal
         rules=context.rules,
         keeps_answers=keeps_answers,
         is_preset=not is_stored,
+        recommends=recommends,
     )
 
 

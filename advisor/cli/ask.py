@@ -143,7 +143,9 @@ def ask(
     is_adapted = bool(region or workload or files) and adapted != initial
     defaults = PresetDefaults(cluster.context, pairs) if is_preset and not no_defaults else None
     adapted = defaults.apply(adapted) if defaults else adapted
-    session = _start_session(cluster, adapted, keep_answers, has_only_prompts=asks and not pairs)
+    session = _start_session(
+        cluster, adapted, keep_answers, recommended, has_only_prompts=asks and not pairs
+    )
     if selection:
         pairs = _enter_vpc(session, selection, pairs)
     # A preset's values are not the user's answers.
@@ -225,11 +227,16 @@ def _choose_region(
 
 
 def _start_session(
-    cluster: Cluster, design: Design, keep_answers: bool, *, has_only_prompts: bool
+    cluster: Cluster,
+    design: Design,
+    keep_answers: bool,
+    recommended: bool,
+    *,
+    has_only_prompts: bool,
 ) -> Session:
     from advisor.actions.recommend import start_session
 
-    session = start_session(cluster, design, keeps_answers=keep_answers)
+    session = start_session(cluster, design, keeps_answers=keep_answers, recommends=recommended)
     if has_only_prompts and not sys.stdin.isatty():
         # In a file of answers, an empty line stands for the node count that its author saw.
         session.keep_node_counts()

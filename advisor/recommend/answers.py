@@ -36,6 +36,7 @@ from advisor.model.text import printable
 from advisor.model.vocabulary import Cni, Tool
 from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.recommend.estimates import estimate_workload, get_estimate_basis, list_estimates
+from advisor.recommend.given import follows_from_answers
 from advisor.recommend.node_counts import COUNT_QUESTIONS, adjust_node_counts, copy_node_counts
 from advisor.recommend.patches import complete_settings
 from advisor.recommend.platform_names import get_platform_name
@@ -70,6 +71,8 @@ class AnswerContext:
     """Whether the architecture picks the tool, and choosing a tool keeps the control plane type."""
     keeps_answers: bool = False
     """Whether earlier answers stay and the rest is derived after each answer, as in the wizard."""
+    recommends: bool = False
+    """Whether the recommendations are accepted after the answers."""
     is_preset: bool = False
     """Whether the design is a preset, whose estimates are marked once the workload is answered."""
 
@@ -133,7 +136,7 @@ class AnswerApplier(NamedTuple):
         ):
             # An earlier design with this tool may have had another architecture.
             return self.repeat(design, answer)
-        same = self._find_withdrawal(answer)
+        same = self.find_withdrawal(answer)
         if same is not None and design == same.after:
             return self._hold_fixed_answers(same.before, answer)
         plain = self._apply_forward(design, answer)
@@ -164,7 +167,8 @@ class AnswerApplier(NamedTuple):
             result = _keep_zones_assumed(design, result)
         leaves_eks = design.control_plane.managed and not result.control_plane.managed
         is_cni = decision.id == "cni"
-        keeps_eks = self.context.keeps_answers or (is_cni and has_derived_architecture(design))
+        is_derived_later = self.context.recommends and has_derived_architecture(design)
+        keeps_eks = self.context.keeps_answers or (is_cni and is_derived_later)
         if leaves_eks and keeps_eks and decision.path not in CONTROL_PLANE_FIELDS:
             hint = "Choose another option, or first change the control plane or the autoscaler."
             if is_cni and is_option_possible(decision, Cni.CILIUM, design):
@@ -211,7 +215,8 @@ class AnswerApplier(NamedTuple):
             return after
         return adjust_node_counts(before, after, decision, self.catalog, self.context.kept_groups)
 
-    def _find_withdrawal(self, answer: Answer) -> Withdrawal | None:
+    def find_withdrawal(self, answer: Answer) -> Withdrawal | None:
+        """Return the way back to ``answer``, if the question had it earlier in this run."""
         earlier = self.context.withdrawals.get((answer.decision.id, answer.pool), ())
         return next((w for w in earlier if are_values_equal(w.answer, answer.value)), None)
 
@@ -221,7 +226,7 @@ class AnswerApplier(NamedTuple):
         ``plain`` is the result if nothing is withdrawn.
         """
         earlier = self.context.withdrawals.get((answer.decision.id, answer.pool), ())
-        same = self._find_withdrawal(answer)
+        same = self.find_withdrawal(answer)
         if same is None:
             return self._start_over(design, answer, plain, earlier[0]) if earlier else None
         # An edit made since may not suit the earlier answer, such as kubeadm on EKS.
@@ -304,7 +309,7 @@ def record_answer(
         sized |= {pool}
     withdrawals = dict(context.withdrawals)
     others = [(get_question(name), None) for name in _ALSO_RESTORED_BY if name != decision.id]
-    is_derived = context.keeps_answers and has_derived_architecture(before)
+    is_derived = context.keeps_answers and follows_from_answers(before)
     for question, group in ((decision, pool), *others):
         if is_derived and group is None:  # an earlier answer is derived again, and not restored
             continue

@@ -8,6 +8,7 @@ from decimal import Decimal
 from typing import Final
 
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE, update_origin
+from advisor.model.design import Design
 from advisor.recommend.concessions import (
     CONCESSIONS,
     SMALL_CONTROL_PLANE,
@@ -46,11 +47,12 @@ def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True)
             best = following
         return best
 
-    best = select(CONCESSIONS)
+    rows = _order_concessions(ideal.design)
+    best = select(rows)
     if best.exceeds_budget and best.total * _NEAR_MISS <= (
         ideal.design.goals.monthly_budget_usd or 0
     ):
-        best = min(best, select(reversed(CONCESSIONS)), key=lambda each: each.total)
+        best = min(best, select(reversed(rows)), key=lambda each: each.total)
     if best.exceeds_budget and given.holds_earlier_nodes:
         free = fit_budget(given.release(), context, is_new=is_new)
         if not free.exceeds_budget:  # only then are the stored nodes worth replacing
@@ -62,6 +64,13 @@ def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True)
         concessions=tuple(each.summary for each in made),
         without_budget=ideal.evaluation,
     )
+
+
+def _order_concessions(design: Design) -> list[Concession]:
+    """Only a NodePool waits for long jobs, so they keep their platform for as long as they can."""
+    if design.workload.longest_run_hours is None:
+        return list(CONCESSIONS)
+    return sorted(CONCESSIONS, key=lambda each: "node-groups" in (each.id, each.companion))
 
 
 def iter_cheaper_designs(

@@ -101,6 +101,8 @@ def edit(
     Raises:
         AdvisorError: An answer is not possible, or no node platform can then run the workload.
     """
+    if restored := _find_way_back(design, answers, context, run):
+        return Edit(design, restored, context, answers)
     start = hold_stored_nodes(design, context) if may_change_nodes(design, answers, run) else design
     editor = _Editor(release_holds(start, release), context, run)
     fits = Holder.BUDGET in release or _is_fit_due(start, answers, run)
@@ -120,6 +122,19 @@ def edit(
         derivation = replace(derivation, design=after)
     notes = describe_changed_concessions(start, after) if derivation else ()
     return Edit(design, after, context, answers, notes, derivation)
+
+
+def _find_way_back(
+    design: Design, answers: Answers, context: DerivationContext, run: AnswerContext
+) -> Design | None:
+    """A running cluster holds what the last edit left, so deriving it would not undo that edit."""
+    is_held = has_derived_architecture(design) and cluster_exists(design)
+    if not is_held or run.fixed or len(answers) != 1 or not isinstance(answers[0], Answer):
+        return None
+    earlier = AnswerApplier(context.evaluate, context.catalog, run).find_withdrawal(answers[0])
+    if earlier is None or earlier.after != design:
+        return None
+    return record_answer_in_design(earlier.before, earlier.before, answers[0])
 
 
 def may_change_nodes(design: Design, answers: Answers, run: AnswerContext) -> bool:

@@ -146,6 +146,9 @@ def _explain_goal(winner: Candidate, rival: Candidate, subject: str, opening: st
     lead = f"{subject} keeps working when {event}, {basis}"
     if goal.id in also_missed:
         lead = f"{subject} loses the least when {event}"
+    shown = rival.evaluation.scenarios[result.scenario.id]
+    if shown.impact.outcome is Outcome.UNAFFECTED:  # it misses only the goal's capacity level
+        return f"{lead}. {opening} would keep less spare capacity than that goal asks for."
     return f"{lead}. {opening} {_describe_loss(result)}."
 
 

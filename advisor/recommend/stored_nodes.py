@@ -67,7 +67,7 @@ _DECIDED_AGAIN_BY = {
     "goals.allow_spot": (SPOT_SHARE,),
     DATABASE_SIZE: SIZED_FOR_DATABASE,
 }
-"""The holds that end with a new answer, besides that of its own field."""
+"""The holds that end with a new answer, besides the hold on the answered field."""
 
 
 def hold_stored_nodes(design: Design, context: DerivationContext) -> Design:

@@ -167,12 +167,40 @@ def test_an_option_is_printed_with_its_own_price(ask):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("option", ["--keep-answers", "--recommended", ""])
+@pytest.mark.parametrize("option", ["--keep-answers", "--recommended"])
 def test_a_cni_keeps_a_recommended_design_on_eks_and_offers_the_overlay(ask, option):
     design, text = ask("cni=cilium-eni", options=f"--no-input {option}", code=2)
     assert design.control_plane.managed
     assert "k8s-advisor cannot export" in text
     assert "(cni=cilium)" in text
+
+
+@pytest.mark.slow
+def test_only_plain_ask_leaves_eks_for_a_cni_and_says_so(ask):
+    design, text = ask("cni=cilium-eni", options="--no-input")
+    assert (design.provisioner.tool, "This switches from EKS to kops" in text) == ("kops", True)
+
+
+@pytest.mark.slow
+def test_a_plain_answer_that_leaves_too_few_nodes_says_so_and_names_the_flags(ask):
+    _, text = ask("pods=200", options="--no-input")
+    assert "As saved, the design has too few nodes for its workload." in text
+    assert "--recommended --keep-answers" in text
+    assert "As saved" not in ask(options="--recommended --keep-answers")[1]
+
+
+@pytest.mark.slow
+def test_a_budget_selects_once_and_the_printed_command_fits_it_again(ask):
+    keep = "--recommended --keep-answers"
+    ask("budget=950", options="--no-input")
+    design, text = ask(options=keep)
+    assert design.origin.conceded == ("no-spare-nodes",)
+    assert "gives up the spare nodes" in text
+    design, text = ask("pods=100", options=keep)
+    assert design.origin.conceded == ("no-spare-nodes",)
+    assert f"--answer budget=950 {keep}" in text
+    design, _ = ask("budget=950", options=keep)
+    assert get_context().evaluate(design).bill.total <= 950
 
 
 @pytest.mark.slow

@@ -1,7 +1,8 @@
 """A design that earlier rules derived keeps its nodes until the user takes the new choice.
 
 The files in ``derived`` were saved by ``propose --name`` at commit 14230dbb. That of the existing
-VPC then got the answer ``clients=both``. ``large-singapore`` has 10,000 pods.
+VPC then got the answer ``clients=both``. ``large-singapore`` has 10,000 pods. Commit ff2ef86e
+saved ``databases-on-spot``, ``development``, ``kops-for-budget`` and ``part-time``.
 """
 
 import shutil

@@ -8,8 +8,8 @@ from advisor.model.shapes import PodShape
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId, Tool
 from advisor.plan.simulation import simulate_design
 from advisor.recommend import choose_design
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.needs import DesignRequirements, convert_to_given
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
@@ -26,7 +26,7 @@ def derive(**needs):
     context = get_context()
     totals = {"pods": 100, "vcpus": 20, "memory_gib": 40, "region": "us-east-1"}
     given = convert_to_given(DesignRequirements(**totals | needs), context.catalog)
-    return derive_design(given, DerivationContext(context.evaluate, context.catalog, context.rules))
+    return fit_budget(given, DerivationContext(context.evaluate, context.catalog, context.rules))
 
 
 def list_needs_of(vcpus=7, **fields):

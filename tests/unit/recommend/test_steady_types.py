@@ -13,8 +13,8 @@ from advisor.model.derived_fields import update_origin
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan.pod_sets import collect_cluster_pods
 from advisor.recommend.answers import get_question
+from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.needs import DesignRequirements, convert_to_given
 from advisor.session import Session
@@ -33,7 +33,7 @@ def derive(pods, vcpus=0.2, gib=0.4, region="eu-central-1", **more):
     context = get_context()
     needs = DesignRequirements(pods, round(pods * vcpus, 3), round(pods * gib, 3), region, **more)
     given = convert_to_given(needs, context.catalog)
-    return derive_design(given, DerivationContext(context.evaluate, context.catalog, context.rules))
+    return fit_budget(given, DerivationContext(context.evaluate, context.catalog, context.rules))
 
 
 def open_wizard(design):
