@@ -4,23 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
 from advisor.actions.finding_fix import (
-    explain_missing_consent,
     explain_unapplied,
-    explain_unapplied_fix,
-    explain_worse_scenarios,
-    find_fix,
-    select_losses_of_error_fix,
     select_rollout_losses,
 )
+from advisor.actions.fix_selection import AssessedFix, FixSelector, classify_change
 from advisor.actions.partial_fixes import (
     NODE_GROUP_PATH,
-    find_groups_that_need_consent,
     remove_node_groups,
-    resolves_other_groups,
     select_other_groups,
 )
 from advisor.changes import Assessment, Loss, assess, list_losses
@@ -28,20 +21,17 @@ from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.transition import Transition
 from advisor.cost.estimate import Bill
 from advisor.cost.scaling_range import estimate_bill_at_maximum
-from advisor.errors import AdvisorError
-from advisor.evaluate import Evaluation, check_design_transition
+from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
-from advisor.model.design import Design, is_imported
-from advisor.rules import BROKEN_RULE, Finding, RuleBook, Severity
+from advisor.model.design import Design
+from advisor.rules import Finding, RuleBook, Severity
 from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
 from advisor.update_behavior import (
     AUTH_MODE,
-    AUTH_MODE_MIGRATION_REASON,
     FieldUpdate,
     UpdateBehavior,
     classify_field,
-    skips_auth_mode_migration,
 )
 
 
@@ -93,17 +83,10 @@ class Repair:
         """Return the fix with how ``transition``, which includes it, applies it."""
         if not transition.is_running:
             return self
-        updates = [_classify_change(change, transition) for change in self.changes]
+        updates = [classify_change(c.path, c.old, c.new, transition) for c in self.changes]
         changes = (c._replace(how=u.behavior) for c, u in zip(self.changes, updates, strict=True))
         unapplied = (update for update in updates if update.behavior.is_never_applied)
         return replace(self, changes=tuple(changes), unapplied=tuple(unapplied))
-
-
-def _classify_change(change: FixFieldChange, transition: Transition) -> FieldUpdate:
-    """A rule's fix can also set fields that have its value already, or that deploy nothing."""
-    is_unchanged = change.old == change.new and transition.is_known(change.path)
-    update = None if is_unchanged else transition.classify(change.path)
-    return update or FieldUpdate(change.path, UpdateBehavior.IN_PLACE)
 
 
 class UnfixedFinding(NamedTuple):
@@ -115,15 +98,8 @@ class UnfixedFinding(NamedTuple):
     """The fix for the design, if the user has to make it in the files."""
 
 
-_MAX_COST_INCREASE_RATIO: Final = Decimal("0.1")
-"""The maximum total cost increase from fixes that were not requested by rule ID."""
-
 _FREE_FIELDS: Final = (".imds.tokens", ".imds.hops", ".az_rebalance", ".root.encrypted", ".ssh")
 """These cost nothing at any size of their node group, which saves two evaluations."""
-
-_ZONE_CAPACITY_RULE: Final = "AZ-006"
-_MAX_COMBINED_FIXES: Final = 3
-"""The maximum number of fixes to combine when each one alone would cause an error."""
 
 _MAX_SEPARATE_TRIALS: Final = 9
 """Each trial evaluates the design. A larger fix is minimized for all node groups at once."""
@@ -200,128 +176,46 @@ def apply_automatic_fixes(
     If the user did not name the rules in ``wanted``, ``doors=False`` skips the fixes that are
     irreversible or lose data, and ``limits_cost`` those above the cost limit.
     """
-    budget = session.evaluation.bill.total * _MAX_COST_INCREASE_RATIO
-    start, made = session.design, list[Repair]()
-    running = running or is_imported(start)
-    is_unnamed = limits_cost or not wanted or not doors
-    while True:
-        left: list[UnfixedFinding] = []
-        for finding in _select_findings_to_fix(session.evaluation, wanted, warnings=warnings):
-            cleared = {each.finding.rule for each in made}
-            attempt = propose_fix(session, rules, finding, cleared, running=running)
-            if isinstance(attempt, Repair) and is_unnamed:
-                attempt = _skip_groups_that_need_consent(session, attempt, cleared)
-            changes = attempt.edits if isinstance(attempt, Repair) else {}
-            if running and skips_auth_mode_migration(start, changes):
-                attempt = UnfixedFinding(finding, AUTH_MODE_MIGRATION_REASON)
-            if isinstance(attempt, Repair) and is_unnamed:
-                spent = sum((each.effect.usd for each in made), Decimal(0))
-                limit = budget - spent if limits_cost or not wanted else None
-                attempt = _require_name(session, rules, attempt, limit, running=running)
-            if isinstance(attempt, UnfixedFinding):
-                left.append(attempt)
-                continue
-            session.apply(attempt.edits, finding.rule)
-            made.append(attempt)
-            break
-        else:
-            return RepairOutcome.from_fixes(made, left)
-
-
-def _skip_groups_that_need_consent(
-    session: Session, attempt: Repair, cleared: Collection[str]
-) -> Repair:
-    """Return the part of ``attempt`` that needs no consent, or all of it if that is no fix."""
-    part = attempt.skip_groups(find_groups_that_need_consent(attempt.losses))
-    if part is None:
-        return attempt
-    assessment = assess_changes(session, part.edits, running=True)
-    part = replace(
-        build_repair(session, attempt.finding, part.edits, assessment),
-        skipped_groups=part.skipped_groups,
-    )
-    return attempt if _explain_rejection(session, part, assessment, cleared) else part
-
-
-def _require_name(
-    session: Session, rules: RuleBook, attempt: Repair, budget: Decimal | None, *, running: bool
-) -> Repair | UnfixedFinding:
-    """Return ``attempt``, or reject it if it is made only when its rule is named."""
-    reason = _explain_needed_name(session, rules, attempt, budget, running=running)
-    if reason and attempt.unapplied:
-        reason = explain_unapplied_fix(attempt.unapplied, attempt.finding.rule)
-    return UnfixedFinding(attempt.finding, reason) if reason else attempt
-
-
-def _explain_needed_name(
-    session: Session, rules: RuleBook, attempt: Repair, budget: Decimal | None, *, running: bool
-) -> str:
-    rule = attempt.finding.rule
-    if budget is not None and attempt.effect.usd > max(budget, Decimal(0)):
-        return f"the fix adds ${attempt.effect.usd:,.0f}/month; apply it with --rule {rule}"
-    assessment = assess_changes(session, attempt.edits, running=running)
-    if doors := check_design_transition(session.design, assessment.after, rules).fired:
-        named = ", ".join(sorted(door.rule for door in doors))
-        return (
-            f"the fix cannot be undone on a running cluster ({named}); apply it with --rule {rule}"
-        )
-    if not running or attempt.finding.severity is Severity.ERROR:
-        return explain_missing_consent(
-            select_losses_of_error_fix(attempt.losses, assessment.transition), rule
-        )
-    if reason := explain_missing_consent(attempt.losses, rule):
-        return reason
-    return explain_worse_scenarios(assessment.worse_scenarios, rule)
-
-
-def _select_findings_to_fix(
-    evaluation: Evaluation, wanted: Collection[str], *, warnings: bool
-) -> list[Finding]:
+    selector = _open_selector(session, rules, running=running)
     severities = (Severity.ERROR, Severity.WARNING) if warnings else (Severity.ERROR,)
-    return [
-        finding
-        for finding in evaluation.findings.fired
-        if finding.rule != BROKEN_RULE
-        and (finding.rule in wanted if wanted else finding.severity in severities)
-    ]
+    limits_cost = limits_cost or not wanted
+
+    def is_wanted(finding: Finding) -> bool:
+        return finding.rule in wanted if wanted else finding.severity in severities
+
+    while True:
+        count = len(selector.made)
+        left = selector.run_pass(
+            is_wanted, named=doors and not limits_cost, limits_cost=limits_cost
+        )
+        if len(selector.made) == count:
+            break
+    for fix in selector.made:
+        session.apply(fix.values, fix.finding.rule)
+    made = (_describe_fix(session, fix) for fix in selector.made)
+    return RepairOutcome.from_fixes(made, (UnfixedFinding(*each) for each in left))
 
 
 def propose_fix(
-    session: Session,
-    rules: RuleBook,
-    finding: Finding,
-    cleared: Collection[str] = (),
-    *,
-    running: bool = False,
+    session: Session, rules: RuleBook, finding: Finding, *, running: bool = False
 ) -> Repair | UnfixedFinding:
     """Return the fix for one finding, or the reason it has none, without changing ``session``.
 
-    ``cleared`` lists the rules that the fix must not trigger again. An imported design is always
-    treated as a running cluster.
+    An imported design is always treated as a running cluster.
     """
-    before = session.evaluation
-    running = running or is_imported(before.design)
-    fix = find_fix(before, rules, finding.rule, running=running)
-    if not fix.values:
-        return UnfixedFinding(finding, fix.reason)
-    try:
-        values = fix.values
-        if finding.rule == _ZONE_CAPACITY_RULE:
-            from advisor.sizing.counts import raise_to_simulated_sizes  # few fixes need the sizer
+    fix = _open_selector(session, rules, running=running).propose(finding)
+    return UnfixedFinding(finding, fix) if isinstance(fix, str) else _describe_fix(session, fix)
 
-            values = raise_to_simulated_sizes(before.design, values, session.catalog)
-        changes, assessment = _add_dependent_fixes(session, rules, values, running=running)
-    except AdvisorError as problem:
-        return UnfixedFinding(
-            finding, f"the fix is not valid for this design: {problem.message.splitlines()[0]}"
-        )
-    repair = build_repair(session, finding, changes, assessment)
-    repair = replace(repair, skipped_groups=fix.skipped_groups)
-    reason = _explain_rejection(session, repair, assessment, cleared)
-    # The first step of the migration leaves the finding in place.
-    if reason and not (fix.is_first_step and repair.is_first_step):
-        return UnfixedFinding(finding, fix.reason or reason)
-    return repair
+
+def _open_selector(session: Session, rules: RuleBook, *, running: bool) -> FixSelector:
+    return FixSelector(
+        session.design, session.evaluation, session.evaluate, session.catalog, rules, running
+    )
+
+
+def _describe_fix(session: Session, fix: AssessedFix) -> Repair:
+    repair = build_repair(session, fix.finding, fix.values, fix.assessment)
+    return replace(repair, skipped_groups=fix.skipped_groups)
 
 
 def offer_fix(
@@ -370,51 +264,6 @@ def assess_changes(session: Session, changes: Changes, *, running: bool) -> Asse
     """Assess ``changes`` to the design in ``session``. Raises ``AdvisorError`` if invalid."""
     after = session.evaluate(apply_changes(session.design, changes))
     return assess(session.evaluation, after, session.catalog, running=running)
-
-
-def _explain_rejection(
-    session: Session, repair: Repair, assessment: Assessment, cleared: Collection[str]
-) -> str:
-    """Return the reason to reject a fix, or an empty string."""
-    rule, skipped = repair.finding.rule, repair.skipped_groups
-    designs = assessment.before.design, assessment.after.design
-    if rule not in repair.effect.clears and not (
-        skipped and resolves_other_groups(rule, designs, skipped, session.evaluate)
-    ):
-        return "the fix does not resolve the finding in this design"
-    if back := set(cleared).intersection(repair.effect.appears):
-        return f"the fix would reintroduce {', '.join(sorted(back))}"
-    if assessment.added_errors:
-        first, *more = assessment.added_errors
-        others = "".join(f", {rule}" for rule in sorted({e.rule for e in more} - {first.rule}))
-        missing = first.remedy.rstrip(".")
-        return f"the fix would cause {first.rule} ({first.title}){others}. Do this first: {missing}"
-    moves_pods = any(path.startswith(("nodes.", "placement.")) for path in repair.edits)
-    if moves_pods and assessment.leaves_pods_pending:
-        return "the fix would leave pods Pending"
-    return ""
-
-
-def _add_dependent_fixes(
-    session: Session, rules: RuleBook, changes: dict[str, Any], *, running: bool
-) -> tuple[dict[str, Any], Assessment]:
-    """Add fixes for the errors that ``changes`` would cause, and assess the combined result.
-
-    Fixes can depend on each other. For example, private subnets need a NAT gateway that the tool
-    can create.
-    """
-    assessment = assess_changes(session, changes, running=running)
-    for _ in range(_MAX_COMBINED_FIXES - 1):
-        brought = sorted(error.rule for error in assessment.added_errors)
-        fixes = (find_fix(assessment.after, rules, rule, running=running) for rule in brought)
-        more = next((fix.values for fix in fixes if fix.values), None)
-        if more is None or more.keys() & changes.keys():  # the fixes conflict
-            break
-        further = assess_changes(session, changes | more, running=running)
-        if len(further.added_errors) >= len(brought):
-            break
-        changes, assessment = changes | more, further
-    return changes, assessment
 
 
 DesignEvaluator = Callable[[Design], Evaluation]

@@ -107,6 +107,8 @@ class Format:
     """
     keeps_source: bool = False
     """Whether ``import`` stores a copy of the files. Leave it off if they may hold secrets."""
+    uncertain_fields: tuple[str, ...] = ()
+    """The ends of the design paths that merging an export does not always change cleanly."""
     merges_exports: bool = False
     """Whether changes are written back with ``merge`` instead of ``patch``."""
     edits_folders: bool = False
@@ -260,8 +262,11 @@ class Format:
     ) -> bool:
         """Return whether ``patch`` can make all changes. ``imported`` was read from ``files``.
 
-        ``check`` asks this for each finding. The default tries the changes.
+        ``check`` asks this for each finding. The default tries the changes. A format that merges
+        exports would have to load its exporter for that, and goes by ``uncertain_fields``.
         """
+        if self.merges_exports:
+            return not any(path.endswith(self.uncertain_fields) for path in changes)
         _, edits = self.patch(files, name, changes, catalog, cluster)
         return bool(edits) and all(edit.made for edit in edits)
 

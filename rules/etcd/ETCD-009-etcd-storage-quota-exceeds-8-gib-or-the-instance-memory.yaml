@@ -19,15 +19,15 @@ why: >-
   memory-mapped, so the instance needs more memory than the quota. Stacked members also share memory
   with the API server.
 remedy: >-
-  Lower the etcd quota to 8 GiB or less (design: `etcd.quota_gib`), and use an instance type with at
-  least twice that much memory.
+  Use an instance type with at least twice as much memory as the etcd quota. If you raised the quota
+  (design: `etcd.quota_gib`), keep it between the default of 2 GiB and 8 GiB.
 decision: etcd.quota_gib
 fix:
   etcd.quota_gib: >-
     {= has(design.etcd.expected_db_gib) && design.etcd.expected_db_gib >= limit("etcd.quota_max_gib")
     ? design.etcd.quota_gib
     : least([design.etcd.quota_gib, double(limit("etcd.quota_max_gib")),
-    greatest([mem_gib(plan.etcd_instance_type) / 2.0,
+    greatest([mem_gib(plan.etcd_instance_type) / 2.0, double(limit("etcd.quota_default_gib")),
     has(plan.etcd_needed_quota_gib) ? plan.etcd_needed_quota_gib : 0.0])])}
   control_plane.instance_type: >-
     {= !has(plan.etcd_needed_instance_type) || design.etcd.topology == "dedicated"

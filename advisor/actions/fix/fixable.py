@@ -6,19 +6,14 @@ from collections.abc import Sequence
 
 from advisor.actions.check.cluster import CheckResult, check
 from advisor.actions.loading.cluster import Cluster
-from advisor.model.vocabulary import Tool
+from advisor.model.vocabulary import NodeSubnets, SubnetRole, Tool
 from advisor.rules import Finding, Severity
 
 
 def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
-    """Return the findings for which ``fix`` or ``advise`` can make the change itself.
-
-    A fix that loses data, worsens a scenario or adds a warning is not among them, if it is made
-    only when its rule is named. Neither is one that never reaches the running cluster.
-    These commands can still decline a fix, for example one that would cause another error.
-    """
+    """Return the findings that ``fix`` resolves when it is given no rule."""
     cluster = result.cluster
-    if cluster.original is not None:  # these commands read no manifests
+    if cluster.original is not None:  # fix reads no manifests
         rules = {each.rule for each in list_fixable_findings(check(cluster.original))}
         return tuple(each for each in result.findings if each.rule in rules)
     if not result.findings or not _is_editable(cluster):
@@ -26,38 +21,47 @@ def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
     checks = cluster.imported.findings if cluster.imported else ()
     misspelled = [check.finding for check in checks if check.rename]
     with_fix = {rule.id for rule in cluster.context.rules.rules if rule.fix}
-    with_fix &= {finding.rule for finding in cluster.design_evaluation.findings.fired}
-    if cluster.imported is not None:
-        # Advice often concerns settings that the file does not have, such as VPC Flow Logs.
-        fired = cluster.design_evaluation.findings.fired
-        with_fix -= {finding.rule for finding in fired if finding.severity is Severity.ADVICE}
+    fired = cluster.design_evaluation.findings.fired
+    with_fix &= {finding.rule for finding in fired if finding.severity is not Severity.ADVICE}
     # A finding about the file stands in for those of the rules that report the same fault.
     stands_for = {check.finding.rule: check.rules for check in checks}
     rules_of = {f.rule: (f.rule, *stands_for.get(f.rule, ())) for f in result.findings}
-    severities = {rule: f.severity for f in result.findings for rule in rules_of[f.rule]}
     made: set[str] = set()
-    if candidates := {rule: each for rule, each in severities.items() if rule in with_fix}:
+    if any(map(with_fix.intersection, rules_of.values())) and not _lacks_subnets_for_export(
+        cluster
+    ):
         from advisor.actions.fix.unasked_fixes import select_unasked_fixes  # loads the guards
 
-        made = select_unasked_fixes(cluster, candidates)
+        made = select_unasked_fixes(cluster)
     return tuple(
         finding
         for finding in result.findings
-        if finding in misspelled or made.intersection(rules_of[finding.rule])
+        if finding in misspelled
+        or (finding.severity is not Severity.ADVICE and made.intersection(rules_of[finding.rule]))
     )
 
 
-def build_fix_arguments(cluster: Cluster, fixable: Sequence[Finding]) -> list[str]:
+def build_fix_arguments(cluster: Cluster, _fixable: Sequence[Finding] = ()) -> list[str]:
     """Return the arguments of the command that previews the fixes."""
-    severities = {finding.severity for finding in fixable}
     if cluster.imported is None:
-        arguments = ["fix", cluster.reference, "--dry-run"]
-    else:
-        arguments = ["fix", *cluster.arguments]
-    if severities == {Severity.ADVICE}:  # advice is fixed only on request
-        rules = dict.fromkeys(finding.rule for finding in fixable if not finding.about_file)
-        arguments += [word for rule in rules for word in ("--rule", rule)]
-    return arguments
+        return ["fix", cluster.reference, "--dry-run"]
+    return ["fix", *cluster.arguments]
+
+
+def _lacks_subnets_for_export(cluster: Cluster) -> bool:
+    """An edit of these tools' files merges an export, which needs more subnets than the tools."""
+    design, source = cluster.design, cluster.imported.source if cluster.imported else None
+    subnets, zones = design.network.subnets, set(design.placement.zones)
+    is_private = design.network.node_subnets is NodeSubnets.PRIVATE
+    if source == Tool.CAPA:
+        plane = design.control_plane
+        return not (is_private or plane.managed) and plane.count > 1 and len(zones) > 1
+    if source not in (Tool.KOPS, Tool.EKSCTL) or not subnets:
+        return False
+    needed = [{SubnetRole.PRIVATE, SubnetRole.NODE} if is_private else {SubnetRole.PUBLIC}]
+    if source == Tool.EKSCTL and any(pool.public_ip for pool in design.nodes.pools):
+        needed.append({SubnetRole.PUBLIC})
+    return any(zones - {s.zone for s in subnets if s.role in roles} for roles in needed)
 
 
 def _is_editable(cluster: Cluster) -> bool:

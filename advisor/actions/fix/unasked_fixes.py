@@ -1,12 +1,17 @@
-"""Predict which fixes a command makes when it is given no rule, without editing the files."""
+"""Say which fixes ``fix`` makes when it is given no rule, without editing the files.
+
+The selection is that of ``fix``. A fix that only a trial edit could confirm is left out.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any, Final
 
 from advisor.actions.editing.fact_lookup import open_cluster_facts
-from advisor.actions.finding_fix import find_fix, select_rollout_losses
+from advisor.actions.finding_fix import find_fix
+from advisor.actions.fix_selection import AssessedFix, FixSelector, moves_pods
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.partial_fixes import (
     get_node_group,
@@ -15,118 +20,113 @@ from advisor.actions.partial_fixes import (
 )
 from advisor.changes import EditFacts, merge_edit_facts
 from advisor.changes.edit_facts import InspectEdit
-from advisor.changes.guards import build_transition, run_guards
-from advisor.changes.transition import Transition
 from advisor.errors import AdvisorError
-from advisor.evaluate import evaluate_scenarios
 from advisor.model import paths
 from advisor.model.changes import apply_changes
-from advisor.model.design import Design, is_imported
-from advisor.rules import Severity
-from advisor.scenarios import list_regressions
+from advisor.rules import Finding, Severity
+
+_MAX_MARKED_FIXES: Final = 5
+"""Each fix takes an evaluation, so this bounds the time that the marks add to ``check``."""
 
 
-def select_unasked_fixes(cluster: Cluster, severities: Mapping[str, Severity]) -> set[str]:
-    """Return the rules among ``severities`` whose fix is made without being named."""
-    inspect = open_cluster_facts(cluster)
-    fixes = {
-        rule: values
-        for rule, severity in severities.items()
-        if (values := _find_unasked_fix(cluster, rule, severity, inspect))
+def select_unasked_fixes(cluster: Cluster) -> set[str]:
+    """Return the rules whose findings are fixed without being named."""
+    fixes, inspect = _run_first_pass(cluster), open_cluster_facts(cluster)
+    withdrawn = _list_causes_of_warnings(cluster, fixes)
+    kept = (fix for fix in fixes if fix.finding.rule not in withdrawn)
+    return {fix.finding.rule for fix in kept if _reaches_cluster(cluster, fix, inspect)}
+
+
+def _run_first_pass(cluster: Cluster) -> list[AssessedFix]:
+    """Return the first fixes of the selection. No later fix brings their findings back."""
+    context, start = cluster.context, cluster.design_evaluation
+    is_file = cluster.imported is not None
+    selector = FixSelector(
+        cluster.design, start, context.evaluate, context.catalog, context.rules, is_file
+    )
+    known = {f.rule for f in start.findings.fired if f.severity is not Severity.ADVICE}
+    # Simulating the pods of manifests for each fix would take longer than the check itself.
+    simulated = {
+        rule
+        for rule in known
+        if start.design.workload.shapes and moves_pods(find_fix(start, context.rules, rule).values)
     }
-    return fixes.keys() - _list_fixes_that_add_warnings(cluster, fixes)
+
+    def is_wanted(finding: Finding) -> bool:
+        is_selected = finding.rule in known if is_file else finding.severity is not Severity.ADVICE
+        return (
+            is_selected and finding.rule not in simulated and len(selector.made) < _MAX_MARKED_FIXES
+        )
+
+    selector.run_pass(is_wanted, named=False, limits_cost=True)
+    # The fixes that were not tried may use up the cost limit.
+    return [fix for fix in selector.made if not simulated or fix.assessment.added_usd <= 0]
 
 
-def _find_unasked_fix(
-    cluster: Cluster, rule_id: str, severity: Severity, inspect: InspectEdit
-) -> dict[str, Any]:
-    """Return the values that a command writes without being given the rule; empty if none."""
-    context, design = cluster.context, cluster.design
-    running = cluster.imported is not None or is_imported(design)
-    fix = find_fix(cluster.design_evaluation, context.rules, rule_id, running=running)
-    if not (fix.values and running):
-        return fix.values
-    try:
-        values = {p: new for p, new in fix.values.items() if paths.get_plain(design, p) != new}
-        writable = _select_writable_values(cluster, values)
-        if not writable:
-            return {}
-        after = apply_changes(design, writable)
-    except AdvisorError:  # a custom rule's fix can be invalid
-        return {}
-    facts = merge_edit_facts((_read_edit_facts(cluster, writable), inspect(writable)))
-    blocked = _find_blocked_groups(
-        build_transition(design, after, context.catalog, facts, running=True)
-    )
-    skipped = fix.skipped_groups | blocked
-    applied = writable
-    if blocked:
-        others = [] if "" in blocked else select_other_groups(writable, blocked)
-        if not others:
-            return {}
-        applied = {path: writable[path] for path in others}
-        after = apply_changes(design, applied)
-    if severity is Severity.WARNING and _worsens_scenario(cluster, after):
-        return {}
-    if not blocked and writable == values and (fix.is_first_step or not fix.reason):
-        return applied
-    # Only an evaluation shows whether a part of the fix is enough.
-    skipped |= set(map(get_node_group, values)) - set(map(get_node_group, writable)) - {""}
-    if skipped and resolves_other_groups(rule_id, (design, after), skipped, context.evaluate):
-        return applied
-    remaining = {finding.rule for finding in context.evaluate(after).findings.fired}
-    return {} if rule_id in remaining else applied
-
-
-def _list_fixes_that_add_warnings(
-    cluster: Cluster, fixes: Mapping[str, Mapping[str, Any]]
-) -> set[str]:
-    """Edit the files only if the design suggests a warning, because reading them again is slow."""
-    if cluster.imported is None or not fixes:
+def _list_causes_of_warnings(cluster: Cluster, fixes: Sequence[AssessedFix]) -> set[str]:
+    """Return the rules whose fix can add a warning that no later fix resolves."""
+    if not fixes:
         return set()
-    together = {path: new for values in fixes.values() for path, new in values.items()}
-    if not _may_add_warning(cluster, together):
-        return set()
-    from advisor.actions.editing.cluster_files import ClusterFiles  # loads the exporters
-    from advisor.actions.fix.verified_fixes import write_minimal_fixes
-
-    files = ClusterFiles.from_cluster(cluster)
-    written = write_minimal_fixes(files, cluster.context.rules, fixes.keys(), named=False)
-    return {each.fix.finding.rule for each in written.withdrawn}
-
-
-def _may_add_warning(cluster: Cluster, values: Mapping[str, Any]) -> bool:
-    """Return whether ``values`` can cause a warning that no further fix resolves."""
-    rules = cluster.context.rules
-    try:
-        after = cluster.context.evaluate(apply_changes(cluster.design, values))
-    except AdvisorError:  # the fixes of two rules can exclude each other
-        return False
-    changed = {f"design.{path}" for path in values}
-    # A setting that the files leave out can be unknown until the edit makes it matter.
-    undecided = (f for f in after.findings.not_evaluated if changed & set(rules.reads(f.rule)))
+    rules, after = cluster.context.rules, fixes[-1].assessment.after
     known = {finding.rule for finding in cluster.design_evaluation.findings.fired}
-    for finding in (*after.findings.fired, *undecided):
-        if finding.severity is Severity.WARNING and finding.rule not in known:
-            further = find_fix(after, rules, finding.rule, running=True).values
-            if further.keys().isdisjoint(_select_writable_values(cluster, {**values, **further})):
-                return True
-    return False
-
-
-def _find_blocked_groups(transition: Transition) -> set[str]:
-    """Return the node groups for which the fix is not offered; "" stands for the cluster."""
-    losses = select_rollout_losses(run_guards(transition), transition.before, transition.after)
-    groups = {name for loss in losses if loss.needs_consent for name in loss.node_groups or ("",)}
-    return groups | {get_node_group(update.path) for update in transition.unapplied}
-
-
-def _worsens_scenario(cluster: Cluster, after: Design) -> bool:
-    context = cluster.context
-    scenarios = evaluate_scenarios(
-        context.apply_environment(after), context.catalog, context.parameters
+    added, undecided = (
+        {finding.rule for finding in findings if finding.severity is Severity.WARNING} - known
+        for findings in (after.findings.fired, after.findings.not_evaluated)
     )
-    return bool(list_regressions(cluster.design_evaluation.scenarios, scenarios))
+
+    def may_decide(fix: AssessedFix, rule: str) -> bool:
+        """A setting that the files leave out can be unknown until the edit makes it matter."""
+        changed = {f"design.{path}" for path in _select_changed_values(fix)}
+        if cluster.imported is None or changed.isdisjoint(rules.reads(rule)):
+            return False
+        further = find_fix(after, rules, rule, running=True).values
+        return bool(further) and further.keys().isdisjoint(
+            _select_writable_values(cluster, fix.values | further)
+        )
+
+    return {
+        fix.finding.rule
+        for fix in fixes
+        if fix.added_rules & added or any(may_decide(fix, rule) for rule in undecided)
+    }
+
+
+def _select_changed_values(fix: AssessedFix) -> dict[str, Any]:
+    before = fix.assessment.before.design
+    return {path: new for path, new in fix.values.items() if paths.get_plain(before, path) != new}
+
+
+def _reaches_cluster(cluster: Cluster, fix: AssessedFix, inspect: InspectEdit) -> bool:
+    """Return whether enough of ``fix`` has a place in the files, and is applied by their tool."""
+    rule, values = fix.finding.rule, _select_changed_values(fix)
+    applied = _select_writable_values(cluster, values)
+    if applied and fix.assessment.transition.is_running:
+        facts = merge_edit_facts((_read_edit_facts(cluster, applied), inspect(applied)))
+        edited = fix._replace(values=applied, assessment=fix.assessment.with_edit(facts))
+        if blocked := _find_blocked_groups(edited):
+            others = [] if "" in blocked else select_other_groups(applied, blocked)
+            applied = {path: applied[path] for path in others}
+    if not applied or applied == values:
+        return bool(applied)
+    # Only an evaluation shows whether a part of the fix is enough.
+    before, evaluate = fix.assessment.before.design, cluster.context.evaluate
+    try:
+        after = apply_changes(before, applied)
+    except AdvisorError:  # the values are valid only together
+        return False
+    skipped = {*fix.skipped_groups, *map(get_node_group, values)}
+    skipped -= {"", *map(get_node_group, applied)}
+    if skipped and resolves_other_groups(rule, (before, after), skipped, evaluate):
+        return True
+    part = replace(fix.assessment, after=evaluate(after))
+    return not part.added_findings and rule in fix._replace(assessment=part).cleared_rules
+
+
+def _find_blocked_groups(fix: AssessedFix) -> set[str]:
+    """Return the node groups for which the fix is not offered; "" stands for the cluster."""
+    losses = (loss for loss in fix.losses if loss.needs_consent)
+    groups = {name for loss in losses for name in loss.node_groups or ("",)}
+    return groups | {get_node_group(update.path) for update in fix.unapplied}
 
 
 def _read_edit_facts(cluster: Cluster, values: Mapping[str, Any]) -> EditFacts | None:
@@ -153,7 +153,7 @@ def _select_writable_values(cluster: Cluster, values: dict[str, Any]) -> dict[st
             resolved.files, resolved.name, changes, catalog, cluster.address, imported=imported
         )
 
-    if reader.merges_exports or can_patch(values):
+    if can_patch(values):
         return values
     by_field: dict[str, dict[str, Any]] = {}
     for path, new in values.items():

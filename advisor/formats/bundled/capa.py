@@ -29,6 +29,13 @@ class CapaFormat(ManifestFormat):
     """Manifests for Cluster API and its AWS provider (CAPA)."""
 
     name = "capa"
+    uncertain_fields = (
+        ".instance_types",
+        "autoscaling.interruption",
+        "dns.memory_mib",
+        "log_retention_days",
+        "secrets_encryption",
+    )
     rule_prefix = "CAPA"
     spans_files = True
     api_groups = ("cluster.x-k8s.io",)

@@ -31,6 +31,13 @@ class CloudFormationFormat(ManifestFormat):
     """Templates for EKS and for self-managed clusters."""
 
     name = "cloudformation"
+    uncertain_fields = (
+        ".az_rebalance",
+        ".taints",
+        "dns.memory_mib",
+        "etcd.backup.enabled",
+        "load_balancing.dns",
+    )
     rule_prefix = "CFN"
     keywords = ("AWSTemplateFormatVersion", "Resources")
     cluster_pattern = rb"AWS::EKS::Cluster\b|kubeadm init"

@@ -29,6 +29,7 @@ class EksctlFormat(ManifestFormat):
     """ClusterConfig files."""
 
     name = "eksctl"
+    uncertain_fields = ("autoscaling.interruption", "load_balancing.dns", "network.endpoints")
     rule_prefix = "EKSCTL"
     api_groups = ("eksctl.io",)
     duplicate_keys = "error"

@@ -3,12 +3,16 @@
 import pytest
 
 from advisor import api, presets
+from advisor.actions.finding_fix import find_fix
+from advisor.actions.fix.design import fix_design, fix_files
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.model import paths
+from advisor.model.design import Design
 from advisor.store.designs import DesignStore
 from tests.cli.test_partial_fixes import AL2_CONFIG, AL2_ROOT, CASES
+from tests.corpus import cases
 from tests.support.existing_clusters import EKSCTL
-from tests.support.fixable_inputs import list_manifests
+from tests.support.fixable_inputs import list_exported_examples, list_manifests
 from tests.support.tables import named_cases
 
 IMDS_V1 = EKSCTL + "    disableIMDSv1: false\n"
@@ -53,7 +57,7 @@ def test_the_fixable_findings_of_a_file(context, tmp_path, text, expected):
     assert (AL2 in fixable | others) is ("1.32" in text)
 
 
-def test_a_design_that_is_not_deployed_takes_every_fix(context, tmp_path):
+def test_a_design_that_is_not_deployed_is_marked_too(context, tmp_path):
     design = paths.replace(presets.load("eks-standard"), {"network.nat.mode": "single"})
     saved = DesignStore(tmp_path).save("mine", design)
     assert list_rules(saved.path, context)[0] == {"NET-021"}
@@ -69,24 +73,57 @@ def test_a_saved_import_is_a_running_cluster_too(context, tmp_path):
         assert (AL2 in list_rules(saved.path, context)[0]) is (name == "plain")
 
 
-OVERSTATED = {
-    "cloudformation-2018-eks": "fix declines NODE-005",
-    "eksctl-eks-private": "eksctl has no setting for the missing endpoint",
-    "eksctl-by-hand": "the file lists too few subnets to be exported",
-    "kops-by-hand": "the file lists too few subnets to be exported",
-}
-
-
-def mark_overstated(source):
-    reason = OVERSTATED.get(source.name)
-    marks = [pytest.mark.xfail(strict=True, reason=reason), pytest.mark.slow] if reason else []
-    return pytest.param(source, id=source.name, marks=marks)
+def compare_mark_with_fix(reference, context):
+    """Return the marked rules, and those of the errors and warnings that ``fix`` changes."""
+    result = api.check(api.load(str(reference), context))
+    if result.cluster.imported:
+        fixed = fix_files(result.cluster)
+        remaining = fixed.remaining
+    else:
+        fixed = fix_design(result.cluster)
+        remaining = fixed.evaluation.findings.fired
+    left = {f.rule for f in remaining} - {fix.finding.rule for fix in fixed.repairs.first_steps}
+    marked = {finding.rule for finding in list_fixable_findings(result)}
+    return marked, {f.rule for f in result.findings if f.severity != "advice"} - left
 
 
 @pytest.mark.slow(except_first=True)
-@pytest.mark.parametrize("source", list(map(mark_overstated, list_manifests())))
+@pytest.mark.parametrize("source", list(list_manifests()), ids=lambda source: source.name)
 def test_the_marked_findings_are_those_that_are_fixed(context, tmp_path, source):
-    result = api.check(api.load(str(source.write(tmp_path / "files")), context))
-    applied = api.advise(result.cluster, warnings=True).repairs.applied
-    marked = {finding.rule for finding in list_fixable_findings(result)}
-    assert marked == {fix.finding.rule for fix in applied}
+    marked, fixed = compare_mark_with_fix(source.write(tmp_path / "files"), context)
+    assert marked == fixed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    ["CP-001-capa", "CP-001-cloudformation", "ETCD-007-capa", "ETCD-007-cloudformation",
+     "LB-023-cloudformation", "LB-023-eksctl", "NODE-009-capa", "NODE-050-cloudformation"],
+)  # fmt: skip
+def test_a_fix_that_the_file_may_not_take_is_not_promised(context, tmp_path, name):
+    rule = context.rules.rule(name.rpartition("-")[0])
+    (source,) = (s for s in list_exported_examples(context.rules, [rule]) if s.name == name)
+    marked, fixed = compare_mark_with_fix(source.write(tmp_path / "files"), context)
+    assert marked <= fixed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", range(0, 40, 8))
+def test_the_first_of_many_fixes_are_marked(context, tmp_path, number):
+    saved = DesignStore(tmp_path).save("mine", Design.model_validate(cases.design(number)))
+    marked, fixed = compare_mark_with_fix(saved.path, context)
+    assert marked <= fixed
+    assert 3 <= len(marked) <= 5
+
+
+def test_neither_advice_nor_a_fix_above_the_cost_limit_is_marked(context):
+    fixable, others = list_rules("dev", context)
+    assert "CP-001" in others
+    assert not any(context.rules.rule(rule).severity == "advice" for rule in fixable)
+
+
+@pytest.mark.parametrize(("quota", "expected"), [(2, None), (1, None), (16, 2)])
+def test_no_fix_lowers_the_default_etcd_quota(context, quota, expected):
+    changes = {"control_plane.instance_type": "t3.small", "etcd.quota_gib": quota}
+    evaluation = context.evaluate(paths.replace(presets.load("ha-kops"), changes))
+    assert find_fix(evaluation, context.rules, "ETCD-009").values.get("etcd.quota_gib") == expected
