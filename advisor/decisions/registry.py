@@ -183,6 +183,8 @@ def build_answer_patch(
     """
     value = answer.value if isinstance(answer, Option) else answer
     option = answer if isinstance(answer, Option) else _find_option_by_value(decision, value)
+    if decision.input is Input.MANY and isinstance(value, str):
+        value = [value]  # one listed option
     asked_pool = _require_node_group(decision, design, pool)
     implied: dict[str, Value] = {}
     if decision.also is not None:
@@ -251,7 +253,12 @@ def _find_option_by_value(decision: Decision, value: Value) -> Option | None:
 
 
 def are_values_equal(one: Value, other: Value) -> bool:
-    """Compare two field values, treating ``True`` and ``1`` as different."""
+    """Compare two field values, treating ``True`` and ``1`` as different.
+
+    One option of a question that takes several equals the list of only that option.
+    """
+    if isinstance(one, list) and isinstance(other, str):
+        return one == [other]
     return bool(one == other) and isinstance(one, bool) == isinstance(other, bool)
 
 
