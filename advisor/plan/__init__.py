@@ -21,6 +21,7 @@ from advisor.plan.other_regions import plan_all_regions, plan_backup_copies
 from advisor.plan.protections import build_protection_facts
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources
 from advisor.plan.shape_facts import build_manifest_facts, build_placement_facts
+from advisor.plan.spot_exposure import build_spot_exposure_facts
 from advisor.plan.storage_needs import build_local_volume_facts
 from advisor.plan.unread_facts import build_evidence_facts
 from advisor.plan.vcpu_facts import build_vcpu_facts
@@ -112,6 +113,7 @@ FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     build_protection_facts,
     build_placement_facts,
     build_manifest_facts,
+    build_spot_exposure_facts,
     build_local_volume_facts,
     build_ingress_facts,
     build_failover_facts,

@@ -43,6 +43,10 @@ _LOAD = "workload.pods workload.cpu_requests_vcpus workload.memory_requests_gib"
 _PEAK = "workload.peak_factor workload.daemonsets"
 _ZONES = "placement.zones nodes.pools[].zones"
 _SIZES = "nodes.pools[].min nodes.pools[].max"
+_PODS_ON_SPOT: Final = (
+    "workload.runs nodes.pools[].spot_percent nodes.pools[].on_demand_base nodes.pools[].taints "
+    "nodes.pools[].labels"
+)
 _SERVING = f"{_LOAD} {_PEAK} {_FLEET} {_SIZES} {_ZONES} network.nat.mode autoscaling.engine"
 _PLANE = "control_plane.managed control_plane.count"
 _ADDRESSES = "network.cni network.prefix_delegation network.custom_networking"
@@ -117,6 +121,8 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "nodes.pools[].labels nodes.pools[].max",
     "plan.workloads_with_several_pdbs": "workload.shapes",
     "plan.workloads_spread_over_failed_nodes": "workload.shapes",
+    "plan.spot_groups_with_databases": _PODS_ON_SPOT,
+    "plan.spot_groups_with_jobs": _PODS_ON_SPOT,
     "plan.local_volume_hosts": "nodes.pools[].instance_store",
     "plan.pools_over_zones": f"{_ZONES} nodes.pools[].group_per_zone",
     "plan.pools_blocking_karpenter": "autoscaling.engine autoscaling.karpenter.runs_on "
