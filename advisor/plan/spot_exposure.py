@@ -33,7 +33,7 @@ def _list_spot_groups(kind: WorkloadKind, design: Design, catalog: Catalog) -> l
     if not pools or (kind is WorkloadKind.JOBS and not is_harmed_by_spot(workload)):
         return []
     shapes = list_shapes_of_kind(workload, kind)
-    if not shapes:  # only a taint is known to keep unlisted pods away
+    if not shapes:  # only a taint is known to exclude pods without manifests
         return [pool.name for pool in pools if not pool.taints]
     if kind is WorkloadKind.JOBS:
         shapes = [shape for shape in shapes if shape.eviction is EvictionEffect.FAILS]

@@ -44,8 +44,8 @@ def test_every_listed_option_gives_a_valid_design(context, preset):
 
 def test_one_option_of_a_list_question_is_a_list_of_one():
     question, design = get_question("backup-regions"), presets.load("eks-standard")
-    patch = decisions.build_offered_answer_patch(question, "eu-west-1", design)
-    assert patch == {"regions.backup_regions": ["eu-west-1"]}
+    patch = decisions.build_offered_answer_patch(question, "eu-north-1", design)
+    assert patch == {"regions.backup_regions": ["eu-north-1"]}
 
 
 @pytest.mark.slow
@@ -55,10 +55,11 @@ def test_a_backup_region_is_the_same_answer_on_every_route(context, is_derived):
     if is_derived:
         design = api.propose(context, pods=10).recommended
     listed, typed = (Session(design, context.evaluate, keeps_answers=True) for _ in range(2))
-    previewed = listed.preview(question, "eu-west-1").design
-    listed.answer(question, "eu-west-1")
-    fix_answers(typed, [(question.id, "eu-west-1")], context.catalog)
+    assert design.regions.backup_regions != ("eu-north-1",)
+    previewed = listed.preview(question, "eu-north-1").design
+    listed.answer(question, "eu-north-1")
+    fix_answers(typed, [(question.id, "eu-north-1")], context.catalog)
     assert previewed == listed.design == typed.design
-    assert previewed.regions.backup_regions == ("eu-west-1",)
+    assert previewed.regions.backup_regions == ("eu-north-1",)
     assert listed.is_answered(question)
-    assert listed.preview(question, "eu-west-1").is_current
+    assert listed.preview(question, "eu-north-1").is_current
