@@ -58,7 +58,9 @@ async def _wait(
         if app._exception is not None:
             raise app._exception
         # Threads come first, because one that has just ended leaves its messages in the loop.
-        if is_blocked() or _has_pending_callbacks() or _has_pending_paint(app):
+        if is_blocked() or is_input_held(app):
+            continue
+        if _has_pending_callbacks() or _has_pending_paint(app):
             continue
         if condition(text := screen_text(app)):
             return text
@@ -66,6 +68,13 @@ async def _wait(
             break
         await asyncio.sleep(5 * _POLL_SECONDS)  # rendering takes CPU time from the search
     raise TimeoutError(f"The wizard did not reach the expected state:\n{screen_text(app)}")
+
+
+def is_input_held(app: App[Any]) -> bool:
+    """Return whether keys would wait for an edit, or for the rows of the Export page."""
+    if app._exit:
+        return False
+    return getattr(app, "is_computing", False) or getattr(app.screen, "is_preparing", False)
 
 
 def _is_searching() -> bool:

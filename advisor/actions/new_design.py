@@ -26,7 +26,6 @@ from advisor.model.design import Design
 from advisor.model.open_needs import OpenNeed
 from advisor.plan.address_table import build_address_table
 from advisor.recommend.budget_offers import Offer
-from advisor.recommend.confirmation import confirm_design
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.nodes import find_type_without_addresses
 from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals, propose
@@ -217,9 +216,3 @@ def _list_own_answers(answers: NewDesignAnswers) -> dict[str, Any]:
     if answers.vpc_cidr and not answers.vpc:
         values["network.vpc_cidr"] = answers.vpc_cidr
     return values
-
-
-def confirm_suggestion(suggestion: Suggestion, context: SearchContext) -> Design:
-    """Return the design to open. An alternative has so far passed only a few arrival orders."""
-    derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
-    return confirm_design(suggestion.evaluation.design, derivation)

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from advisor.actions.outages import Outage
     from advisor.evaluate import Evaluation
     from advisor.model.design import Design
+    from advisor.recommend.edit import Edit
     from advisor.scenarios import ScenarioResult
 
 __all__ = ["Problem", "ProblemFix", "ProblemKind", "iter_problem_lists"]
@@ -60,10 +61,15 @@ class ProblemFix:
     """Set if this is the fix of a rule, which the edited files can confirm."""
     unapplied: tuple[FieldUpdate, ...] = ()
     """For a ``manual_fix``, the changes that the tool never applies."""
-    result: Design | None = None
-    """The design with the fix and the nodes that it then needs, if these follow edits."""
+    edit: Edit | None = None
+    """The fix with the nodes that it then needs, if these follow edits."""
     title: str = ""
     """The name of a change that meets the budget."""
+
+    @property
+    def result(self) -> Design | None:
+        """The design that ``edit`` leads to."""
+        return self.edit.design if self.edit else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +141,7 @@ class _FixFollower:
 
     def __init__(self, session: Session) -> None:
         self._session = session
-        self._results: dict[str, Design] = {}
+        self._edits: dict[str, Edit] = {}
 
     def __call__(self, problem: Problem) -> Problem:
         fix, session = problem.fix, self._session
@@ -144,15 +150,15 @@ class _FixFollower:
         is_saving = problem.saving is not None and problem.saving.candidate.values == fix.values
         values = problem.saving.candidate.answers if problem.saving and is_saving else fix.values
         try:
-            if repr(values) not in self._results:
-                self._results[repr(values)] = session.preview_edit(values)
+            if repr(values) not in self._edits:
+                self._edits[repr(values)] = session.prepare_changes(values)
         except AdvisorError as error:
             reason = f"the fix failed: {error.message.splitlines()[0]}"
             return replace(problem, fix=None, no_fix_reason=reason)
-        result = self._results[repr(values)]
-        effect = compute_effect(session.evaluation, session.evaluate(result))
+        edit = self._edits[repr(values)]
+        effect = compute_effect(session.evaluation, edit.evaluation)
         effect = replace(effect, usd_known=effect.usd_known and fix.effect.usd_known)
-        return replace(problem, fix=replace(fix, values=values, effect=effect, result=result))
+        return replace(problem, fix=replace(fix, values=values, effect=effect, edit=edit))
 
 
 def _add_budget_offers(problems: Sequence[Problem], session: Session) -> list[Problem] | None:
@@ -162,10 +168,10 @@ def _add_budget_offers(problems: Sequence[Problem], session: Session) -> list[Pr
         return None
     rows: list[Problem] = []
     for offer in session.list_budget_offers():
-        result = offer.derivation.design
-        effect = compute_effect(session.evaluation, session.evaluate(result))
-        values = _list_changed_answers(session.design, result)
-        fix = ProblemFix(values, effect, result=result, title=offer.title)
+        edit = session.prepare_replacement(offer.derivation.design)
+        effect = compute_effect(session.evaluation, edit.evaluation)
+        values = _list_changed_answers(session.design, edit.design)
+        fix = ProblemFix(values, effect, edit=edit, title=offer.title)
         name = f"{_BUDGET_RULE}:{offer.wish.name.lower()}" if rows else _BUDGET_RULE
         rows.append(replace(missed, id=name, fix=fix, no_fix_reason=""))
     if not rows:

@@ -121,6 +121,7 @@ class AdvisorApp(StartingApp):
         super().__init__(opening, ansi_color=True if "NO_COLOR" in os.environ else None)
         self.work: OpenDesign | None = None
         self._autosave: Timer | None = None
+        self._export_notes: Sequence[str] = ()
         self._input_notes: Sequence[str] = ()
         self._rollouts: list[tuple[str, list[tuple[str, ...]]]] = []
         for theme in THEMES:
@@ -171,6 +172,7 @@ class AdvisorApp(StartingApp):
                 "No design was opened, so nothing was exported.",
                 hint=f"Run `k8s-advisor --export {target} DESIGN` to export without the wizard.",
             )
+        sys.stderr.writelines(f"{note}\n" for note in self._export_notes)  # the screen is gone
         reference = self.work.origin if self.work.is_saved else ""
         return WizardResult(ExitCode.OK, self.work.design, reference, self.work.export_target)
 
@@ -278,6 +280,8 @@ class AdvisorApp(StartingApp):
         """Quit after prompting about unsaved changes."""
         from advisor.tui.screens import files
 
+        if self.work is not None and self.opening.export_target is not None:
+            self._export_notes = await self.work.confirm_nodes()
         if await files.confirm_close(self, self.work):
             if self.work is not None:
                 self.work.storage.close_keeping_recovery()
@@ -487,7 +491,7 @@ class AdvisorApp(StartingApp):
         if screen is not None:
             if isinstance(self.screen, CompareScreen):
                 await self.pop_screen()
-            await self.push_screen(screen)
+            await self.push_screen(self._prepare_screen(screen))
 
     # --- prices ---------------------------------------------------------------------------------
 

@@ -2,14 +2,22 @@
 
 from __future__ import annotations
 
+import asyncio
+import sys
 import threading
 from collections.abc import Callable, Iterable
+from concurrent.futures import Future
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final, TypeVar
 
 from textual.message import Message
 
 from advisor.errors import AdvisorError
+
+_T = TypeVar("_T")
+
+_SWITCH_SECONDS: Final = 0.0005
+"""A key takes dozens of turns of the event loop, and each waits this long for a busy thread."""
 
 
 @dataclass
@@ -36,6 +44,7 @@ class BackgroundSearch(threading.Thread):
         super().__init__(daemon=True, name="search of the wizard")
         self._post, self._results = post, results
         self._stopped = False
+        sys.setswitchinterval(_SWITCH_SECONDS)
         self.start()
 
     def stop(self) -> None:
@@ -72,3 +81,20 @@ class BackgroundSearch(threading.Thread):
             )
         if not self._stopped:
             self._post(Finished(problem, self))
+
+
+async def run_in_thread(compute: Callable[[], _T]) -> _T:
+    """Return the result of ``compute``, or raise its error. ``asyncio.to_thread`` delays exit."""
+    outcome: Future[_T] = Future()
+
+    def run() -> tuple[()]:
+        if outcome.set_running_or_notify_cancel():
+            try:
+                outcome.set_result(compute())
+            except Exception as error:  # noqa: BLE001 - the caller gets it
+                outcome.set_exception(error)
+        return ()
+
+    result = asyncio.wrap_future(outcome)
+    BackgroundSearch(lambda _: None, run)
+    return await result

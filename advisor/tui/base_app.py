@@ -9,8 +9,10 @@ An unexpected exception exits the app and is made available to the caller of ``r
 
 from __future__ import annotations
 
+import asyncio
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
 from functools import partial
 from types import MappingProxyType
 from typing import Final, TypeVar
@@ -20,6 +22,7 @@ from textual.app import App
 from textual.css.query import NoMatches
 from textual.dom import DOMNode
 from textual.message import Message
+from textual.reactive import var
 from textual.timer import Timer
 from textual.widget import MountError
 from textual.worker import WorkerFailed
@@ -34,11 +37,17 @@ _ROUNDS: Final = 3
 _KEY_TIMEOUT_SECONDS: Final = 1.0
 """Timeout after which a key counts as handled even if its ``Follower`` was lost."""
 
+_BUSY_SECONDS: Final = 0.2
+"""A shorter wait is not shown, because the notice would only flicker."""
+_OTHER_INPUT: Final = (
+    events.Paste, events.MouseDown, events.MouseUp, events.MouseScrollDown, events.MouseScrollUp
+)  # fmt: skip
+
 
 class Follower(Message):
     """A marker that is queued behind a key, to detect when the key's effects are processed."""
 
-    def __init__(self, key: events.Key, rounds: int) -> None:
+    def __init__(self, key: events.Event, rounds: int) -> None:
         super().__init__()
         self.key = key
         self.rounds = rounds
@@ -53,14 +62,51 @@ class BaseApp(App[R]):
     """Custom keys by binding ID."""
     has_input = False
     """Whether the user has pressed a key or a mouse button."""
+    is_busy = var(False)
+    """Whether ``hold_input`` has lasted long enough to tell the user."""
 
     def __init__(self, *, ansi_color: bool | None = None) -> None:
         super().__init__(ansi_color=ansi_color)
-        self._typed: deque[events.Key] = deque()
+        self._typed: deque[events.Event] = deque()
         """The key being handled, followed by the queued keys."""
         self._follower_at: DOMNode = self
         self._patience: Timer | None = None
         self._is_holding = False
+        self._input_lock = asyncio.Lock()
+
+    @property
+    def is_computing(self) -> bool:
+        """Whether input waits for a result from a thread."""
+        return self._input_lock.locked()
+
+    @asynccontextmanager
+    async def hold_input(self) -> AsyncIterator[None]:
+        """Queue all input except Ctrl+C, until the caller has acted on what it awaits here.
+
+        Use it in a worker, because a message handler that waits stops its widget.
+        """
+        async with self._input_lock:
+            if self._typed and not self._is_holding:
+                self._typed.popleft()
+            # This takes the place of the key being handled, whose markers return too early.
+            self._typed.appendleft(stand_in := events.Event())
+            self._is_holding = False
+            timer = asyncio.get_running_loop().call_later(_BUSY_SECONDS, self._show_busy)
+            try:
+                yield
+            finally:
+                timer.cancel()
+                self.is_busy = False
+                self.call_later(self._follow_key, stand_in)
+
+    def _show_busy(self) -> None:
+        self.is_busy = True
+
+    def _must_queue(self, event: events.Event) -> bool:
+        """A paste or a click overtakes keys, but neither an edit nor input that waits for one."""
+        if isinstance(event, _OTHER_INPUT):
+            return not all(isinstance(each, events.Key) for each in self._typed)
+        return isinstance(event, events.Key)
 
     @property
     def _is_exiting(self) -> bool:
@@ -68,34 +114,37 @@ class BaseApp(App[R]):
         return self.return_value is not None or self.crash is not None
 
     async def on_event(self, event: events.Event) -> None:
-        """Queue key presses and pass all other events through immediately."""
+        """Queue the input that must wait, and pass all other events through immediately."""
         if isinstance(event, events.Key | events.MouseDown | events.Paste):
             self.has_input = True
         if isinstance(event, events.MouseDown) and self._is_holding:
             self._typed.clear()  # they were meant for the focus and the cursor before the click
-        if not isinstance(event, events.Key) or event.is_forwarded:
+        if event.is_forwarded or not self._must_queue(event):
             await super().on_event(event)
             return
         if self._is_exiting:
             return
-        if event.key == _INTERRUPT:
+        if isinstance(event, events.Key) and event.key == _INTERRUPT:
             self._typed.clear()  # like a terminal, Ctrl+C discards typed-ahead keys
             await super().on_event(event)
             return
         self._typed.append(event)
         if len(self._typed) == 1:
             await self._dispatch_next_key()
-        elif not (self._is_holding or self._follower_at.is_attached):  # a key closed a dialog
-            await self._finish_key(self._typed[0])
+        elif not (self._is_holding or self.is_computing or self._follower_at.is_attached):
+            await self._finish_key(self._typed[0])  # it closed a dialog
 
     async def _dispatch_next_key(self) -> None:
         key = self._typed[0]
-        self._is_holding = self.must_hold_key(key)
+        self._is_holding = isinstance(key, events.Key) and self.must_hold_key(key)
         if self._is_holding:
             return
-        self._patience = self.set_timer(_KEY_TIMEOUT_SECONDS, partial(self._finish_key, key))
-        if not self.intercept_key(key):
+        if not (isinstance(key, events.Key) and self.intercept_key(key)):
             await super().on_event(key)
+        self._follow_key(key)
+
+    def _follow_key(self, key: events.Event) -> None:
+        self._patience = self.set_timer(_KEY_TIMEOUT_SECONDS, partial(self._finish_key, key))
         self._post_key_marker(key, _ROUNDS)
 
     def must_hold_key(self, key: events.Key) -> bool:
@@ -117,8 +166,8 @@ class BaseApp(App[R]):
         """Handle ``key`` before any widget or binding sees it, or return False."""
         return False
 
-    def _post_key_marker(self, key: events.Key, rounds: int) -> None:
-        if not self._is_exiting:
+    def _post_key_marker(self, key: events.Event, rounds: int) -> None:
+        if self.screen_stack and not self._is_exiting:
             self._follower_at = self.focused or self.screen
             self._follower_at.post_message(Follower(key, rounds))
 
@@ -131,7 +180,7 @@ class BaseApp(App[R]):
             # Deferred so that any focus change in the app's queue is processed first.
             self.call_later(self._finish_key, follower.key)
 
-    async def _finish_key(self, key: events.Key) -> None:
+    async def _finish_key(self, key: events.Event) -> None:
         if self._is_exiting or not self._typed or self._typed[0] is not key:
             return
         if self._patience is not None:

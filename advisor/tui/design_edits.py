@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Final
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from textual.signal import Signal
 
@@ -11,6 +14,7 @@ from advisor.actions.company_defaults import (
     DefaultsByEnvironment,
     replace_defaults,
 )
+from advisor.errors import AdvisorError
 from advisor.inputs import LoadedDesign
 from advisor.model.derived_fields import (
     has_derived_architecture,
@@ -21,6 +25,9 @@ from advisor.model.derived_fields import (
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
 from advisor.session import Changes, DesignEvaluator, EditedQuestion, Session, apply_changes
+from advisor.tui.background import run_in_thread
+from advisor.tui.base_app import BaseApp
+from advisor.tui.preview_thread import ThreadSession, simulate_scenarios
 
 if TYPE_CHECKING:
     from textual.dom import DOMNode
@@ -30,9 +37,13 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.decisions import Decision
     from advisor.formats.vpc.selection import VpcSelection
+    from advisor.recommend.edit import Edit
     from advisor.tui import WizardContext
 
-_DEFAULTS_NOTE_SECONDS: Final = 15
+_T = TypeVar("_T")
+
+_CHANGED_BY_SAVING: Final = ("name", "title", "story", "sources", "origin")
+_NOTE_SECONDS: Final = 15
 
 
 class DesignEdits:
@@ -77,6 +88,8 @@ class DesignEdits:
             keeps_answers=True,
             is_preset=made_from == "preset",
         )
+        self.thread_session = ThreadSession(self.session)
+        self._confirmation: Edit | None = None
         self._inherits_description = self.is_new and not is_recovered
         self._owner, self._defaults = owner, defaults
         self.loaded = loaded if loaded and loaded.imported else None
@@ -117,14 +130,17 @@ class DesignEdits:
     @property
     def defaults(self) -> CompanyDefaults | None:
         """The defaults for the environment of a design that is new and has no file yet."""
+        return self._get_defaults(self.design)
+
+    def _get_defaults(self, design: Design) -> CompanyDefaults | None:
         if self._defaults is None or self.origin:
             return None
-        return self._defaults[self.design.goals.environment]
+        return self._defaults[design.goals.environment]
 
     def announce_defaults(self) -> None:
         """Show which answers come from which file, since a file can grant admin access."""
         for note in self.defaults.list_notes(self.design) if self.defaults else ():
-            self._owner.app.notify(note, timeout=_DEFAULTS_NOTE_SECONDS, markup=False)
+            self._owner.app.notify(note, timeout=_NOTE_SECONDS, markup=False)
 
     def translate_changes(self, changes: Changes) -> Changes:
         """Return changes to the design of ``evaluation`` as changes to ``design``."""
@@ -134,24 +150,99 @@ class DesignEdits:
         """Apply ``changes`` and return whether the design changed. Raises ``DesignError``."""
         return self.replace(apply_changes(self.design, changes), label)
 
-    def answer(self, decision: Decision, value: Any, pool: str | None = None) -> bool:
-        """Answer a question and return whether the design changed. Raises ``DesignError``."""
-        before = self.defaults
-        changed = self.session.answer(decision, value, pool)
-        if before and (after := self.defaults) and after != before:
-            self.session.amend(
-                replace_defaults(self.design, before, after, self.session.recommender)
-            )
+    async def compute(self, derive: Callable[[Session], _T]) -> _T:
+        """Run ``derive`` in a thread while input waits, and return its result for ``design``.
+
+        Await this in a worker. ``derive`` gets a copy of the session, which it must not edit.
+        """
+        app, shared = self._owner.app, self.thread_session
+        assert isinstance(app, BaseApp)
+        async with app.hold_input():
+            while True:
+                session = shared.get_copy()
+                result = await run_in_thread(partial(shared.run_in_turn, partial(derive, session)))
+                if session.design is self.design:  # a cluster's files can change at any time
+                    return result
+
+    async def edit(
+        self,
+        prepare: Callable[[Session], Edit],
+        label: str,
+        question: EditedQuestion | None = None,
+    ) -> bool:
+        """Compute an edit and commit it. Raises ``AdvisorError``."""
+
+        def derive(session: Session) -> Edit:
+            edit = self._follow_defaults(prepare(session), session)
+            simulate_scenarios(edit.evaluation)
+            return edit
+
+        return self.commit(await self.compute(derive), label, question)
+
+    def _follow_defaults(self, edit: Edit, session: Session) -> Edit:
+        before, after = self._get_defaults(edit.before), self._get_defaults(edit.design)
+        if before is None or after is None or after == before:
+            return edit
+        session = session.copy()
+        session.commit(edit, "")
+        design = replace_defaults(edit.design, before, after, session.recommender)
+        return replace(edit, design=design)
+
+    def commit(self, edit: Edit, label: str, question: EditedQuestion | None = None) -> bool:
+        """Take an edit of ``design``, show its notes, and return whether the design changed."""
+        assert edit.before == self.design, "the edit would undo a later one"
+        defaults = self.defaults
+        changed = self.session.commit(edit, label, question)
+        if self.defaults != defaults:
             self.announce_defaults()
+        if edit.notes:
+            self._owner.app.notify("\n".join(edit.notes), timeout=_NOTE_SECONDS, markup=False)
         return self._finish_edit(changed=changed)
 
-    def hand_back(self, decision: Decision, pool: str | None = None) -> bool:
-        """Let an answer follow the recommendation again. Raises ``AdvisorError``."""
-        return self._finish_edit(changed=self.session.hand_back(decision, pool))
+    async def answer(
+        self, decision: Decision, value: Any, pool: str | None = None, preview: Edit | None = None
+    ) -> bool:
+        """Answer a question, with its ``preview`` if that still holds. Raises ``AdvisorError``."""
+        question = EditedQuestion(decision.id, pool)
+        if preview and self.can_commit(preview):
+            return self.commit(preview, decision.title, question)
+        return await self.edit(
+            lambda session: session.prepare_answer(decision, value, pool), decision.title, question
+        )
 
-    def move_into_vpc(self, selection: VpcSelection) -> bool:
+    def can_commit(self, edit: Edit) -> bool:
+        """Return whether ``edit`` starts from ``design``, and needs no other company defaults."""
+        return edit.before == self.design and self._get_defaults(edit.design) == self.defaults
+
+    async def hand_back(self, decision: Decision, pool: str | None = None) -> bool:
+        """Let an answer follow the recommendation again. Raises ``AdvisorError``."""
+        question = EditedQuestion(decision.id, pool)
+        return await self.edit(
+            lambda session: session.prepare_hand_back(decision, pool), decision.title, question
+        )
+
+    async def move_into_vpc(self, selection: VpcSelection) -> bool:
         """Use an existing VPC and return whether the design changed. Raises ``AdvisorError``."""
-        return self._finish_edit(changed=self.session.move_into_vpc(selection.build_answers()))
+        answers = selection.build_answers()
+        return await self.edit(
+            lambda session: session.prepare_vpc(answers), "Existing VPC", EditedQuestion("vpc")
+        )
+
+    async def confirm_nodes(self) -> Sequence[str]:
+        """Schedule the pods in all arrival orders, once for each design. Return the notes."""
+        edit = self._confirmation
+        saved = {field: getattr(self.design, field) for field in _CHANGED_BY_SAVING}
+        if edit and edit.design.model_copy(update=saved) == self.design:
+            return edit.notes
+        try:
+            edit = await self.compute(Session.prepare_confirmation)
+        except AdvisorError as problem:  # it must not keep the user from saving
+            text = f"Cannot check that the pods fit the nodes. {problem.message}"
+            self._owner.app.notify(text, severity="warning", timeout=_NOTE_SECONDS, markup=False)
+            return (text,)
+        self.commit(edit, "Add a missing node")
+        self._confirmation = replace(edit, design=self.design)
+        return edit.notes
 
     def set_environment(self, environment: str) -> None:
         """Set what an opened cluster is used for. One key says it again, so it needs no saving."""

@@ -52,7 +52,7 @@ _REMOVED_GROUPS: Final = {
     "topology": "Problems lists the failures, and `k8s-advisor whatif` simulates any other",
     "variants": "Problems lists the savings, and `k8s-advisor explore` lists other designs",
 }
-_NEW_DEFAULT_KEYS: Final = frozenset({"1", "2", "3", "4", "a", "b", "d", "m", "w", "x", "z"})
+_NEW_DEFAULT_KEYS: Final = frozenset({"1", "2", "3", "4", "a", "b", "d", "f", "m", "w", "x", "z"})
 """Earlier releases accepted these for other actions, so a setting wins over their default."""
 _NEWLY_BOUND: Final = frozenset(
     {

@@ -1,7 +1,4 @@
-"""Evaluates the options of a question in a thread, for a design with manifests.
-
-One option of such a design can simulate pods for seconds, and no key could interrupt that.
-"""
+"""Derives designs in threads, because one can take seconds and no key could interrupt that."""
 
 from __future__ import annotations
 
@@ -10,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from threading import Lock
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from textual.message import Message
 from textual.message_pump import MessagePump
@@ -20,9 +17,42 @@ from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.decision.state import Previews
 
 if TYPE_CHECKING:
+    from advisor.evaluate import Evaluation
     from advisor.model.design import Design
     from advisor.recommend import Recommender
     from advisor.session import Session
+
+_T = TypeVar("_T")
+
+
+class ThreadSession:
+    """One copy of a session for the previews and the edits, so that no option is derived twice.
+
+    Threads take turns with the copy, and never change its design.
+    """
+
+    def __init__(self, original: Session) -> None:
+        self.original = original
+        self._known: tuple[Session, Recommender] | None = None
+        self._turn, self._next_turn = Lock(), Lock()
+
+    def get_copy(self) -> Session:
+        """Return the copy for the current design. Call this in the interface thread."""
+        # A session has a new recommender after each answer and each price refresh.
+        known, recommender = self._known, self.original.recommender
+        if not (known and known[0].design is self.original.design and known[1] is recommender):
+            known = self._known = self.original.copy(), recommender
+        return known[0]
+
+    def run_in_turn(self, compute: Callable[[], _T]) -> _T:
+        """Wait until no other thread uses a copy, and return the result of ``compute``."""
+        with self._next_turn:  # with one lock, a thread in a loop would always get it back
+            self._turn.acquire()
+        try:
+            BackgroundSearch.stop_if_cancelled()
+            return compute()
+        finally:
+            self._turn.release()
 
 
 @dataclass
@@ -37,15 +67,12 @@ class _Request:
 class PreviewThread:
     """Evaluates one question at a time, and remembers the results until the next edit."""
 
-    def __init__(self, owner: MessagePump, session: Session) -> None:
+    def __init__(self, owner: MessagePump, session: ThreadSession) -> None:
         self._owner, self._session = owner, session
         self._request: _Request | None = None
         self._search: BackgroundSearch | None = None
-        self._one_at_a_time = Lock()
-        """A stopped search still finishes its option, and many at once would starve the keys."""
         self._complete: dict[Hashable, Previews] = {}
-        self._design: Design | None = None
-        self._recommender: Recommender | None = None
+        self._copy: Session | None = None
 
     def start(
         self,
@@ -55,17 +82,19 @@ class PreviewThread:
     ) -> None:
         """Run ``evaluate`` on a copy of the session. ``show`` is called in the owner's thread."""
         self.stop()
-        self._forget_outdated_results()
+        session = self._session.get_copy()
+        if session is not self._copy:
+            self._copy, self._complete = session, {}
         if key in self._complete:
             show(self._complete[key])
             return
-        session = self._session.copy()
 
         def iter_results() -> Iterator[Previews]:
             # The question may be about a node group that an edit has just removed.
-            with self._one_at_a_time, suppress(AdvisorError):
-                BackgroundSearch.stop_if_cancelled()
-                yield from evaluate(session)
+            with suppress(AdvisorError):
+                steps = evaluate(session)
+                while previews := self._session.run_in_turn(lambda: next(steps, None)):
+                    yield previews
 
         self._request = _Request(key, session.design, show)
         post = partial(self._owner.call_later, self._receive, self._request)
@@ -78,7 +107,7 @@ class PreviewThread:
             self._search.stop()
 
     def _receive(self, request: _Request, message: Message) -> None:
-        if request is not self._request or request.design is not self._session.design:
+        if request is not self._request or request.design is not self._session.original.design:
             return
         if isinstance(message, Result):
             if message.value.is_complete:
@@ -87,8 +116,8 @@ class PreviewThread:
         elif isinstance(message, Finished) and message.problem is not None:
             self._owner.app.notify(message.problem.message, severity="warning", markup=False)
 
-    def _forget_outdated_results(self) -> None:
-        """A session has a new recommender after each answer and each price refresh."""
-        design, recommender = self._session.design, self._session.recommender
-        if design is not self._design or recommender is not self._recommender:
-            self._design, self._recommender, self._complete = design, recommender, {}
+
+def simulate_scenarios(*evaluations: Evaluation | None) -> None:
+    """Fill the cache of failure scenarios, which would otherwise be simulated while painting."""
+    for evaluation in filter(None, evaluations):
+        list(evaluation.scenarios)

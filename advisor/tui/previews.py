@@ -1,12 +1,10 @@
-"""Evaluates the options of the active question between key presses, or in a thread."""
+"""Evaluates the options of the active question in a thread."""
 
 from __future__ import annotations
 
-import contextlib
 from asyncio import Handle
 from collections.abc import Callable, Iterator
-from time import perf_counter
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from textual.widget import Widget
 
@@ -14,7 +12,7 @@ from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
 from advisor.tui.answers import get_value_after_choice, parse_typed_answer
 from advisor.tui.decision.state import Previews
-from advisor.tui.preview_thread import PreviewThread
+from advisor.tui.preview_thread import PreviewThread, ThreadSession, simulate_scenarios
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.timers import call_after
@@ -24,9 +22,6 @@ if TYPE_CHECKING:
     from advisor.session import Session
 
 _TYPING_SECONDS: Final = 0.15
-_SLICE_SECONDS: Final = 0.012
-_PAUSE_SECONDS: Final = 0.002
-"""The time between two slices, in which keys are handled."""
 IDLE_SECONDS: Final = 0.05
 _MAX_PREVIEWED_OPTIONS: Final = 40
 """The number of options nearest the cursor that are evaluated."""
@@ -42,12 +37,13 @@ class OptionPreviewer:
     Pending work is dropped when the design or the active question changes.
     """
 
-    def __init__(self, owner: Widget, session: Session, show: ShowPreviews) -> None:
+    def __init__(self, owner: Widget, session: ThreadSession, show: ShowPreviews) -> None:
         """Create the previewer. ``show`` receives the results as they arrive."""
-        self._owner, self._session, self._show = owner, session, show
+        self._owner, self._session, self._show = owner, session.original, show
         self._timer: Handle | None = None
         self._typing_timer: Handle | None = None
         self._thread = PreviewThread(owner, session)
+        self._typing_thread = PreviewThread(owner, session)
 
     def start(
         self,
@@ -79,13 +75,14 @@ class OptionPreviewer:
         """Evaluate ``text`` as an answer after typing pauses."""
 
         def evaluate() -> None:
-            row = None
-            with contextlib.suppress(AdvisorError):  # invalid input is reported on Enter
+            try:
                 value = parse_typed_answer(question, text, self._session.design)
-                assert question.decision is not None
-                row = self._session.preview(question.decision, value, question.pool)
-            show(row)
+            except AdvisorError:  # invalid input is reported on Enter
+                show(None)
+            else:
+                start_answer_preview(self._typing_thread, question, value, show)
 
+        self._typing_thread.stop()
         if self._typing_timer is not None:
             self._typing_timer.cancel()
         self._typing_timer = call_after(self._owner, _TYPING_SECONDS, evaluate)
@@ -97,42 +94,36 @@ class OptionPreviewer:
                 timer.cancel()
         self._timer = self._typing_timer = None
         self._thread.stop()
+        self._typing_thread.stop()
 
     def _evaluate(
         self, question: WizardQuestion, cursor: int, show: Callable[[Previews], None]
     ) -> None:
-        """Use slices where an option is quick, because they also fill the session's caches."""
-        if not self._session.design.workload.shapes:
-            self._run(iter_previews(self._session, question, cursor), show)
-            return
-
         def evaluate(session: Session) -> Iterator[Previews]:
             # The next question has no instance types yet, because it has not been opened.
             is_open = question.choices or question.kind is not QuestionKind.POOLS
             opened = question if is_open else shorten_option_list(question, session)
-            return iter_previews(session, opened, cursor)
+            for previews in iter_previews(session, opened, cursor):
+                simulate_scenarios(*(row.evaluation for row in previews.rows.values()))
+                yield previews
 
         is_partial = len(question.choices) > _MAX_PREVIEWED_OPTIONS
         key = question.key, question.pool, cursor if is_partial else 0
         self._thread.start(key, evaluate, show)
 
-    def _run(self, steps: Iterator[Previews], show: Callable[[Previews], None]) -> None:
-        design = self._session.design
 
-        def run_slice() -> None:
-            if self._session.design is not design:
-                return
-            try:
-                end, previews = perf_counter() + _SLICE_SECONDS, next(steps)
-                while not previews.is_complete and perf_counter() < end:
-                    previews = next(steps)
-            except AdvisorError:  # the question is about a node group that an edit has just removed
-                return
-            if not previews.is_complete:
-                self._timer = call_after(self._owner, _PAUSE_SECONDS, run_slice)
-            show(previews)
+def start_answer_preview(
+    thread: PreviewThread, question: WizardQuestion, value: Any, show: Callable[[OptionRow], None]
+) -> None:
+    """Evaluate one answer that the question's table does not list."""
 
-        run_slice()
+    def evaluate(session: Session) -> Iterator[Previews]:
+        assert question.decision is not None
+        row = session.preview(question.decision, value, question.pool)
+        simulate_scenarios(row.evaluation)
+        yield Previews({0: row})
+
+    thread.start(question.key, evaluate, lambda previews: show(previews.rows[0]))
 
 
 def iter_previews(session: Session, question: WizardQuestion, cursor: int) -> Iterator[Previews]:

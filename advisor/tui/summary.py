@@ -24,6 +24,7 @@ from advisor.tui.theme import (
     ERROR,
     FAINT,
     FRAME,
+    KEY,
     MUTED,
     SEVERITY_SYMBOLS,
     SUCCESS,
@@ -79,12 +80,12 @@ def misses_budget_at_high_spot_prices(evaluation: Evaluation) -> bool:
     return bool(bill.fits_budget(budget)) and bill.spot_range.high > budget
 
 
-def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
+def render_requirements(evaluation: Evaluation, width: int, fit_key: str = "") -> list[Content]:
     """Render the budget and each required scenario as met or missed, with any exceptions."""
     requirements = list_requirements(evaluation)
     lines = []
     for requirement in requirements:
-        lines += _render_requirement(requirement, evaluation, width)
+        lines += _render_requirement(requirement, evaluation, width, fit_key)
     if all(requirement.id != _BUDGET for requirement in requirements):
         lines.append(Content.styled("· No budget set", FAINT))
     if all(requirement.id == _BUDGET for requirement in requirements):
@@ -95,11 +96,13 @@ def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
 
 
 def _render_requirement(
-    requirement: Requirement, evaluation: Evaluation, width: int
+    requirement: Requirement, evaluation: Evaluation, width: int, fit_key: str
 ) -> list[Content]:
     symbol, verdict, style = _VERDICTS[requirement.met]
     title = Content.assemble((f"{symbol} ", style), _name_requirement(requirement, evaluation))
-    if requirement.id == _BUDGET:
+    if hint := _render_fit_hint(requirement, fit_key):
+        title += hint
+    elif requirement.id == _BUDGET:
         title += _render_gauge(evaluation, width - title.cell_length - len(" unknown"), style)
     lines = _wrap_row(title, Content.styled(verdict, style), width)
     if requirement.exceptions:
@@ -107,6 +110,12 @@ def _render_requirement(
     if requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation):
         lines.append(Content(" ") + _AT_TYPICAL_PRICES)
     return lines
+
+
+def _render_fit_hint(requirement: Requirement, key: str) -> Content:
+    if not key or requirement.id != _BUDGET or requirement.met is not False:
+        return Content()
+    return Content.assemble((" (", MUTED), (key, KEY), (" to fit)", MUTED))
 
 
 def _render_exceptions(workloads: Sequence[str], width: int) -> Content:
@@ -168,7 +177,9 @@ def _render_gauge(evaluation: Evaluation, room: int, style: str) -> Content:
     return Content.assemble(" ", ("━" * used, style), ("─" * (length - used), FRAME))
 
 
-def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool = True) -> Content:
+def render_summary_line(
+    evaluation: Evaluation, width: int, *, with_total: bool = True, fit_key: str = ""
+) -> Content:
     """Render the cost and the requirements on one line, missed first."""
     requirements = _sort_by_urgency(evaluation)
     parts = [render_total(evaluation) if with_total else Content()]
@@ -186,6 +197,9 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
         is_at_risk = requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation)
         if is_at_risk and part.cell_length + _AT_TYPICAL_PRICES.cell_length <= available:
             part += _AT_TYPICAL_PRICES
+        hint = _render_fit_hint(requirement, fit_key)
+        if part.cell_length + hint.cell_length <= available:
+            part += hint
         parts.append(part)
         room -= part.cell_length + 3
     room = width - Content("   ").join(parts).cell_length
@@ -206,15 +220,20 @@ def _list_price_caveats(evaluation: Evaluation, subject: str) -> list[Content]:
 
 
 def render_summary(
-    evaluation: Evaluation, width: int, height: int, *, with_findings: bool = True
+    evaluation: Evaluation,
+    width: int,
+    height: int,
+    *,
+    with_findings: bool = True,
+    fit_key: str = "",
 ) -> list[Content]:
     """Render the cost and requirements, then as many scenarios and findings as fit."""
     total, basis = render_total(evaluation), render_price_basis(evaluation)
     fits = total.cell_length + basis.cell_length + 2 <= width
     lines = [align_right(total, basis, width)] if fits else [total, basis]
-    requirements = render_requirements(evaluation, width)
+    requirements = render_requirements(evaluation, width, fit_key)
     if len(lines) + len(requirements) > height:
-        return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1)]
+        return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1, fit_key)]
     exclusions = format_exclusions(evaluation.bill)
     if exclusions and len(lines) + len(requirements) < height:
         lines.insert(1, Content.styled(exclusions, MUTED))
@@ -226,13 +245,15 @@ def render_summary(
     return lines
 
 
-def _abbreviate_requirements(evaluation: Evaluation, width: int, height: int) -> list[Content]:
+def _abbreviate_requirements(
+    evaluation: Evaluation, width: int, height: int, fit_key: str
+) -> list[Content]:
     """Fit the requirements into ``height`` lines, missed first, and count the rest."""
     requirements = _sort_by_urgency(evaluation)
     lines: list[Content] = []
     for position, requirement in enumerate(requirements):
         rest = requirements[position:]
-        row = _render_requirement(requirement, evaluation, width)
+        row = _render_requirement(requirement, evaluation, width, fit_key)
         if len(lines) + len(row) + bool(rest[1:]) > height:
             return [*lines, _count_requirements(rest, width, more=position > 0)]
         lines += row

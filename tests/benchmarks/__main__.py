@@ -18,6 +18,7 @@ from tests.benchmarks import (
     against_release,
     billing,
     breaking,
+    budgets,
     editing,
     existing_vpcs,
     exporting,
@@ -60,6 +61,8 @@ GROUPS: dict[str, Callable[[Path], list[Measurement]]] = {
     "wizard": painting.measure,
     "answers": editing.measure,
     "release": against_release.measure,
+    "budget-route": budgets.measure_route,
+    "budget-propose": budgets.measure_propose,
 }
 
 
@@ -93,12 +96,12 @@ def _document(rows: list[dict[str, Any]], seconds: float) -> dict[str, Any]:
 
 
 def _table(rows: list[dict[str, Any]], seconds: float) -> str:
-    lines = [f"{'':<34}{'median':>10}{'p95':>10}{'ratio':>8}"]
+    lines = [f"{'':<50}{'median':>10}{'p95':>10}{'ratio':>8}"]
     for row in rows:
         ratio = f"{row['ratio']:.2f}" if row["ratio"] is not None else ""
         unit = row["unit"]
         lines.append(
-            f"{row['name']:<34}{row['median']:>7.1f} {unit}{row['p95']:>7.1f} {unit}{ratio:>8}"
+            f"{row['name']:<50}{row['median']:>7.1f} {unit}{row['p95']:>7.1f} {unit}{ratio:>8}"
         )
     floors = {row["floor"] for row in rows if row["floor"]}
     lines += ["", *(f"ratio: median to that of {floor!r}" for floor in sorted(floors))]

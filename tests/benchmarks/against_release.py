@@ -19,30 +19,40 @@ from tests.benchmarks.starting import environment
 RELEASE = "14230dbb"
 _SLOW_ROUNDS = 3
 _QUICK_ROUNDS = 15
-_ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[2]
 _CHECKED_FILES = {
     "eksctl": "manifests/eksctl-by-hand.yaml",
     "kops": "manifests/kops-ha-kops.yaml",
 }
 _MEASURE_CHILD = """
 import resource, subprocess, sys
-subprocess.run(sys.argv[1:], check=True)
+done = subprocess.run(sys.argv[1:])
 usage = resource.getrusage(resource.RUSAGE_CHILDREN)
 print(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
+sys.exit(done.returncode)
 """
 """A process inherits the peak memory of its parent, so a small one has to start it."""
+_IMPORT_ALL = """
+import advisor, contextlib, pkgutil
+for module in pkgutil.walk_packages(advisor.__path__, "advisor."):
+    if not module.name.endswith("__main__"):
+        with contextlib.suppress(ImportError):  # it needs an extra
+            __import__(module.name)
+"""
 
 
 class Usage(NamedTuple):
     seconds: float
     peak_mib: float
     output: str = ""
+    pause_ms: float = 0.0
 
 
 class Revision:
     """Runs the code in ``tree``, with this environment's dependencies and a home of its own."""
 
-    def __init__(self, tree: Path, folder: Path) -> None:
+    def __init__(self, tree: Path, folder: Path, name: str = "") -> None:
+        self.name = name
         self._folder, self._home = folder, folder / "home"
         self._home.mkdir(parents=True)
         self._environment = environment(self._home) | {
@@ -57,8 +67,13 @@ class Revision:
         self.propose("--pods", "5000", "--name", "large")
         self.open_export_tab()
 
-    def propose(self, *arguments: str) -> Usage:
-        return self._run("-m", "advisor", "propose", *arguments)
+    def compile(self) -> None:
+        """Compile the rules, and the bytecode of every module with what it imports."""
+        self._run("-c", _IMPORT_ALL)
+        self.propose("--pods", "10")
+
+    def propose(self, *arguments: str, exit_code: int = 0) -> Usage:
+        return self._run("-m", "advisor", "propose", *arguments, exit_code=exit_code)
 
     def check(self, file: Path) -> Usage:
         """Check ``file`` with compiled rules, and without the result of an earlier round."""
@@ -66,15 +81,22 @@ class Revision:
         return self._run("-m", "advisor", "check", str(file), "--fail-on", "never")
 
     def open_export_tab(self) -> Usage:
-        # In the same home, the wizard would reopen the design at that tab.
+        usage = self._run_wizard("export_tab.py", "large-recommended")
+        return usage._replace(seconds=float(usage.output))
+
+    def walk_route(self, manifests: Path, budget: str) -> Usage:
+        usage = self._run_wizard("wizard_route.py", str(manifests), budget)
+        seconds, pause = map(float, usage.output.split())
+        return usage._replace(seconds=seconds, pause_ms=1000 * pause)
+
+    def _run_wizard(self, script: str, *arguments: str) -> Usage:
+        # In the same home, the wizard would reopen the design where it was left.
         home = self._folder / "wizard"
         shutil.rmtree(home, ignore_errors=True)
         shutil.copytree(self._home, home)
-        script = Path(__file__).with_name("export_tab.py")
-        usage = self._run("-P", str(script), str(home), "large-recommended")
-        return usage._replace(seconds=float(usage.output))
+        return self._run("-P", str(Path(__file__).with_name(script)), str(home), *arguments)
 
-    def _run(self, *arguments: str) -> Usage:
+    def _run(self, *arguments: str, exit_code: int = 0) -> Usage:
         done = subprocess.run(
             [sys.executable, "-c", _MEASURE_CHILD, sys.executable, *arguments],
             cwd=self._folder,
@@ -83,7 +105,7 @@ class Revision:
             text=True,
             check=False,
         )
-        if done.returncode:
+        if done.returncode != exit_code:
             raise RuntimeError(f"{arguments}: {done.stderr}")
         *output, figures = done.stdout.splitlines()
         seconds, peak_mib = map(float, figures.split())
@@ -93,11 +115,11 @@ class Revision:
 def measure(home: Path) -> list[Measurement]:
     """Return each figure of the release, followed by this checkout's as a ratio to it."""
     folder = home / "against-release"
-    release = Revision(extract_release(folder / "tree"), folder / "release")
-    checkout = Revision(_ROOT, folder / "checkout")
+    release = Revision(extract_release(folder / "tree"), folder / "release", RELEASE)
+    checkout = Revision(ROOT, folder / "checkout")
     release.warm_up()
     checkout.warm_up()
-    compare = partial(_compare, release, checkout)
+    compare = partial(compare_revisions, release, checkout)
     measurements: list[Measurement] = []
     for count in (30, 100):
         file = folder / f"deployments-{count}.yaml"
@@ -108,7 +130,7 @@ def measure(home: Path) -> list[Measurement]:
         "propose, 600 pods", _propose("--pods", "600"), rounds=_QUICK_ROUNDS, with_memory=True
     )
     for name, file in _CHECKED_FILES.items():
-        check = partial(Revision.check, file=_ROOT / "tests" / "corpus" / file)
+        check = partial(Revision.check, file=ROOT / "tests" / "corpus" / file)
         measurements += compare(f"check, {name}", check, rounds=_QUICK_ROUNDS)
     return measurements
 
@@ -117,7 +139,7 @@ def _propose(*arguments: str) -> Callable[[Revision], Usage]:
     return lambda revision: revision.propose(*arguments)
 
 
-def _compare(
+def compare_revisions(
     release: Revision,
     checkout: Revision,
     name: str,
@@ -130,22 +152,22 @@ def _compare(
     for _ in range(rounds):
         before.append(run(release))
         after.append(run(checkout))
-    floor = f"{name}, {RELEASE}"
-    yield Measurement(floor, tuple(each.seconds for each in before), unit="s")
-    yield Measurement(name, tuple(each.seconds for each in after), floor, unit="s")
+    figures = [(name, "seconds", "s")]
     if with_memory:
-        floor = f"  peak memory, {RELEASE}"
-        yield Measurement(floor, tuple(each.peak_mib for each in before), unit="MiB")
-        yield Measurement("  peak memory", tuple(each.peak_mib for each in after), floor, "MiB")
+        figures.append((f"{name}: peak memory", "peak_mib", "MiB"))
+    if before[0].pause_ms:
+        figures.append((f"{name}: longest pause", "pause_ms", "ms"))
+    for title, field, unit in figures:
+        floor = f"{title}, {release.name}"
+        yield Measurement(floor, tuple(getattr(each, field) for each in before), unit=unit)
+        yield Measurement(title, tuple(getattr(each, field) for each in after), floor, unit)
 
 
-def extract_release(tree: Path) -> Path:
+def extract_release(tree: Path, commit: str = RELEASE) -> Path:
     tree.mkdir(parents=True)
-    archive = subprocess.run(
-        ["git", "archive", RELEASE], cwd=_ROOT, capture_output=True, check=False
-    )
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
     if archive.returncode:
-        raise RuntimeError(f"This benchmark needs a clone with the commit {RELEASE}.")
+        raise RuntimeError(f"This benchmark needs a clone with the commit {commit}.")
     subprocess.run(["tar", "-x", "-C", str(tree)], input=archive.stdout, check=True)
     return tree
 

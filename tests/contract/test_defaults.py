@@ -91,8 +91,8 @@ def iter_new_designs(context, environment):
     )
     opening = prepare_wizard(context, "ha-kops", InputOptions())
     work = OpenDesign.from_source(AdvisorApp(opening), opening, opening.source)
-    with patch.object(work, "announce_defaults"):
-        work.answer(get_question("environment"), environment)
+    with patch.object(work, "announce_defaults"), patch.object(AdvisorApp, "call_later"):
+        asyncio.run(work.answer(get_question("environment"), environment))
     yield work.design
     with (
         chdir(context.project.folder),

@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import asyncio
+import threading
+import traceback
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from syrupy.assertion import SnapshotAssertion
+from textual.pilot import Pilot
 
 from advisor import presets
 from advisor.catalog import Catalog, bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model.design import Design
+from advisor.recommend.deriver import Deriver
 from advisor.rules import (
     Finding,
     Findings,
@@ -30,6 +35,39 @@ from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
 from tests.support.dates import TODAY
 from tests.support.snapshots import TextSnapshot
+from tools.wizard_screen import is_input_held, wait_for_screen
+
+
+@pytest.fixture(autouse=True)
+def derivations(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[threading.Thread]]:
+    """The thread of each derivation. A test fails if the wizard derives in the interface thread."""
+    threads, callers, build_ideal = [], set(), Deriver.build_ideal
+
+    def record(*arguments, **options):
+        threads.append(threading.current_thread())
+        if asyncio._get_running_loop() is not None:
+            for frame, line in traceback.walk_stack(None):
+                if (module := frame.f_globals.get("__name__", "")).startswith("advisor.tui"):
+                    callers.add(f"{module}:{line}")
+        return build_ideal(*arguments, **options)
+
+    monkeypatch.setattr(Deriver, "build_ideal", record)
+    yield threads
+    assert not callers, "The interface thread derived a design."
+
+
+@pytest.fixture(autouse=True)
+def wait_for_held_keys(monkeypatch: pytest.MonkeyPatch) -> None:
+    """``Pilot.press`` returns once its keys are handled, but does not know that they can wait."""
+    press = Pilot.press
+
+    async def press_and_wait(pilot: Pilot, *keys: str) -> None:
+        for key in keys:
+            await press(pilot, key)
+            if is_input_held(pilot.app):
+                await wait_for_screen(pilot)
+
+    monkeypatch.setattr(Pilot, "press", press_and_wait)
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from advisor.recommend.answers import get_question
 from advisor.session import Session
 from advisor.tui import previews
 from advisor.tui.decision.state import Previews
-from advisor.tui.preview_thread import PreviewThread
+from advisor.tui.preview_thread import PreviewThread, ThreadSession
 from advisor.tui.screens.export_comparisons import Comparisons, DesignComparer
 from tests.tui.test_export_page import load_named
 from tests.tui.test_new_design import User
@@ -64,7 +64,7 @@ def run_thread(thread, owner, key="nat", meanwhile=lambda: None):
 
 
 def test_previews_are_remembered_for_their_question(session):
-    thread = PreviewThread(owner := Owner(), session)
+    thread = PreviewThread(owner := Owner(), ThreadSession(session))
     assert run_thread(thread, owner) == [PARTIAL, COMPLETE]
     assert run_thread(thread, owner, "cni") == [PARTIAL, COMPLETE]
     assert run_thread(thread, owner) == [COMPLETE]
@@ -73,7 +73,7 @@ def test_previews_are_remembered_for_their_question(session):
 
 @pytest.mark.parametrize("change", ["edit", "prices"])
 def test_previews_are_forgotten_after_a_change(session, judge, change):
-    thread = PreviewThread(owner := Owner(), session)
+    thread = PreviewThread(owner := Owner(), ThreadSession(session))
     run_thread(thread, owner)
     if change == "edit":
         session.apply({"name": "other"})
@@ -84,7 +84,7 @@ def test_previews_are_forgotten_after_a_change(session, judge, change):
 
 @pytest.mark.parametrize("change", ["edit", "stop"])
 def test_previews_that_were_on_their_way_are_dropped(session, change):
-    thread = PreviewThread(owner := Owner(), session)
+    thread = PreviewThread(owner := Owner(), ThreadSession(session))
     meanwhile = thread.stop if change == "stop" else lambda: session.apply({"name": "other"})
     assert run_thread(thread, owner, meanwhile=meanwhile) == []
 
@@ -94,7 +94,7 @@ def test_only_a_defect_in_the_previews_is_reported(session, error, notes):
     def fail(_):
         raise error
 
-    PreviewThread(owner := Owner(), session).start("nat", fail, pytest.fail)
+    PreviewThread(owner := Owner(), ThreadSession(session)).start("nat", fail, pytest.fail)
     owner.receive(1)[0]()
     assert len(owner.notes) == notes
 

@@ -118,12 +118,12 @@ async def test_the_defaults_are_shown_and_follow_the_environment_until_saving(st
         work, environment = user.app.work, get_question("environment")
         assert "team's defaults" in await user.read()
         assert f"admin {ARN}" in list_notifications(user)[0]
-        work.answer(environment, "development")
+        await work.answer(environment, "development")
         assert (user.design.account.id, user.design.identity.roles) == (DEV, ())
         work.undo()
         assert (user.design.account.id, len(user.design.identity.roles)) == (None, 1)
         work.storage.save("shop")
-        work.answer(environment, "development")
+        await work.answer(environment, "development")
         assert (user.design.account.id, len(user.design.identity.roles)) == (None, 1)
 
 

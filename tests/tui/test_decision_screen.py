@@ -156,6 +156,5 @@ async def test_the_options_are_compared_even_if_the_process_stalls(wizard, monke
             # To Textual's timers, 10 ms pass between any two readings of the clock.
             readings = itertools.count(time.monotonic(), 0.01)
             patch.setattr("textual.timer._time", SimpleNamespace(get_time=lambda: next(readings)))
-            patch.setattr("advisor.tui.previews._SLICE_SECONDS", 0)
             app.screen.open_question("nat")
             assert "Recommended" in await wait_for_screen(pilot, lambda text: "Recommended" in text)

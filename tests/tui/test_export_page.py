@@ -274,7 +274,7 @@ async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, sto
     app = wizard(source=LoadedDesign(InputKind.SAVED, changed, store.save("mine", changed)))
     async with app.run_test(size=WIDE) as pilot:
         await wait_for_screen(pilot)
-        text = build_export_preview(app.work, "eksctl").ready.export.text
+        text = (await build_export_preview(app.work, "eksctl")).ready.export.text
     assert text.endswith("# ours\n")
     assert "name: mine" in text
 

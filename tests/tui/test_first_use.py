@@ -54,7 +54,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         await user.wait_for("so 100.64.0.0/16 is added to the VPC.")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
-        app.work.answer(get_question("pods"), 1000)
+        await app.work.answer(get_question("pods"), 1000)
         assert user.design.network.vpc_cidr == CIDR
         table = build_address_table(user.design, catalog)
         assert "Enlarge the VPC CIDR to a /23" in table.shortage
@@ -64,7 +64,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         )
         await user.press("2")
         assert "…" not in (await wait_until_idle(pilot)).partition("╰")[0]
-        app.work.answer(get_question("vpc"), "vpc-0a")
+        await app.work.answer(get_question("vpc"), "vpc-0a")
         assert user.design.network.vpc_cidr == CIDR
         assert "a VPC with space for a /26" in build_address_table(user.design, catalog).shortage
 
@@ -78,7 +78,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
         await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
-        app.work.answer(get_question("nat"), "single")
+        await app.work.answer(get_question("nat"), "single")
         assert "…" not in (await user.wait_for("outage: missed")).splitlines()[2]
         assert not app.work.session.advise(get_question("cni"), None).note
         await user.press("slash")

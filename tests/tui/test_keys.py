@@ -13,8 +13,8 @@ from tools.wizard_screen import wait_for_screen, wait_until_idle
 SIZE = (120, 40)
 
 
-def test_there_are_at_most_36_default_keys() -> None:
-    assert len({key for command in list_key_commands() for key in command.keys}) <= 36
+def test_there_are_at_most_37_default_keys() -> None:
+    assert len({key for command in list_key_commands() for key in command.keys}) <= 37
 
 
 MEANINGS = {
@@ -22,6 +22,7 @@ MEANINGS = {
     "b": ("browse for a value that is not on screen", "read_vpc types"),
     "c": ("compare", "compare other"),
     "d": ("duplicate", "duplicate"),
+    "f": ("fit the budget again", "fit_budget"),
     "j": ("down", "down"),
     "k": ("up", "up"),
     "m": ("show more", "more"),
@@ -144,6 +145,7 @@ async def test_the_wizard_tells_what_it_left_out(wizard: Callable[..., AdvisorAp
 NEED_A_CONTEXT = {
     *("Back", "Design", "Increase value", "Decrease value", "Leave the input"),
     *("Take ★", "Search the list", "Resize nodes", "Read an existing VPC"),
+    "Fit the budget again",
 }
 
 

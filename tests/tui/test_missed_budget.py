@@ -2,6 +2,7 @@
 
 import pytest
 
+from advisor.recommend.answers import get_question
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context
 
@@ -13,15 +14,18 @@ async def test_each_change_is_previewed_and_enter_applies_one(wizard):
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
         await user.wait_for("What do you need?")
-        for text in ("30", "500"):
+        for text in ("30", "400"):
             await user.press("enter")
             await user.type(text)
         await user.press("enter enter enter", then="is enough for 15 pods", without="Searching")
         await user.wait_for("design for 30 pods. ↑↓ selects another.")
         await user.press("enter", then="Availability Zones")
-        await user.press("2", then="▸ ▲ To meet the budget: no spare capacity")
-        await user.press("down", then="▸ ▲ To meet the budget: without AZ failure tolerance")
-        await user.press("down", then="30 pods → 15 pods")
-        await user.press("up up enter", then="Budget $500: met")
-        assert app.work.design.goals.capacity_after_zone_loss == "wait"
-        assert app.work.design.workload.pods == 30
+        await user.press("2", then="▸ ▲ To meet the budget: 15 pods instead of 30")
+        await user.wait_for("30 pods → 15 pods")
+        await user.press("enter", then="Budget $400: met")
+        assert app.work.design.workload.pods == 15
+        await app.work.answer(get_question("budget"), 1100)
+        await app.work.answer(get_question("pods"), 100)
+        await user.wait_for("To meet the budget: fit the budget again")
+        await user.press("pageup enter", then="Budget $1,100: met")
+        assert app.work.design.workload.pods == 100

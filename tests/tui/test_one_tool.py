@@ -82,7 +82,7 @@ async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_und
         await user.wait_for_export()
         assert "files for CloudFormation" in screen_text(app)
         assert "Quit and print the main file" in screen_text(app)
-        app.work.answer(get_question("etcd-topology"), "stacked")
+        await app.work.answer(get_question("etcd-topology"), "stacked")
         assert app.work.export_target == "kops"
 
 
@@ -125,7 +125,7 @@ async def test_no_budget_replaces_the_tool_of_the_export(app):
     async with app.run_test():
         work = OpenDesign(app, app.opening, design)
         assert (work.export_target, work.is_saved) == ("kops", True)
-        work.answer(get_question("budget"), 900)
+        await work.answer(get_question("budget"), 900)
         assert work.export_target == "kops"
 
 

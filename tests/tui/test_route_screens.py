@@ -167,7 +167,7 @@ async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, s
     async with start("shop") as user:
         assert user.design.network.nat.mode == "per-zone"
         for question, value in (("environment", "development"), ("survive-zone-loss", False)):
-            user.app.work.answer(decisions.find_decision_by_id(question), value)
+            await user.app.work.answer(decisions.find_decision_by_id(question), value)
         assert user.design.network.nat.mode != "per-zone"
 
 

@@ -198,7 +198,7 @@ async def test_compare_from_the_start_screen(start, screens, store):
 async def test_an_undo_on_another_tab_stays_there(start):
     async with start("dev") as tour:
         work = tour.app.work
-        work.answer(get_question("nat"), "per-zone")
+        await work.answer(get_question("nat"), "per-zone")
         await tour.press("3", records=False)
         view = tour.app.screen.look.view
         await tour.press("u", records=False)

@@ -28,6 +28,7 @@ from advisor.tui.questions import AnswerStatus, QuestionChoice, WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
+    from advisor.model.design import Design
     from advisor.model.infrastructure import NodePool
     from advisor.session import Session
 
@@ -92,6 +93,12 @@ def build_derivation_context(session: Session) -> DerivationContext:
     return DerivationContext(session.evaluate, session.catalog, session.rules)
 
 
+def derive_with_type(option: TypeOption, session: Session) -> Design:
+    """Return the session's design with another instance type for one node group."""
+    context = build_derivation_context(session)
+    return choose_type_option(session.design, option, session.recommender, context)
+
+
 def iter_type_previews(session: Session, question: WizardQuestion) -> Iterator[Previews]:
     """Yield the previews so far after each instance type, and at last with the drawbacks."""
     options = question.options if isinstance(question, NodesQuestion) else {}
@@ -116,8 +123,7 @@ def _preview_type(session: Session, option: TypeOption) -> OptionRow:
     if option.is_current:
         return OptionRow(label, "", True, current, current, session.design)
     try:
-        context = build_derivation_context(session)
-        design = choose_type_option(session.design, option, session.recommender, context)
-        return OptionRow(label, "", False, current, session.evaluate(design), design)
+        edit = session.prepare_replacement(derive_with_type(option, session))
+        return OptionRow(label, "", False, current, edit.evaluation, edit.design, edit=edit)
     except AdvisorError as error:
         return OptionRow(label, "", False, current, None, None, error.message)

@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from advisor import decisions
+from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
-from advisor.tui.answers import describe_rejection, parse_typed_answer
+from advisor.model.vocabulary import Tool
+from advisor.recommend.answers import get_question
+from advisor.tui.answers import describe_rejection, get_value_after_choice, parse_typed_answer
 from advisor.tui.decision.consequences import needs_tool_for_external_etcd
+from advisor.tui.preview_thread import simulate_scenarios
 from advisor.tui.questions import QuestionKind, WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.model.design import Design
     from advisor.recommend import OptionRow
+    from advisor.session import Session
     from advisor.tui.navigation import NavigationState
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.widgets.question_pane import QuestionPane
@@ -28,49 +34,66 @@ class AnswerController:
         self._explained: Design | None = None
         """The design whose last change the pane describes."""
 
-    def settle_tool(
-        self, question: WizardQuestion, value: Any, go_on: Callable[[], object]
-    ) -> None:
-        """Call ``go_on``, after asking if the answer ``value`` needs a choice of tool."""
-        row = None
-        if question.decision is not None and question.decision.id != "tool":
-            with suppress(AdvisorError):  # applying the answer reports it
-                row = self._work.session.preview(question.decision, value, question.pool)
-        if row is None or not self._must_ask_for_tool(row):
-            go_on()
-            return
-        from advisor.tui.screens.tool_switch import confirm_tool_switch  # not for the first paint
-
+    def find_shown_row(self, question: WizardQuestion, value: Any) -> OptionRow | None:
+        """Return the preview of ``value``, if it has arrived and belongs to the current design."""
         pane = self._pane
-        confirm_tool_switch(pane.app, row, question.title, go_on, pane.move_to_answer, self._work)
+        for position, choice in enumerate(question.choices if question == pane.current else ()):
+            row = pane.state.previews.rows.get(position)
+            is_listed = are_values_equal(get_value_after_choice(question, choice), value)
+            if is_listed and row and row.baseline is self._work.session.evaluation:
+                return row
+        return None
+
+    async def _preview(self, question: WizardQuestion, value: Any) -> OptionRow:
+        decision = question.decision
+        assert decision is not None
+
+        def evaluate(session: Session) -> OptionRow:
+            row = session.preview(decision, value, question.pool)
+            simulate_scenarios(row.evaluation)
+            return row
+
+        if shown := self.find_shown_row(question, value):
+            return shown
+        return await self._work.compute(evaluate)
+
+    async def _apply_with_tool(
+        self,
+        question: WizardQuestion,
+        row: OptionRow | None,
+        apply: Callable[[], Awaitable[object]],
+    ) -> bool:
+        """Call ``apply``, after asking if the answer in ``row`` needs a choice of tool."""
+        if row is None or question.key == "tool" or not self._must_ask_for_tool(row):
+            await apply()
+            return True
+        from advisor.tui.screens.tool_switch import ask_for_tool  # not for the first paint
+
+        tool = await ask_for_tool(self._pane.app, row, question.title)
+        if tool is None:
+            self._pane.move_to_answer()
+            return False
+        await apply()
+        if tool is Tool.KUBEADM and needs_tool_for_external_etcd(row):
+            await self._work.answer(get_question("tool"), tool.value)
+        return True
 
     def _must_ask_for_tool(self, row: OptionRow) -> bool:
         if row.design is None:
             return False
         return self._work.leaves_given_tool(row.design) or needs_tool_for_external_etcd(row)
 
-    def settle_recommended_tool(
-        self, question: WizardQuestion, go_on: Callable[[], object]
-    ) -> None:
-        """Like ``settle_tool``, for the recommended answer."""
-        advice = None
-        if question.decision is not None:
-            with suppress(AdvisorError):  # taking the recommendation reports it
-                advice = self._work.session.advise(question.decision, question.pool).recommendation
-        if advice is None:
-            go_on()
-        else:
-            self.settle_tool(question, advice.value, go_on)
-
-    def select(self, question: WizardQuestion, value: Any) -> bool:
+    async def select(self, question: WizardQuestion, value: Any) -> bool:
         """Apply ``value`` as the answer to ``question``."""
         decision, before = question.decision, self._work.design
         assert decision is not None
         try:
-            row = self._work.session.preview(decision, value, question.pool)
+            row = await self._preview(question, value)
             # Going on past a derived answer leaves it free to follow later answers.
             if not (row.is_current and self._work.session.is_derived(decision, question.pool)):
-                self._work.answer(decision, value, question.pool)
+                answer = partial(self._work.answer, decision, value, question.pool, row.edit)
+                if not await self._apply_with_tool(question, row, answer):
+                    return False
         except AdvisorError as problem:
             self._show_rejection(question, problem)
             return False
@@ -81,7 +104,7 @@ class AnswerController:
         self.announce_region_change(before)
         return True
 
-    def point_at_fix(self, rule: str) -> None:
+    async def point_at_fix(self, rule: str) -> None:
         """Highlight the option that resolves ``rule``, if Enter would confirm an assumption."""
         question = self._pane.current
         if question is None or question.decision is None:
@@ -90,7 +113,7 @@ class AnswerController:
             return
         for position, choice in enumerate(question.choices):
             with suppress(AdvisorError):  # the option's row reports it
-                row = self._work.session.preview(question.decision, choice.value, question.pool)
+                row = await self._preview(question, choice.value)
                 if not choice.chosen and any(each.rule == rule for each in row.solved_problems):
                     self._pane.move_cursor(position)
                     return
@@ -100,7 +123,7 @@ class AnswerController:
         if notes := decisions.describe_region_change(before, self._work.design.placement.region):
             self._pane.notify("\n".join(notes), title="Region changed", timeout=12, markup=False)
 
-    def enter_text(self, question: WizardQuestion, text: str) -> bool:
+    async def enter_text(self, question: WizardQuestion, text: str) -> bool:
         """Parse ``text`` and apply it. Text that the user left unchanged changes nothing."""
         if text == question.text and not (question.assumed and text):
             return True
@@ -109,18 +132,23 @@ class AnswerController:
         except AdvisorError as problem:
             self._show_rejection(question, problem)
             return False
-        return self.select(question, value)
+        return await self.select(question, value)
 
-    def hand_back(self, question: WizardQuestion) -> bool:
+    async def hand_back(self, question: WizardQuestion) -> bool:
         """Take the recommended answer, if there is one, and let it follow later answers."""
         decision, before = question.decision, self._work.design
         if decision is None:
             return False
         try:
-            advice = self._work.session.advise(decision, question.pool).recommendation
+            advice = await self._work.compute(
+                lambda session: session.advise(decision, question.pool).recommendation
+            )
             if advice is None and not question.can_follow:
                 return False
-            self._work.hand_back(decision, question.pool)
+            row = await self._preview(question, advice.value) if advice else None
+            hand_back = partial(self._work.hand_back, decision, question.pool)
+            if not await self._apply_with_tool(question, row, hand_back):
+                return False
         except AdvisorError as problem:
             self._show_rejection(question, problem)
             return False

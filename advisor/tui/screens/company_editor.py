@@ -31,8 +31,8 @@ def run_role_action(
     elif position >= len(roles):  # a key was typed ahead of the removal of the last row
         return
 
-    def replace_role(*new: dict[str, Any]) -> None:
-        work.answer(ROLES, [*values[:position], *new, *values[position + 1 :]])
+    async def replace_role(*new: dict[str, Any]) -> None:
+        await work.answer(ROLES, [*values[:position], *new, *values[position + 1 :]])
         redraw()
         # The design sorts its roles, so the new or edited one can be in any row.
         listed = work.design.identity.roles
@@ -40,7 +40,7 @@ def run_role_action(
         pane.move_cursor(next(changed, max(0, min(position, len(listed) - 1))))
 
     if action == "remove":
-        replace_role()
+        pane.run_worker(replace_role())
     elif action == "edit":
         pane.app.push_screen(RoleForm(roles[position], roles[position].permissions, replace_role))
     else:

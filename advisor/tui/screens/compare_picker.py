@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from textual.app import App
@@ -16,6 +17,7 @@ from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
 from advisor.model.design import is_imported
 from advisor.recommend.answers import get_question
+from advisor.tui.preview_thread import simulate_scenarios
 from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.compare_page import ComparedDesign
 from advisor.tui.screens.dialogs import show_error_dialog
@@ -23,6 +25,7 @@ from advisor.tui.screens.export_writing import list_design_files
 from advisor.tui.screens.picker import Picker, PickerItem
 
 if TYPE_CHECKING:
+    from advisor.session import Session
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
@@ -87,7 +90,7 @@ async def choose_designs(
     designs = []
     for reference in references:
         try:
-            designs.append(_load_design(reference, subject, opening, work))
+            designs.append(await _load_design(reference, subject, opening, work))
         except AdvisorError as problem:
             await show_error_dialog(app, "Cannot compare these designs", problem)
             return None
@@ -132,12 +135,12 @@ def _list_variants(work: OpenDesign, subject: str) -> list[PickerItem]:
     return items
 
 
-def _load_design(
+async def _load_design(
     reference: str | _Variant, subject: str, opening: WizardContext, work: OpenDesign | None
 ) -> ComparedDesign:
     if isinstance(reference, _Variant):
         assert work is not None, "only an open design has variants"
-        return _build_variant(reference, subject, work)
+        return await work.compute(partial(_build_variant, reference, subject))
     if work is not None and not reference:
         return ComparedDesign(subject, work.evaluation, reference, list_design_files(work))
     loaded = opening.load_listed(reference)
@@ -146,9 +149,9 @@ def _load_design(
     return ComparedDesign(reference, evaluation, reference, files, loaded.warnings)
 
 
-def _build_variant(variant: _Variant, subject: str, work: OpenDesign) -> ComparedDesign:
+def _build_variant(variant: _Variant, subject: str, session: Session) -> ComparedDesign:
     name = f"{subject} {variant.label}"
-    row = work.session.preview(get_question(variant.question), variant.value)
+    row = session.preview(get_question(variant.question), variant.value)
     if row.evaluation is None:
         raise AdvisorError(f"{name} is not possible. {row.refused}")
     evaluation, design = row.evaluation, row.evaluation.design
@@ -157,10 +160,11 @@ def _build_variant(variant: _Variant, subject: str, work: OpenDesign) -> Compare
         # The row has the failures of the option, but the cost from before it can take effect.
         evaluation = replace(row.with_prerequisite, design=design)
         warnings.append(f"The variant {variant.label} needs {row.needs}.")
-    if is_self_managed_stack(design) and not is_self_managed_stack(work.design):
+    if is_self_managed_stack(design) and not is_self_managed_stack(session.design):
         warnings.append(
             f"The variant {variant.label} uses CloudFormation. {LEARNING_STACK_WARNING}"
         )
+    simulate_scenarios(evaluation)
     return ComparedDesign(name, evaluation, warnings=tuple(warnings))
 
 

@@ -93,7 +93,7 @@ class DecideView(Vertical):
         self._results = Row(id="results")
         self._summary = SummaryPane(work.quick_evaluation)
         self._question_list = QuestionList()
-        self._previewer = OptionPreviewer(self, work.session, self._show_previews)
+        self._previewer = OptionPreviewer(self, work.thread_session, self._show_previews)
         self._previews = Previews()
         self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
         """The question and the design that the previews belong to."""
@@ -293,34 +293,29 @@ class DecideView(Vertical):
         event.stop()
         if event.question.kind is not QuestionKind.POOLS:
             self._select(event.question, event.value, advances=event.finished)
-        elif self._build_group_editor().select_row(event.value) and event.finished:
+        else:
+            go_on = self._advance if event.finished else lambda: None
+            row = self.answers.find_shown_row(event.question, event.value)
+            self._build_group_editor().select_row(event.value, row.edit if row else None, go_on)
+
+    @in_background()
+    async def _select(self, question: WizardQuestion, value: Any, *, advances: bool) -> None:
+        if await self.answers.select(question, value) and advances:
             self._advance()
 
-    def _select(self, question: WizardQuestion, value: Any, *, advances: bool) -> None:
-        def apply() -> None:
-            if self.answers.select(question, value) and advances:
-                self._advance()
-
-        self.answers.settle_tool(question, value, apply)
-
-    def on_recommendation_wanted(self, event: messages.RecommendationWanted) -> None:
+    @in_background()
+    async def on_recommendation_wanted(self, event: messages.RecommendationWanted) -> None:
         """Hand the answer back. A shared screen stays, because its row shows the result."""
-        event.stop()
-
-        def hand_back() -> None:
-            if self.answers.hand_back(event.question) and not self.pane.is_shared:
-                self._advance()
-
         if event.question.kind is QuestionKind.POOLS:
             self._build_group_editor().take_recommendation()
-        else:
-            self.answers.settle_recommended_tool(event.question, hand_back)
+        elif await self.answers.hand_back(event.question) and not self.pane.is_shared:
+            self._advance()
 
-    def on_text_entered(self, event: messages.TextEntered) -> None:
+    @in_background()
+    async def on_text_entered(self, event: messages.TextEntered) -> None:
         """Apply typed input."""
-        event.stop()
         before, question = self.work.design, event.question
-        if not self.answers.enter_text(question, event.text):
+        if not await self.answers.enter_text(question, event.text):
             return
         is_changed = self.work.design is not before
         if event.finished and is_changed:
@@ -351,7 +346,7 @@ class DecideView(Vertical):
     def on_picker_wanted(self, event: messages.PickerWanted) -> None:
         """Search all options of a long list."""
         event.stop()
-        from advisor.tui.screens.option_picker import build_option_picker  # not for the first paint
+        from advisor.tui.screens.option_picker import OptionPicker  # not for the first paint
 
         question = event.question
 
@@ -359,8 +354,7 @@ class DecideView(Vertical):
             if values is not None:
                 self._select(question, values if question.several else values[0], advances=True)
 
-        picker = build_option_picker(question, self.work.session, self._opening.catalog)
-        self.app.push_screen(picker, select)
+        self.app.push_screen(OptionPicker(question, self.work.thread_session), select)
 
     @in_background(exclusive=True, group="dialog")
     async def on_subnet_form_wanted(self, event: messages.SubnetFormWanted) -> None:

@@ -15,11 +15,13 @@ from textual.content import Content
 
 from advisor import decisions
 from advisor.decisions import Step
+from advisor.errors import AdvisorError
 from advisor.model.unknown_inputs import qualify_name
 from advisor.report.wording.effects import list_effect_phrases
-from advisor.session import EditedQuestion, compute_effect
+from advisor.session import EditedQuestion, Session, compute_effect
 from advisor.store.records import POSITION_RECORD, read_record, write_record
 from advisor.tui import messages
+from advisor.tui.answers import describe_rejection
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.platform_line import format_platform_line
@@ -81,6 +83,7 @@ class DesignScreen(WizardScreen[None]):
         Binding("right_square_bracket", "step(1)", "Next step", show=False, id="step.next"),
         Binding("m", "more", "Show more or fewer questions", show=False, id="design.more"),
         Binding("a", "scenarios", "All scenarios", show=False, id="design.scenarios"),
+        Binding("f", "fit_budget", "Fit the budget again", show=False, id="design.fit_budget"),
         Binding("u", "undo", "Undo", id="design.undo"),
         Binding("r", "redo", "Redo", show=False, id="design.redo"),
         Binding("w", "write", "Write", id="export.write"),
@@ -223,6 +226,11 @@ class DesignScreen(WizardScreen[None]):
         view = self._decide if self.look.view == DECIDE else self._problems
         return view.picture if view else None
 
+    @property
+    def can_fit_budget(self) -> bool:
+        """Whether the design has a budget that can be fitted again."""
+        return self.work.session.can_fit_budget
+
     def list_minor_keys(self) -> tuple[str, ...]:
         """An opened cluster is written to its files, and a design is saved."""
         minor, major = "export.write", "design.save"
@@ -243,6 +251,8 @@ class DesignScreen(WizardScreen[None]):
             )
         if action == "fail_zone":
             return self.look.view != DECIDE or self._decide.has_picture
+        if action == "fit_budget":
+            return self.can_fit_budget
         if action == "resize":
             return self._can_resize
         if action == "view":
@@ -268,6 +278,19 @@ class DesignScreen(WizardScreen[None]):
         """Refresh stale questions so that a typed-ahead key acts on the current answers."""
         if self.shown is not self.work.quick_evaluation and self.look.view == DECIDE:
             self._decide.draw()
+
+    @property
+    def is_preparing(self) -> bool:
+        """Whether the Export page is on screen, and waits for its rows."""
+        export = self.views.export
+        return self.look.view == _EXPORT and export is not None and export.is_preparing
+
+    def must_hold_key(self, key: events.Key) -> bool:
+        """Until the Export page has its rows, hold every key that does not open another tab."""
+        if not self.is_preparing:
+            return False
+        active = self.active_bindings.get(key.key)
+        return active is None or not active.binding.action.startswith("view(")
 
     def intercept_key(self, key: events.Key) -> bool:
         """Return to a text question if the digits that left it turn out to start its answer."""
@@ -382,6 +405,22 @@ class DesignScreen(WizardScreen[None]):
         """Resize the nodes for the changed workload."""
         self.work.accept_resize()
 
+    @in_background()
+    async def action_fit_budget(self) -> None:
+        """Choose again what the design gives up for its budget."""
+        self.app.clear_notifications()
+        try:
+            has_changed = await self.work.edit(Session.prepare_fit, "Fit the budget")
+        except AdvisorError as problem:
+            self.notify(describe_rejection(problem), severity="warning", markup=False)
+            return
+        budget = self.work.design.goals.monthly_budget_usd
+        if budget is not None and self.work.evaluation.bill.total > budget:
+            text = "The budget is still missed. Problems lists any other answers that meet it."
+            self.notify(text, severity="warning")
+        elif not has_changed:
+            self.notify("The design already fits the budget.")
+
     def action_pool(self) -> None:
         """Select the next node group."""
         self._decide.select_next_node_group()
@@ -460,7 +499,7 @@ class DesignScreen(WizardScreen[None]):
         origin = self.look.view
         self.jump(event.path)
         if event.rule and self.look.view == DECIDE:
-            self._decide.answers.point_at_fix(event.rule)
+            self.run_worker(self._decide.answers.point_at_fix(event.rule))
         self._offer_return(origin)
 
     def on_part_chosen(self, event: messages.PartChosen) -> None:
@@ -498,7 +537,7 @@ class DesignScreen(WizardScreen[None]):
         index = build_search_index(
             self.shown, self._opening.catalog, self._opening.rules, keys, self.look.sight.pool
         )
-        self.app.push_screen(FindScreen(index, self.work.session), go)
+        self.app.push_screen(FindScreen(index, self.work.thread_session), go)
 
     def on_step_chosen(self, event: messages.StepChosen) -> None:
         """Show the step that was selected in the step list."""

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from functools import partial
+from inspect import isawaitable
 from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from textual import events
+from textual import work as in_background
 from textual.app import App, ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Horizontal, Vertical, VerticalScroll
@@ -58,6 +61,18 @@ class Dialog(ModalScreen[T | None]):
     def show_problem(self, problem: AdvisorError) -> None:
         """Show an error and its hint below the body."""
         self.show_note(f"✖ {problem.message} {problem.hint}".rstrip(), ERROR)
+
+    @in_background()
+    async def submit(self, apply: Callable[[], Awaitable[T]]) -> None:
+        """Close with the result of ``apply``, or stay and show its ``AdvisorError``."""
+        if not self.is_active:  # a second Enter, typed ahead
+            return
+        try:
+            result = await apply()
+        except AdvisorError as problem:
+            self.show_problem(problem)
+        else:
+            self.dismiss(result)
 
 
 class FilterDialog(Dialog[T]):
@@ -197,7 +212,7 @@ class Ask(Dialog[str]):
 
 
 class AskLine(FormDialog[str]):
-    """A single-line input dialog. ``check`` raises ``AdvisorError`` to reject a value."""
+    """Asks for one line. ``check``, which can be async, rejects it with an ``AdvisorError``."""
 
     def __init__(
         self, title: str, text: str, value: str = "", check: Callable[[str], object] | None = None
@@ -209,16 +224,14 @@ class AskLine(FormDialog[str]):
     def on_input_submitted(self, event: Input.Submitted) -> None:
         """Return the text if it is valid, or show the error."""
         event.stop()
-        text = event.value.strip()
-        try:
-            if not text:
-                raise AdvisorError("Enter a value, or press Esc to cancel.")
-            if self._check is not None:
-                self._check(text)
-        except AdvisorError as problem:
-            self.show_problem(problem)
-        else:
-            self.dismiss(text)
+        self.submit(partial(self._check_text, event.value.strip()))
+
+    async def _check_text(self, text: str) -> str:
+        if not text:
+            raise AdvisorError("Enter a value, or press Esc to cancel.")
+        if self._check is not None and isawaitable(result := self._check(text)):
+            await result
+        return text
 
 
 class Reading(Dialog[None]):

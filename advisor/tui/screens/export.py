@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -25,8 +26,10 @@ from advisor.formats.writing import targets
 from advisor.recommend.answers import get_question
 from advisor.report.layout.text import format_count
 from advisor.report.wording.departures import describe_departure_cost, title_departure
+from advisor.session import Session
 from advisor.tui.answers import describe_rejection
-from advisor.tui.background import BackgroundSearch, Finished, Result
+from advisor.tui.background import BackgroundSearch, Finished, Result, run_in_thread
+from advisor.tui.base_app import BaseApp
 from advisor.tui.command_steps import copy_block
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
 from advisor.tui.placeholders import Placeholder, list_placeholders
@@ -49,6 +52,7 @@ from advisor.tui.widgets.row_page import PageRow, RowPage, Source, build_heading
 if TYPE_CHECKING:
     from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
+    from advisor.recommend.edit import Edit
     from advisor.report.record.contents import DecisionRecord
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
@@ -58,18 +62,19 @@ _FINISH: Final = "finish"
 _GO_TO_QUESTION: Final = "go to the question"
 _REPORTS: Final = {"html": "HTML", "markdown": "Markdown"}
 _GAP: Final = PageRow("", Content())
+_PREPARING: Final = ExportPreview("Preparing the files…", "")
 _MAX_LISTED_CHANGES: Final = 8
 
 
 @dataclass
 class _Review:
-    """What is known about one design. The comparisons arrive while the page is on screen."""
+    """What is known about one design. The files and the comparisons arrive from threads."""
 
     evaluation: Evaluation
     target: str
-    export: ExportPreview
-    placeholders: list[Placeholder]
     addons: AddonChecklist
+    export: ExportPreview = _PREPARING
+    placeholders: list[Placeholder] = field(default_factory=list)
     comparisons: Comparisons = field(default_factory=Comparisons)
     addon_effects: AddonEffects | None = None
     """None until the add-ons are shown."""
@@ -110,6 +115,18 @@ class ExportView(RowPage):
         self._sections: list[Section] = []
         self._review = self._build_review()
         self._search: BackgroundSearch | None = None
+        self._has_files = asyncio.Event()
+        self._wanted_row = ""
+        """The row to select once the files are prepared."""
+
+    def on_mount(self) -> None:
+        """Prepare the files after the page is painted."""
+        self.call_after_refresh(self._prepare_files)
+
+    @property
+    def is_preparing(self) -> bool:
+        """Whether the rows for the open design are still to come."""
+        return not self._has_files.is_set()
 
     @property
     def is_complete(self) -> bool:
@@ -126,7 +143,7 @@ class ExportView(RowPage):
         return {"write": "Write again"} if self._review.outcome else {}
 
     def show(self, evaluation: Evaluation | None = None) -> None:
-        """Draw the open design at once, and the comparisons as they arrive."""
+        """Draw the open design at once, and its files and comparisons as they arrive."""
         review = self._review
         if (
             review.evaluation is not self._work.evaluation
@@ -142,20 +159,43 @@ class ExportView(RowPage):
         if self._review.record_search is not None:
             self._review.record_search.stop()
         self._review = self._build_review()
+        self._has_files.clear()
+        self._prepare_files()
 
     def _build_review(self) -> _Review:
-        work, catalog = self._work, self._opening.catalog
-        export = build_export_preview(work, work.export_target)
-        files = export.ready.export if export.ready else None
-        # An edit of the user's own files writes no example values.
-        placeholders = []
-        if not export.is_edit:
-            evaluation = work.session.evaluation
-            placeholders = list_placeholders(evaluation, files, catalog)
+        work = self._work
+        addons = build_addon_checklist(work.design, self._opening.catalog)
+        return _Review(work.evaluation, work.export_target, addons)
+
+    @in_background(exclusive=True, group="files")
+    async def _prepare_files(self) -> None:
+        review, evaluation = self._review, self._work.session.evaluation
+        export = await build_export_preview(self._work, review.target)
+        if not export.is_edit:  # an edit of the user's own files writes no example values
+            files = export.ready.export if export.ready else None
+            review.placeholders = await run_in_thread(
+                partial(list_placeholders, evaluation, files, self._opening.catalog)
+            )
         if not export.can_write:  # another tool is the way on
             self._open_folds.add(sections.TOOL)
-        addons = build_addon_checklist(work.design, catalog)
-        return _Review(work.evaluation, work.export_target, export, placeholders, addons)
+        if len(self.rows) == 1:  # the cursor starts on the first row, which may be another one
+            self.rows = []
+        review.export = export
+        self._has_files.set()
+        self._draw()
+        if self._wanted_row:
+            self.select(self._wanted_row)
+            self._wanted_row = ""
+        self.call_after_refresh(self._start_comparisons)
+        if isinstance(self.app, BaseApp):
+            self.app.call_after_refresh(self.app.release_keys)
+
+    async def _wait_for_files(self) -> None:
+        self.show()  # an edit may not have been drawn yet
+        while self.is_preparing:
+            assert isinstance(self.app, BaseApp)
+            async with self.app.hold_input():
+                await self._has_files.wait()
 
     # --- comparisons -----------------------------------------------------------------------------
 
@@ -173,7 +213,7 @@ class ExportView(RowPage):
 
     def _start_comparisons(self) -> None:
         review, offer = self._review, self._opening.offer
-        if self._search is not None or self.is_complete or review.failure:
+        if self._search is not None or self.is_preparing or self.is_complete or review.failure:
             return
         # After an edit, the session has another design than the review until `show` is called.
         if not self.display or review.evaluation is not self._work.quick_evaluation:
@@ -223,6 +263,11 @@ class ExportView(RowPage):
     # --- rows ------------------------------------------------------------------------------------
 
     def _draw(self) -> None:
+        if self.is_preparing:  # earlier rows stay, so that the cursor keeps its place
+            waiting = PageRow(_WRITE, Content.styled(_PREPARING.title, MUTED), title="Export")
+            listed = [row._replace(action=None, preview=None) for row in self.rows or [waiting]]
+            self.show_rows(Content("Export"), listed, self._review.evaluation)
+            return
         review, self._sections = self._review, []
         steps = self._list_step_rows()
         first = (
@@ -409,7 +454,7 @@ class ExportView(RowPage):
         departures = self._review.comparisons.departures or ()
         for departure, effect in departures:
             decision, pool, _, advice, _ = departure
-            answer = partial(self._answer, decision, advice.value, pool)
+            answer = partial(self._answer, decision, advice.value, pool, effect.edit)
             yield rows.build_departure_row(departure, effect)._replace(
                 action=(f"take {advice.label}", answer)
             )
@@ -430,8 +475,9 @@ class ExportView(RowPage):
                 ask = partial(self.post_message, JumpWanted(addon.decision.path))
                 yield rows.build_blocked_addon_row(addon)._replace(action=(_GO_TO_QUESTION, ask))
                 continue
-            toggle = partial(self._answer, addon.decision, addon.toggled_answer)
             effects = review.addon_effects.by_title if review.addon_effects else {}
+            preview = effects[addon.title][0].edit if addon.title in effects else None
+            toggle = partial(self._answer, addon.decision, addon.toggled_answer, None, preview)
             row = rows.build_addon_row(addon, *effects.get(addon.title, ()))
             yield row._replace(
                 action=("leave it out" if addon.is_installed else "install it", toggle)
@@ -464,15 +510,20 @@ class ExportView(RowPage):
 
     def select(self, row_id: str) -> None:
         """Move the cursor to ``row_id``, and open the section that has it."""
-        if all(row.id != row_id for row in self.rows):
+        is_listed = any(row.id == row_id for row in self.rows)
+        if self.is_preparing and not is_listed:
+            self._wanted_row = row_id
+        elif not is_listed:
             for summary, list_rows in self._sections:
                 if list_rows is not None and any(row.id == row_id for row in list_rows()):
                     self._toggle_fold(summary.id)
                     break
         super().select(row_id)
 
-    def action_reveal(self, section: str) -> None:
+    @in_background()
+    async def action_reveal(self, section: str) -> None:
         """Open a section, and move the cursor to it."""
+        await self._wait_for_files()
         if all(row.id != section for row in self.rows):
             self.notify("The Export tab has no such section for this design.")
             return
@@ -494,22 +545,29 @@ class ExportView(RowPage):
 
     # --- changing the design ---------------------------------------------------------------------
 
-    def _answer(self, decision: Decision, value: Any, pool: str | None = None) -> None:
+    @in_background()
+    async def _answer(
+        self, decision: Decision, value: Any, pool: str | None = None, preview: Edit | None = None
+    ) -> None:
         try:
-            self._work.answer(decision, value, pool)
+            await self._work.answer(decision, value, pool, preview)
         except AdvisorError as problem:
             self.notify(describe_rejection(problem), severity="warning", markup=False)
         self.show()
 
-    def _choose_target(self, target: str) -> None:
-        tool = self._review.comparisons.tools.get(target) or tool_choice.assess_target(
-            self._work.session, target
-        )
+    @in_background()
+    async def _choose_target(self, target: str) -> None:
+        tool = self._review.comparisons.tools.get(target)
+        if tool is None:
+            tool = await self._work.compute(
+                lambda session: tool_choice.assess_target(session, target)
+            )
         is_own = target == self._work.design.provisioner.tool
         self._work.other_target = None if tool.row or is_own else target
         if tool.row is not None:
-            self._answer(TOOL_QUESTION, target)
-        self.show()
+            self._answer(TOOL_QUESTION, target, None, tool.row.edit)
+        else:
+            self.show()
 
     def action_switch(self) -> None:
         """Tick an add-on, choose a tool, or open or close a section or a folder."""
@@ -526,6 +584,7 @@ class ExportView(RowPage):
     @in_background(exclusive=True, group="dialog")
     async def action_fill(self) -> None:
         """Open the form with all placeholders."""
+        await self._wait_for_files()
         await fill_placeholders(
             self.app, self._work, self._opening.catalog, self._placeholder_paths
         )
@@ -533,7 +592,7 @@ class ExportView(RowPage):
     @in_background(exclusive=True, group="dialog")
     async def action_accept_all(self) -> None:
         """List what following every recommendation changes, and apply it as one edit."""
-        accepted = self._work.session.find_best_design()
+        accepted = await self._work.compute(Session.find_best_design)
         lines = [
             f"{title_departure(step)}: {step.recommendation.label} "
             f"({describe_departure_cost(step)}). {step.recommendation.caution}".rstrip()
@@ -570,7 +629,8 @@ class ExportView(RowPage):
         app, work = self.app, self._work
         if not await self._ask_for_name():
             return
-        self.show()
+        await work.confirm_nodes()
+        await self._wait_for_files()
         export, outcome = self._review.export, None
         if export.is_edit:
             from advisor.tui.screens.write_back import write_to_source  # a new design needs none
@@ -589,8 +649,10 @@ class ExportView(RowPage):
         can_finish = outcome is not None and any(row.id == _FINISH for row in self.rows)
         self.select(_FINISH if can_finish else _WRITE)
 
-    def action_copy(self) -> None:
+    @in_background()
+    async def action_copy(self) -> None:
         """Copy the previewed file or commands."""
+        await self._wait_for_files()
         row, outcome = self.current_row, self._review.outcome
         if row and row.id in (_WRITE, _FINISH) and outcome and outcome.steps:
             self.notify("Use the rows below, which copy one block of commands at a time.")
@@ -624,7 +686,8 @@ class ExportView(RowPage):
     @in_background(exclusive=True, group="dialog")
     async def _write_report(self, page: str) -> None:
         self.show()  # an edit may not have been drawn yet
-        record = self._review.record or self._build_record(self._work.evaluation)
+        if (record := self._review.record) is None:
+            record = await self._work.compute(lambda _: self._build_record(self._review.evaluation))
         if outcome := await export_writing.write_report(self.app, record, page, self._work):
             self.notify("\n".join((outcome.status, *outcome.notes)), markup=False)
 

@@ -16,6 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.report.export import describe_outdated_values
 from advisor.report.layout.text import format_count
+from advisor.tui.background import run_in_thread
 from advisor.tui.diffs import name_changed_files, name_input
 from advisor.tui.screens.export_rows import preview_file
 from advisor.tui.widgets.row_page import Source
@@ -45,28 +46,27 @@ class ExportPreview(NamedTuple):
         return self.is_edit or self.ready is not None
 
 
-def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
+async def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     """Export the design for ``target``, as an edit if it was imported from that format."""
-    design, session, source = work.design, work.session, work.original.source
+    design, session, source = work.design, work.session.copy(), work.original.source
     is_edit = source is not None and source.format == target
     if source is not None and is_edit and source.text is None:  # no export is merged into it
         return _preview_edits(work, None)
     label, catalog = describe_target(target).label, session.catalog
     generate = partial(export_and_check_design, target, catalog=catalog, evaluator=session.evaluate)
+    export = partial(generate, design)
+    if design.origin.tool == target:
+        text = work.original.imported_text()
+        export = partial(export_imported_design, target, design, text, catalog, generate)
     try:
-        if design.origin.tool == target:
-            ready = export_imported_design(
-                target, design, work.original.imported_text(), catalog, generate
-            )
-        else:
-            ready = generate(design)
+        ready = await run_in_thread(export)
     except AdvisorError as problem:
         if is_edit:
             return _preview_edits(work, None)
         return ExportPreview(f"Cannot export for {label}", f"{problem.message} {problem.hint}")
     if is_edit:
         return _preview_edits(work, ready)
-    files = list_files_with_readme(ready.export)
+    files = await run_in_thread(partial(list_files_with_readme, ready.export))
     return ExportPreview(
         f"Write {format_count(len(files), 'file')} for {label}",
         "Writing deploys nothing. The README has the commands to run.",

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
@@ -39,6 +38,7 @@ from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
 from advisor.store.user_files import describe_copy, reject_input, replace_file
+from advisor.tui.background import run_in_thread
 from advisor.tui.screens.dialogs import (
     CANCEL,
     Ask,
@@ -265,7 +265,7 @@ async def _render_page(app: App[Any], noun: str, render: Callable[[], str]) -> s
     """A page can take seconds, during which the screen must respond."""
     app.notify(f"Writing the {noun}…", timeout=_LONGEST_RENDER_SECONDS)
     try:
-        return await asyncio.to_thread(render)
+        return await run_in_thread(render)
     finally:
         app.clear_notifications()
 

@@ -86,6 +86,7 @@ def send_to_browser(app: App[Any], name: str, data: bytes) -> None:
 async def _save_to(
     app: App[Any], work: OpenDesign, reference: str, *, overwrite: bool = False
 ) -> bool:
+    await work.confirm_nodes()
     if app.is_web and is_path(reference) and reference != work.origin:
         send_to_browser(app, f"{work.design.name}.yaml", write_design(work.design).encode())
         return True

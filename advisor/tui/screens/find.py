@@ -20,7 +20,7 @@ from advisor.tui.widgets.detail_list import pad_or_truncate
 from advisor.tui.wrapping import cut_text, fit_with_mark
 
 if TYPE_CHECKING:
-    from advisor.session import Session
+    from advisor.tui.preview_thread import ThreadSession
 
 _MOST: Final = 120
 """The maximum number of results to show."""
@@ -30,7 +30,7 @@ _LABEL_WIDTH: Final = 34
 class FindScreen(FilterDialog[SearchItem]):
     """A search dialog that previews option effects and returns the selected result."""
 
-    def __init__(self, index: SearchIndex[SearchItem], session: Session) -> None:
+    def __init__(self, index: SearchIndex[SearchItem], session: ThreadSession) -> None:
         entry = Input(placeholder="Search actions, questions, problems and costs", compact=True)
         super().__init__("", entry, {"Enter": "open", "↑↓": "select"})
         self._index = index
@@ -40,6 +40,10 @@ class FindScreen(FilterDialog[SearchItem]):
     def on_mount(self) -> None:
         """List everything, as soon as the width is known."""
         self.call_after_refresh(self.fill, "")
+
+    def on_unmount(self) -> None:
+        """Stop evaluating options."""
+        self._previews.stop()
 
     def fill(self, text: str) -> None:
         """Rank the results for ``text``."""

@@ -83,7 +83,7 @@ async def _accepts_changes(
     notice = build_folder_notice(preview, work.session.evaluate)
     if notice is None:
         return True
-    kept = offer_keeping_nodes(preview, work.session.start_variant)
+    kept = await work.compute(lambda session: offer_keeping_nodes(preview, session.start_variant))
     name_field = partial(name_exported_setting, preview.export.design)
     changes = describe_changes(preview, name_field, notice.named_effects)
     details = [f"  {line}" if isinstance(line, Detail) else line for line in changes]

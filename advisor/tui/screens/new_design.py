@@ -241,7 +241,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
         """Ask for a CIDR or an existing VPC, in which every design then lies."""
         from advisor.tui.screens.vpc_choice import TypedVpc, prompt_for_vpc  # rarely needed
 
-        def accept(selection: VpcSelection) -> None:
+        async def accept(selection: VpcSelection) -> None:
             self._form.set_vpc(selection.vpc.id, selection.vpc.region)
             self._vpc = selection
 

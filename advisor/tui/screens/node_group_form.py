@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from difflib import get_close_matches
 from functools import partial
 from math import inf
@@ -43,7 +43,7 @@ _NODE_POOL_NOTES: Final = {
 }
 
 
-class NodeGroupForm(Dialog[bool]):
+class NodeGroupForm(Dialog[None]):
     """Passes the changed answers, by question ID, to ``apply``, which may reject them."""
 
     AUTO_FOCUS = "Input"
@@ -65,7 +65,7 @@ class NodeGroupForm(Dialog[bool]):
         design: Design,
         group: NodePool,
         catalog: Catalog,
-        apply: Callable[[dict[str, Any]], object],
+        apply: Callable[[dict[str, Any]], Awaitable[None]],
     ) -> None:
         super().__init__(title, keys={"Enter": "apply", "↑↓": "move", "Esc": "cancel"})
         self._design, self._group, self._catalog, self._apply = design, group, catalog, apply
@@ -103,14 +103,11 @@ class NodeGroupForm(Dialog[bool]):
 
     def action_apply(self) -> None:
         """Apply all rows and close, or say what is wrong and keep them."""
-        if not self.is_active:  # a second Enter, typed ahead
-            return
-        try:
-            self._apply(self._read_answers())
-        except AdvisorError as problem:
-            self.show_note(f"✖ {describe_rejection(problem)}", ERROR)
-        else:
-            self.dismiss(True)
+        self.submit(lambda: self._apply(self._read_answers()))
+
+    def show_problem(self, problem: AdvisorError) -> None:
+        """Say why the answers were rejected."""
+        self.show_note(f"✖ {describe_rejection(problem)}", ERROR)
 
     def _read_answers(self) -> dict[str, Any]:
         answers = {}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import Any, ClassVar, NamedTuple
 
 from textual.binding import Binding, BindingType
@@ -11,9 +11,6 @@ from textual.widgets import Input, OptionList
 
 from advisor.tui.screens.dialogs import FilterDialog
 from advisor.tui.theme import CHOSEN, OPEN, TICKED, UNTICKED, WARNING
-
-EffectDescriber = Callable[[list[Any]], str]
-"""A function that describes the effect of selecting the given values."""
 
 
 class PickerItem(NamedTuple):
@@ -55,11 +52,10 @@ class Picker(FilterDialog[list[Any]]):
         *,
         several: bool = False,
         least: int = 0,
-        effect: EffectDescriber | None = None,
     ) -> None:
         keys = {"Enter": "select", "Space": "add or remove"} if several else {"Enter": "select"}
         super().__init__(title, PickerFilterInput(several=several), keys)
-        self._items, self._several, self._effect = tuple(items), several, effect
+        self._items, self._several = tuple(items), several
         self._least = least
         self._chosen = [item.chosen for item in items]
         self._shown: list[int] = []
@@ -96,9 +92,10 @@ class Picker(FilterDialog[list[Any]]):
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Preview the effect of the highlighted item."""
         event.stop()
-        if self._effect is not None:
-            values = self._get_values_after_selecting(self._shown[event.option_index])
-            self.show_note(self._effect(values))
+        self.show_effect(self._get_values_after_selecting(self._shown[event.option_index]))
+
+    def show_effect(self, values: list[Any]) -> None:
+        """Describe what selecting ``values`` does. A plain list describes nothing."""
 
     def _get_values_after_selecting(self, position: int) -> list[Any]:
         """Return the values that result from selecting or toggling the item at ``position``."""

@@ -402,8 +402,8 @@ class ProblemsView(Vertical):
         checked = self._check_fix(row, fix)
         label = f"Fix: {row.title}"
         try:
-            if fix.result is not None:
-                self._work.replace(fix.result, label)
+            if fix.edit is not None:
+                self._work.commit(fix.edit, label)
             else:
                 self._work.apply(self._work.translate_changes(fix.values), label)
         except AdvisorError as error:

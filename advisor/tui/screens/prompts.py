@@ -30,21 +30,20 @@ async def prompt_for_subnets(app: App[Any], work: OpenDesign, catalog: Catalog) 
 
 async def prompt_for_answer(app: App[Any], work: OpenDesign, question: WizardQuestion) -> bool:
     """Prompt for a typed answer to ``question`` and apply it. Return False if cancelled."""
-    decision, session = question.decision, work.session
+    decision = question.decision
     assert decision is not None, "only a decision has a typed answer"
 
-    def check(text: str) -> None:
+    async def apply(text: str) -> str:
         try:
             value = parse_typed_answer(question, text, work.design)
-            session.evaluate(session.recommender.apply(work.design, decision, value, question.pool))
+            await work.answer(decision, value, question.pool)
         except AdvisorError as problem:
             raise AdvisorError(describe_rejection(problem)) from None
+        return text
 
     text = await app.push_screen_wait(
-        SubnetForm(work.design, check)
+        SubnetForm(work.design, apply)
         if question.kind is QuestionKind.SUBNETS
-        else AskLine(question.title, question.why, question.text, check)
+        else AskLine(question.title, question.why, question.text, apply)
     )
-    if text is not None:
-        work.answer(decision, parse_typed_answer(question, text, work.design), question.pool)
     return text is not None

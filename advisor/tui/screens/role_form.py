@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import Any, ClassVar, Final
 
 from textual import events
@@ -26,7 +26,7 @@ _NOTES: Final = {
 }
 
 
-class RoleForm(Dialog[bool]):
+class RoleForm(Dialog[None]):
     """Passes the role, as plain values, to ``apply``, which may reject it."""
 
     AUTO_FOCUS = "Input"
@@ -49,7 +49,7 @@ class RoleForm(Dialog[bool]):
         self,
         role: RoleAccess | None,
         permissions: Permissions,
-        apply: Callable[[dict[str, Any]], object],
+        apply: Callable[[dict[str, Any]], Awaitable[None]],
     ) -> None:
         """``role`` is None for a new one. The form starts with ``permissions``."""
         keys = {"Enter": "apply", "↑↓": "move", "←→": "choose", "Esc": "cancel"}
@@ -80,12 +80,9 @@ class RoleForm(Dialog[bool]):
 
     def action_apply(self) -> None:
         """Apply all rows and close, or say what is wrong and keep them."""
-        if not self.is_active:  # a second Enter, typed ahead
-            return
         fields = (self._arn, self._permissions, self._namespaces)
-        try:
-            self._apply({str(field.name): field.read() for field in fields})
-        except AdvisorError as problem:
-            self.show_note(f"✖ {describe_rejection(problem)}", ERROR)
-        else:
-            self.dismiss(True)
+        self.submit(lambda: self._apply({str(field.name): field.read() for field in fields}))
+
+    def show_problem(self, problem: AdvisorError) -> None:
+        """Say why the answers were rejected."""
+        self.show_note(f"✖ {describe_rejection(problem)}", ERROR)

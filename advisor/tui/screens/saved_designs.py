@@ -57,6 +57,7 @@ async def duplicate_open(app: App[Any], designs: SavedDesigns, work: OpenDesign)
     """Ask for a name, and save the open design under it, with any unsaved changes."""
     if not await ensure_original(app, work):
         return None
+    await work.confirm_nodes()
     original = work.origin or work.design.name
     text = _describe_copy(is_imported=not work.storage.is_named_after_file)
     if not work.is_saved:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any, Final
 
 from textual import events
@@ -11,8 +11,8 @@ from textual.widgets import Input
 from advisor.actions import sibling as siblings
 from advisor.actions.new_design import parse_name
 from advisor.actions.recommend import fix_answers
-from advisor.errors import AdvisorError
 from advisor.model.vocabulary import Environment
+from advisor.recommend.confirmation import confirm_nodes
 from advisor.recommend.context import DerivationContext
 from advisor.report.wording.siblings import describe_sibling, describe_unanswered_questions
 from advisor.tui.screens.dialogs import Ask, DialogChoice, FormDialog
@@ -24,6 +24,8 @@ if TYPE_CHECKING:
 
     from advisor.actions.saved_designs import SavedDesigns
     from advisor.model.design import Design
+    from advisor.recommend.edit import Edit
+    from advisor.session import Session
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
@@ -43,7 +45,7 @@ async def add_sibling(
     """Ask for an environment and its own answers, and save its design. Return its name."""
     if not await ensure_original(app, work):
         return None
-    original, session, store = work.design, work.session, opening.store
+    original, store = work.design, opening.store
     text = "The new design keeps the platform, the ingress, the tags and any regulated baseline."
     chosen = await app.push_screen_wait(Ask("Add an environment", text, _ENVIRONMENTS))
     if chosen is None:
@@ -52,18 +54,24 @@ async def add_sibling(
 
     notes: list[str] = []
 
-    def save(name: str, factor: float, answers: dict[str, str]) -> Design:
+    async def save(name: str, factor: float, answers: dict[str, str]) -> Design:
         designs.require_free_name(name)
         request = siblings.SiblingRequest(environment, factor)
-        context = DerivationContext(session.evaluate, session.catalog, session.rules)
         defaults = opening.load_defaults() if opening.load_defaults else {}
-        derived = siblings.create_sibling(original, name, request, store, context, defaults)
-        variant = session.start_variant(derived)
-        fix_answers(variant, answers.items(), session.catalog)
-        store.save(name, variant.design)
+
+        def derive(session: Session) -> Edit:
+            context = DerivationContext(session.evaluate, session.catalog, session.rules)
+            derived = siblings.create_sibling(original, name, request, store, context, defaults)
+            variant = session.start_variant(derived)
+            fix_answers(variant, answers.items(), session.catalog)
+            return confirm_nodes(variant.design, context)
+
+        edit = await work.compute(derive)
+        design = edit.design
+        store.save(name, design)
         designs.originals[name] = work.origin or original.name
-        notes.extend(siblings.list_default_notes(variant.design, defaults))
-        return variant.design
+        notes.extend((*edit.notes, *siblings.list_default_notes(design, defaults)))
+        return design
 
     name = siblings.suggest_sibling_name(original, environment)
     sibling = await app.push_screen_wait(SiblingForm(environment, name, save))
@@ -90,7 +98,7 @@ class SiblingForm(FormDialog["Design"]):
         self,
         environment: Environment,
         name: str,
-        save: Callable[[str, float, dict[str, str]], Design],
+        save: Callable[[str, float, dict[str, str]], Awaitable[Design]],
     ) -> None:
         self._save, self._questions = save, siblings.list_own_questions()
         rows = {
@@ -114,9 +122,4 @@ class SiblingForm(FormDialog["Design"]):
             return
         name, factor, *texts = (field.value.strip() for field in self.inputs)
         answers = {q.id: text for q, text in zip(self._questions, texts, strict=True) if text}
-        try:
-            design = self._save(parse_name(name), siblings.parse_factor(factor), answers)
-        except AdvisorError as problem:
-            self.show_problem(problem)
-        else:
-            self.dismiss(design)
+        self.submit(lambda: self._save(parse_name(name), siblings.parse_factor(factor), answers))

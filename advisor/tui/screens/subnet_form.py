@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
+from functools import partial
 
 from textual.widgets import Input
 
@@ -19,8 +20,8 @@ from advisor.tui.theme import ERROR
 class SubnetForm(FormDialog[str]):
     """A form with a row per AZ and subnet role. Returns the subnets in their one-line notation."""
 
-    def __init__(self, design: Design, check: Callable[[str], object]) -> None:
-        self._check, network = check, design.network
+    def __init__(self, design: Design, apply: Callable[[str], Awaitable[str]]) -> None:
+        self._apply, network = apply, design.network
         roles = (SubnetRole.PRIVATE, SubnetRole.PUBLIC)
         listed: dict[str, list[str]] = {
             f"{zone} {role}": [] for role in roles for zone in zones_in_use(design)
@@ -55,14 +56,12 @@ class SubnetForm(FormDialog[str]):
                 self.set_focus(entry)  # an error leaves the focus on its row
                 for address in _split_addresses(entry):
                     parse_subnet_address(address)
-            if done == len(entries):
-                self._check(text)
         except AdvisorError as problem:
             self.show_note(f"✖ {problem.message}", ERROR)
             return
         self.show_note("")
         if done == len(entries):
-            self.dismiss(text)
+            self.submit(partial(self._apply, text))
         else:
             self.set_focus(entries[done])
 

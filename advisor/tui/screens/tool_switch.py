@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.actions.export.tool_choice import (
@@ -29,15 +28,8 @@ if TYPE_CHECKING:
 _SWITCH: Final = "switch"
 
 
-def confirm_tool_switch(
-    app: App[Any],
-    row: OptionRow,
-    title: str,
-    go_on: Callable[[], object],
-    stay: Callable[[], object],
-    work: OpenDesign,
-) -> None:
-    """Call ``go_on`` if the user takes a tool that supports the answer in ``row``, or ``stay``."""
+async def ask_for_tool(app: App[Any], row: OptionRow, title: str) -> Tool | None:
+    """Return the tool that the user takes for the answer in ``row``; None to keep the design."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
     prompt = f"Switch to {other}?"
@@ -52,21 +44,14 @@ def confirm_tool_switch(
         choices.insert(1, DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
     else:
         text += f" {other} does.{_warn_of_learning_stack(row.design)}"
-
-    def settle(choice: str | None) -> None:
-        if choice not in (_SWITCH, Tool.KUBEADM):
-            stay()
-            return
-        go_on()
-        if choice == Tool.KUBEADM:
-            work.answer(TOOL_QUESTION, Tool.KUBEADM.value)
-
-    app.push_screen(Ask(prompt, text, choices), settle)
+    tools = {_SWITCH: row.design.provisioner.tool, Tool.KUBEADM.value: Tool.KUBEADM}
+    choice = await app.push_screen_wait(Ask(prompt, text, choices))
+    return tools.get(choice or "")
 
 
 async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> None:
     """Switch a design of another tool to the one of ``--export``, or export for its own."""
-    option = assess_target(work.session, wanted)
+    option = await work.compute(lambda session: assess_target(session, wanted))
     own, other = name_tool(work.design.provisioner.tool), name_tool(wanted)
     text = f"You asked to export for {other}, but this design uses {own}."
     if option.obstacle is not None:
@@ -76,7 +61,7 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
     if option.row is not None:
         choices.insert(0, DialogChoice(_SWITCH, "s", f"Switch the design to {other}"))
     if await app.push_screen_wait(Ask(f"Switch to {other}?", text, choices)) == _SWITCH:
-        work.answer(TOOL_QUESTION, wanted.value)
+        await work.answer(TOOL_QUESTION, wanted.value)
 
 
 def _warn_of_learning_stack(design: Design) -> str:

@@ -27,6 +27,7 @@ class ViewSwitcher(ContentSwitcher):
         self._work, self._opening = work, opening
         self._views: dict[str, ProblemsView | CostView | ExportView] = {}
         self.problems: ProblemsView | None = None
+        self.export: ExportView | None = None
 
     def show(self, name: str, evaluation: Evaluation) -> None:
         """Switch to the view ``name`` and draw ``evaluation`` in it."""
@@ -52,7 +53,8 @@ class ViewSwitcher(ContentSwitcher):
             return CostView(self._work.evaluation, self._opening)
         from advisor.tui.screens.export import ExportView
 
-        return ExportView(self._work, self._opening)
+        self.export = ExportView(self._work, self._opening)
+        return self.export
 
     def focus_view(self) -> None:
         """Move the focus to the current view."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import Any, ClassVar, Final, NamedTuple
 
@@ -64,7 +64,7 @@ async def prompt_for_vpc(
     app: App[Any],
     region: str,
     catalog: Catalog,
-    accept: Callable[[VpcSelection], object],
+    accept: Callable[[VpcSelection], Awaitable[object]],
     typed: TypedVpc | None = None,
 ) -> bool:
     """Pass the VPC that was read to ``accept``, which can reject it. Return whether it took one.
@@ -159,7 +159,10 @@ class SubnetChoice(Dialog[bool]):
     ]
 
     def __init__(
-        self, vpc: ExistingVpc, catalog: Catalog, accept: Callable[[VpcSelection], object]
+        self,
+        vpc: ExistingVpc,
+        catalog: Catalog,
+        accept: Callable[[VpcSelection], Awaitable[object]],
     ) -> None:
         keys = {"Enter": "use these", "Space": "tick", "→": "role", "Tab": "notes", "Esc": "cancel"}
         super().__init__(f"{label_vpc(vpc)} in {vpc.region}", keys=keys)
@@ -244,9 +247,9 @@ class SubnetChoice(Dialog[bool]):
 
     def action_confirm(self) -> None:
         """Use the ticked subnets, or show why that is not possible."""
-        try:
-            self._accept(self._select())
-        except AdvisorError as problem:
-            self.show_problem(problem)
-        else:
-            self.dismiss(True)
+
+        async def accept() -> bool:
+            await self._accept(self._select())
+            return True
+
+        self.submit(accept)

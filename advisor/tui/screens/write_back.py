@@ -122,7 +122,9 @@ async def _confirm_and_write(
             if write_back.edits
             else _explain_no_edits(work, write_back, offers_export=offers_export)
         )
-        if answer == "elsewhere" and (ready := build_export_preview(work, source.format).ready):
+        if answer == "elsewhere" and (
+            ready := (await build_export_preview(work, source.format)).ready
+        ):
             own = write_back.edit.before.input.path
             return await write_export(app, ready, work, source=own)
         if answer != "apply":

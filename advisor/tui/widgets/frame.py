@@ -29,6 +29,15 @@ class TitleBar(Widget):
         super().__init__(id="title-bar")
         self._left = Content("")
         self._right = Content("")
+        self._activity = Content("")
+
+    def on_mount(self) -> None:
+        """Say when the keys wait for an edit."""
+        self.watch(self.app, "is_busy", self._show_activity, init=False)
+
+    def _show_activity(self, is_busy: bool) -> None:
+        self._activity = Content.styled("  working…" if is_busy else "", "$text-secondary")
+        self.refresh()
 
     def show(self, name: str, standing: str, about: str, alert: str) -> None:
         """Update the bar. An ``alert``, as for unsaved changes, replaces ``standing``."""
@@ -49,10 +58,9 @@ class TitleBar(Widget):
 
     def render(self) -> Content:
         """Render the left part, and the right part if it fits."""
-        gap = self.size.width - self._left.cell_length - self._right.cell_length
-        if gap < 2:
-            return self._left
-        return self._left + Content(" " * gap) + self._right
+        left = self._left + self._activity
+        gap = self.size.width - left.cell_length - self._right.cell_length
+        return left if gap < 2 else left + Content(" " * gap) + self._right
 
 
 class ViewBar(Widget):

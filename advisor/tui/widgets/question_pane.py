@@ -242,6 +242,8 @@ class QuestionPane(Vertical, can_focus=True):
             self.offer_input()
         if not is_same or _list_values(before) != _list_values(question):
             self.state = DecisionState(cursor=_find_answer(question))
+        elif self.cursor == _find_answer(before):  # or Enter would take back another edit
+            self.state = self.state._replace(cursor=_find_answer(question))
         had_focus = self.has_focus_within or self.has_focus
         self._show_input(question)
         if not is_same:

@@ -15,7 +15,6 @@ from textual.message import Message
 from advisor.actions.new_design import (
     NewDesignAnswers,
     Suggestions,
-    confirm_suggestion,
     suggest_designs,
 )
 from advisor.recommend.layouts import describe_nodes
@@ -223,8 +222,7 @@ class Recommendations(Vertical):
         elif self._is_stale:
             self._early_choice = event
         elif suggestion := self._list.current:
-            design = confirm_suggestion(suggestion, self._search_context)
-            self.post_message(self.Taken(design, event.skip_to_export))
+            self.post_message(self.Taken(suggestion.evaluation.design, event.skip_to_export))
 
     def render_details(self) -> tuple[str, Content] | None:
         """Return the highlighted design's name, and its assumptions and failure scenarios."""
