@@ -40,7 +40,7 @@ from advisor.sizing.counts import resize_node_groups
 if TYPE_CHECKING:
     from advisor.recommend import Accepted, Advice, Departure, OptionRow, Recommender
     from advisor.recommend.budget_offers import Offer
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
 
 __all__ = [
     "ChangeEffect",
@@ -359,7 +359,7 @@ class Session:
 
     def prepare_replacement(self, design: Design) -> Edit:
         """Return the edit that makes ``design`` the current one as it is."""
-        from advisor.recommend.edit import Edit  # slow to import
+        from advisor.recommend.edit_result import Edit  # slow to import
 
         return _evaluate(Edit(self._design, design, self.recommender.derivation_context))
 

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from advisor.actions.outages import Outage
     from advisor.evaluate import Evaluation
     from advisor.model.design import Design
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
     from advisor.scenarios import ScenarioResult
 
 __all__ = ["Problem", "ProblemFix", "ProblemKind", "iter_problem_lists"]

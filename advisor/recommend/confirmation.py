@@ -16,7 +16,8 @@ from advisor.plan.simulation import (
     simulate_design,
 )
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import Edit, edit
+from advisor.recommend.edit import edit
+from advisor.recommend.edit_result import Edit
 from advisor.recommend.given import follows_from_answers
 from advisor.recommend.layouts import has_fixed_nodes
 from advisor.recommend.nodes import (
@@ -30,11 +31,6 @@ ADDED_NODES_NOTE: Final = (
     f"Capacity was added, because pods stayed Pending in some of {CONFIRMING_ORDERS} random "
     "arrival orders."
 )
-
-
-def confirm_design(design: Design, context: DerivationContext) -> Design:
-    """Return the design of ``confirm_nodes``."""
-    return confirm_nodes(design, context).design
 
 
 def confirm_nodes(design: Design, context: DerivationContext, *, is_stored: bool = False) -> Edit:

@@ -5,14 +5,12 @@ A derived design is built again from what is held. Any other design is changed i
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field, replace
-from functools import cached_property
+from collections.abc import Collection
+from dataclasses import replace
 from typing import Final
 
 from advisor.decisions.offers import is_option_possible
 from advisor.decisions.stated_pods import STATED_POD_FIELDS
-from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import has_derived_architecture, is_field, list_given_fields
@@ -33,6 +31,7 @@ from advisor.recommend.concessions import (
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
 from advisor.recommend.derive import derive_design
+from advisor.recommend.edit_result import Answers, Edit
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.recommend.fix_answers import has_counts, list_open_changes, sets_only_counts
 from advisor.recommend.given import BUDGET, Given, Holder, follows_from_answers, read_given
@@ -51,36 +50,8 @@ from advisor.recommend.stored_nodes import (
 )
 from advisor.update_behavior import keep_control_plane_zones
 
-Answers = Sequence[Answer | Changes]
-"""Answers to questions, and values by field path that no single question sets."""
-FOLLOW: Final = AnswerContext(keeps_answers=True)
+_FOLLOW: Final = AnswerContext(keeps_answers=True)
 _WORKLOAD: Final = ("workload.", *STATED_POD_FIELDS)
-
-
-@dataclass(frozen=True, eq=False)
-class Edit:
-    """A change that is ready to be shown, and to be committed as it is."""
-
-    before: Design
-    design: Design
-    context: DerivationContext = field(repr=False)
-    answers: Answers = ()
-    notes: tuple[str, ...] = ()
-    """What the user must know beyond the answers, such as a concession that ended."""
-    derivation: Derivation | None = None
-    """None if the design was changed in place."""
-    run: AnswerContext | None = None
-    """What the session knows afterwards, if that does not follow from ``answers``."""
-
-    @cached_property
-    def evaluation(self) -> Evaluation:
-        """The cost, availability and findings of ``design``."""
-        return self.context.evaluate(self.design)
-
-    def require_derivation(self) -> Derivation:
-        """Return ``derivation``, for a caller that has edited a derived design."""
-        assert self.derivation is not None
-        return self.derivation
 
 
 def edit(
@@ -89,7 +60,7 @@ def edit(
     context: DerivationContext,
     *,
     release: Collection[str | Holder] = (),
-    run: AnswerContext = FOLLOW,
+    run: AnswerContext = _FOLLOW,
 ) -> Edit:
     """Release holds, set the answers, derive what is not held, and fit the budget if that is due.
 

@@ -26,7 +26,7 @@ def convert_to_answers(design: Design, changes: Changes) -> list[Answer | Change
     Raises ``DesignError`` if the changes are invalid.
     """
     changed = apply_changes(design, changes)
-    changes = {_name_group(design, path): value for path, value in changes.items()}
+    changes = name_groups(design, changes)
     count, zones = count_node_zones(changed), list(changed.placement.zones)
     if count != count_node_zones(design) and zones == choose_zones(design, count):
         return [Answer(decisions.ZONE_COUNT, count), changes]
@@ -50,8 +50,13 @@ def _iter_candidates(design: Design, changes: Changes) -> Iterator[Answer]:
             yield answer
 
 
+def name_groups(design: Design, changes: Changes) -> Changes:
+    """Return ``changes`` with each node group by name, because an answer can reorder them."""
+    return {_name_group(design, path): value for path, value in changes.items()}
+
+
 def _name_group(design: Design, path: str) -> str:
-    """An answer can reorder the node groups. A path reads a numeric name as a position."""
+    """A path reads a numeric name as a position."""
     for index, pool in enumerate(design.nodes.pools):
         prefix = f"{NODE_GROUPS}[{index}]."
         if path.startswith(prefix) and not pool.name.isdecimal():

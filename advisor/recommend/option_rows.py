@@ -32,7 +32,7 @@ from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
 
 if TYPE_CHECKING:
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
 
 _REQUESTED_RESOURCES: Final = {CPU_REQUESTS: "CPU", MEMORY_REQUESTS: "memory"}
 _LIMITS: Final = {"pods": "pod slots", "volumes": "volume attachments"}

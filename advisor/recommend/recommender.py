@@ -33,7 +33,8 @@ from advisor.recommend.answers import (
 )
 from advisor.recommend.capacity_level import advise_on_capacity_level
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import Answers, Edit, edit, may_change_nodes
+from advisor.recommend.edit import edit, may_change_nodes
+from advisor.recommend.edit_result import Answers, Edit
 from advisor.recommend.etcd_size import DATABASE_SIZE
 from advisor.recommend.given import MANAGED, Holder, follows_from_answers
 from advisor.recommend.node_counts import COUNT_QUESTIONS

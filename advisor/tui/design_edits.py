@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.decisions import Decision
     from advisor.formats.vpc.selection import VpcSelection
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
     from advisor.tui import WizardContext
 
 _T = TypeVar("_T")

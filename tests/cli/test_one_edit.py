@@ -9,7 +9,7 @@ import pytest
 from advisor import api, decisions, presets
 from advisor.decisions.typed_values import format_answer
 from advisor.model import paths
-from advisor.model.derived_fields import remove_record
+from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.document import read_design, write_design
 from advisor.recommend.answers import get_question
 from advisor.recommend.layouts import uses_spot
@@ -142,3 +142,14 @@ def test_production_ends_what_only_development_may_give_up():
     )
     wizard.answer(question, "development")
     assert list_differences(before, wizard.design) == ()
+
+
+def test_the_fix_command_leaves_the_counts_derived_and_keeps_comments(run, tmp_path):
+    file = tmp_path / "shop.yaml"
+    file.write_text(f"# Our shop\n{write_design(recommend(60))}", encoding="utf-8")
+    run("ask", str(file), "--answer", "pods=75", "--no-input")
+    result = run("fix", str(file), "--rule", "AZ-006")
+    assert result.code == 0, result.out + result.err
+    assert list_differences(read(file), recommend(75)) == ()
+    assert not any(path.startswith("nodes.") for path in list_given_fields(read(file)))
+    assert file.read_text(encoding="utf-8").startswith("# Our shop")

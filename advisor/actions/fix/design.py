@@ -22,6 +22,8 @@ from advisor.errors import (
 )
 from advisor.evaluate import Evaluation
 from advisor.inputs import STDIN, InputKind
+from advisor.model.comments import write_keeping_comments
+from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.document import write_design
 from advisor.session import Session
 from advisor.store.designs import DesignStore, SavedDesignFile
@@ -83,6 +85,13 @@ def fix_design(
     )
     files = replace(files, evaluator=session.evaluate)
     edit, repairs, _ = write_fixes(files, proposed, named=bool(rule_ids))
+    if has_derived_architecture(files.design):
+        from advisor.actions.fix.derived_design import give_fixes_as_answers  # slow to import
+
+        if answered := give_fixes_as_answers(cluster, files.design, repairs):
+            design, repairs = answered
+            text = write_keeping_comments(design, files.input.files[0].text)
+            return FixResult(cluster, repairs, files.evaluator(design), text)
     return FixResult(cluster, repairs, edit.after.evaluation, edit.after.input.files[0].text)
 
 

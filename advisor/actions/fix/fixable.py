@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from advisor.actions.check.cluster import CheckResult, check
 from advisor.actions.loading.cluster import Cluster
 from advisor.model.vocabulary import NodeSubnets, SubnetRole, Tool
@@ -41,7 +39,7 @@ def list_fixable_findings(result: CheckResult) -> tuple[Finding, ...]:
     )
 
 
-def build_fix_arguments(cluster: Cluster, _fixable: Sequence[Finding] = ()) -> list[str]:
+def build_fix_arguments(cluster: Cluster) -> list[str]:
     """Return the arguments of the command that previews the fixes."""
     if cluster.imported is None:
         return ["fix", cluster.reference, "--dry-run"]

@@ -181,7 +181,7 @@ def _list_next_commands(
         return [[f"{FIXABLE_MARK} has an automatic fix."]] if fixable else []
     if fixable:
         label = f"{FIXABLE_MARK} Preview automatic fixes"
-        commands.append([label, *build_fix_arguments(cluster, fixable), *rule_options])
+        commands.append([label, *build_fix_arguments(cluster), *rule_options])
     if first := next(iter_listed_findings(problems), None):
         commands.append(
             ["Explain a finding", *_build_explain_arguments(result, first.finding, rule_options)]

@@ -52,7 +52,7 @@ from advisor.tui.widgets.row_page import PageRow, RowPage, Source, build_heading
 if TYPE_CHECKING:
     from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
     from advisor.report.record.contents import DecisionRecord
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign

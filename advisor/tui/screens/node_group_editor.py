@@ -14,7 +14,7 @@ from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.recommend import group_edits
-from advisor.recommend.edit import Edit
+from advisor.recommend.edit_result import Edit
 from advisor.recommend.node_counts import COUNT_QUESTIONS
 from advisor.recommend.type_comparison import TypeOption, compare_instance_types
 from advisor.session import EditedQuestion, Session

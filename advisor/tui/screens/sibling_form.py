@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from advisor.actions.saved_designs import SavedDesigns
     from advisor.model.design import Design
-    from advisor.recommend.edit import Edit
+    from advisor.recommend.edit_result import Edit
     from advisor.session import Session
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign

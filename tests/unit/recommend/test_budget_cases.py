@@ -13,7 +13,7 @@ from advisor.recommend.concessions import (
 )
 from advisor.recommend.derivation import Derivation
 from advisor.recommend.deriver import has_heavy_egress, prefers_spot
-from advisor.recommend.edit import Edit
+from advisor.recommend.edit_result import Edit
 from advisor.recommend.given import Holder
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import (

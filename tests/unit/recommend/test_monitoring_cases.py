@@ -107,7 +107,14 @@ def test_an_existing_cluster_keeps_its_metrics(changes, is_held):
 )
 def test_a_budget_may_give_up_the_managed_store(changes, given, expected):
     conceded = {METRICS: "prometheus", "origin.conceded": ["prometheus"]}
-    assert bool(list_concessions(mark(eks(changes, conceded), *given))) == expected
+    assert (
+        bool(
+            list_concessions(
+                mark(eks(NEEDED if changes is not TEAM else {}, changes, conceded), *given)
+            )
+        )
+        == expected
+    )
 
 
 @pytest.mark.slow

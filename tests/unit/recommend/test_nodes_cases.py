@@ -9,7 +9,7 @@ from advisor.model.derived_fields import HELD_TYPES, update_origin
 from advisor.plan.simulation import CONFIRMING_ORDERS
 from advisor.recommend import confirmation, node_counts, nodes
 from advisor.recommend.answers import get_question
-from advisor.recommend.edit import Edit
+from advisor.recommend.edit_result import Edit
 from advisor.recommend.given import read_given
 from advisor.recommend.node_counts import adjust_node_counts, copy_node_counts, follow_changes
 from advisor.recommend.nodes import (

@@ -72,7 +72,7 @@ def split(on_demand, spot):
         "whole rounds of AZs": (manifests(nodes(6)) | az_goal("peak"), [split(6, 3), split(3, 6)]),
         "the system group has the add-ons": (
             manifests(nodes(10)) | PART_TIME | az_goal("wait"),
-            [{"system": 3, "workers": 10}],
+            [{"system": 3} | each for each in (split(5, 5), split(3, 7), {"workers": 10})],
         ),
         "stateful pods could land on Spot": (
             manifests(nodes(9), nodes(1, name="db", kind="StatefulSet")) | STAGING,
