@@ -146,8 +146,9 @@ def test_production_ends_what_only_development_may_give_up():
 
 def test_the_fix_command_leaves_the_counts_derived_and_keeps_comments(run, tmp_path):
     file = tmp_path / "shop.yaml"
-    file.write_text(f"# Our shop\n{write_design(recommend(60))}", encoding="utf-8")
+    file.write_text(write_design(recommend(60)), encoding="utf-8")
     run("ask", str(file), "--answer", "pods=75", "--no-input")
+    file.write_text(f"# Our shop\n{file.read_text(encoding='utf-8')}", encoding="utf-8")
     result = run("fix", str(file), "--rule", "AZ-006")
     assert result.code == 0, result.out + result.err
     assert list_differences(read(file), recommend(75)) == ()

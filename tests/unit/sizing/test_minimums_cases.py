@@ -48,7 +48,7 @@ def test_minimum_sizes(changes, expected):
 
 def test_the_addons_can_need_more_than_two_nodes():
     design = eks(sizes(40, 40, 80), DEVELOPMENT, workers(max_pods=7))
-    assert 2 < choose_minimum_sizes(design, CATALOG)["workers"] < 10
+    assert choose_minimum_sizes(design, CATALOG) == {"workers": 20}, "DaemonSets leave one pod slot"
 
 
 @named_cases(
