@@ -49,7 +49,7 @@ class ProposalResult:
         return designs | {RECOMMENDED: recommended} if recommended else designs
 
     def confirm(self) -> ProposalResult:
-        """Return this result. An alternative passes all arrival orders when it is exported."""
+        """Return this result. An export warns if an alternative lacks a node."""
         return self
 
     @property

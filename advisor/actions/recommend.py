@@ -137,11 +137,19 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
         # An answer about a group holds all groups, so it waits for the platform to plan them.
         # Any other group may exist only on the present platform.
         order.sort(key=lambda decision: decision.pool)
-    order.sort(key=lambda decision: decision.path == BUDGET)  # it selects around all the others
     pending.sort(key=lambda answer: order.index(answer.decision))
     fields = {*settings, *(answer.decision.path for answer in pending)}
     if _asks_for_self_managed_stack(pending, session.design, catalog):
         session.answer(get_question("control-plane"), False, fix=True)
+    budgets = [answer for answer in pending if answer.decision.path == BUDGET]
+    _fix_all(session, [answer for answer in pending if answer not in budgets], catalog)
+    for path, text in settings.items():
+        _set_field(session, path, text)
+    _fix_all(session, budgets, catalog)  # it selects around all the other answers
+    return fields
+
+
+def _fix_all(session: Session, pending: Sequence[_FixedAnswer], catalog: Catalog) -> None:
     while pending:
         # A later answer can raise an earlier question, as external etcd does the node count.
         failed = []
@@ -157,11 +165,6 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
                 hint=cause.hint,
             )
         pending = [answer for answer, _ in failed]
-    for path, text in settings.items():
-        _set_field(session, path, text)
-    if BUDGET in fields and session.can_fit_budget:  # also if the amount is the same
-        session.commit(session.prepare_fit(), "Fit the budget")
-    return fields
 
 
 def _join_lists(answers: Sequence[_FixedAnswer]) -> list[_FixedAnswer]:

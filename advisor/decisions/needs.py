@@ -456,7 +456,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         "--survive-zone/--no-survive-zone",
         Switch(),
         "Require capacity for the peak when one AZ fails, or require nothing (default: an AZ "
-        "outage must be survived, except in development and with --hours-per-week).",
+        "outage must be survived, except in development).",
         FormField(
             Row(
                 "AZ failure",
@@ -472,7 +472,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         "--zone-capacity",
         OneOf(ZoneLossCapacity),
         "What the nodes that remain after an AZ outage must hold: the peak, the normal load, or "
-        "nothing until new nodes start (default: normal in production, else wait).",
+        "nothing until new nodes start (default: normal in full-time production, else wait).",
         FormField(
             Row(
                 "After outage",

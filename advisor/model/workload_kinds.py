@@ -100,6 +100,15 @@ def allows_only_spot(requirement: LabelRequirement) -> bool:
     )
 
 
+def has_jobs_open_to_spot(workload: Workload) -> bool:
+    """Return whether an interruption would fail a job that selects no capacity type."""
+    for job in list_shapes_of_kind(workload, WorkloadKind.JOBS):
+        has_chosen = any(each.key in _CAPACITY_TYPE_LABELS for each in job.node_selector)
+        if job.eviction is EvictionEffect.FAILS and not has_chosen:
+            return True
+    return False
+
+
 def is_harmed_by_spot(workload: Workload) -> bool:
     """Return whether interruptions would cost too much for Spot to be the default.
 

@@ -8,7 +8,7 @@ from typing import Any
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import EvictionEffect, PoolKind, WorkloadKind
+from advisor.model.vocabulary import Environment, EvictionEffect, PoolKind, WorkloadKind
 from advisor.model.workload_kinds import is_harmed_by_spot, list_kinds, list_shapes_of_kind
 from advisor.plan.node_templates import build_node_template
 from advisor.plan.pod_sets import collect_cluster_pods
@@ -30,7 +30,9 @@ def _list_spot_groups(kind: WorkloadKind, design: Design, catalog: Catalog) -> l
     if kind not in list_kinds(workload):
         return []
     pools = [pool for pool in design.nodes.pools if _can_launch_spot(pool)]
-    if not pools or (kind is WorkloadKind.JOBS and not is_harmed_by_spot(workload)):
+    # Outside production, a few failed jobs are the accepted price of Spot.
+    matters = design.goals.environment is Environment.PRODUCTION or is_harmed_by_spot(workload)
+    if not pools or (kind is WorkloadKind.JOBS and not matters):
         return []
     shapes = list_shapes_of_kind(workload, kind)
     if not shapes:  # only a taint is known to exclude pods without manifests

@@ -11,6 +11,7 @@ from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE, update_origin
 from advisor.model.design import Design
 from advisor.recommend.concessions import (
     CONCESSIONS,
+    NODE_GROUPS_ONLY,
     SMALL_CONTROL_PLANE,
     Concession,
     list_concessions,
@@ -70,7 +71,7 @@ def _order_concessions(design: Design) -> list[Concession]:
     """Only a NodePool waits for long jobs, so they keep their platform for as long as they can."""
     if design.workload.longest_run_hours is None:
         return list(CONCESSIONS)
-    return sorted(CONCESSIONS, key=lambda each: "node-groups" in (each.id, each.companion))
+    return sorted(CONCESSIONS, key=lambda each: NODE_GROUPS_ONLY in (each.id, each.companion))
 
 
 def iter_cheaper_designs(
@@ -106,6 +107,10 @@ def iter_cheaper_designs(
         idle = _list_idle(result, ideal)
         plain = derive(each for each in conceded if each not in idle) if idle else None
         best = plain if plain and plain.total <= result.total else result
+        others = [each for each in best.design.origin.conceded if each != NODE_GROUPS_ONLY]
+        if others and NODE_GROUPS_ONLY in best.design.origin.conceded and not best.exceeds_budget:
+            # The later rows may be enough without another platform.
+            yield from filter(None, [derive(others)])
         yield best
 
 

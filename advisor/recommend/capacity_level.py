@@ -28,7 +28,9 @@ def advise_on_capacity_level(decision: Decision, rows: Sequence[OptionRow]) -> A
     possible = {row.option.value: row for row in rows if row.evaluation}
     design = rows[0].baseline.design
     level = get_default_capacity_level(design.goals.environment, design.workload.hours_per_week)
-    is_conceded = any(each.id == NO_SPARE_NODES for each in list_allowed_concessions(design))
+    conceded = [each.id for each in list_allowed_concessions(design)]
+    is_fitted = design.goals.monthly_budget_usd == design.origin.fitted_usd
+    is_conceded = is_fitted and NO_SPARE_NODES in conceded
     if level is ZoneLossCapacity.NORMAL and not is_conceded:
         rival = possible.get(ZoneLossCapacity.WAIT)
         reason = "EC2 launches can fail in an AZ outage, so production keeps spare nodes running"

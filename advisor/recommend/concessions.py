@@ -16,7 +16,7 @@ from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
-from advisor.model.workload_kinds import is_harmed_by_spot
+from advisor.model.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
 from advisor.model.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
 from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.layouts import uses_spot
@@ -26,6 +26,7 @@ SOME_SPOT: Final = 0.01
 """A share that selects the planned layout with the least Spot."""
 MOST_SPOT: Final = 1.0
 NO_SPARE_NODES: Final = "no-spare-nodes"
+NODE_GROUPS_ONLY: Final = "node-groups"
 SMALL_CONTROL_PLANE: Final = "small-control-plane"
 _MAX_PODS_FOR_SMALL_CONTROL_PLANE: Final = 100
 _SMALL_INSTANCES: Final = {
@@ -87,8 +88,9 @@ class Concession(NamedTuple):
 
 
 def tolerates_spot(design: Design) -> bool:
-    """Return whether a derivation may choose Spot Instances without being asked to."""
-    return design.goals.allow_spot and not is_harmed_by_spot(design.workload)
+    """Return whether a budget may take Spot Instances."""
+    is_harmed = is_harmed_by_spot(design.workload) or has_jobs_open_to_spot(design.workload)
+    return design.goals.allow_spot and not is_harmed
 
 
 def _may_store_own_metrics(design: Design) -> bool:
@@ -135,7 +137,7 @@ def _is_eks(design: Design) -> bool:
 
 CONCESSIONS: Final = (
     Concession(
-        "node-groups",
+        NODE_GROUPS_ONLY,
         "replaces Karpenter with node groups",
         Adjustment({"autoscaler": "cluster-autoscaler"}),
     ),
@@ -192,7 +194,7 @@ CONCESSIONS: Final = (
         "cheapest-type",
         "takes the instance type that is cheapest at this size",
         Adjustment(takes_cheapest_type=True),
-        companion="node-groups",
+        companion=NODE_GROUPS_ONLY,
     ),
     # A NodePool can mix in Spot where node groups have too few nodes for it.
     Concession(
@@ -228,9 +230,11 @@ def describe_changed_concessions(before: Design, after: Design) -> tuple[str, ..
     """Name the concessions that an edit made, and those that it ended without being asked to."""
     made = [each.summary for each in list_concessions(after) if not each.shows_in(before)]
     notes = [f"For the budget, the design {join_concessions(made)}."] if made else []
-    for each in list_concessions(before):
-        is_answered = each.path in after.origin.given
-        if not (each.shows_in(after) or is_answered):
+    earlier = {each.path: each for each in list_concessions(before)}
+    if uses_spot(before) and before.origin.derived:  # earlier rules recorded no reason for it
+        earlier[SPOT_SHARE] = next(each for each in CONCESSIONS if each.path == SPOT_SHARE)
+    for path, each in earlier.items():
+        if not each.shows_in(after) and path not in after.origin.given:
             notes.append(f"The design no longer {each.summary}.")
     return tuple(notes)
 

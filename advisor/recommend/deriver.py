@@ -10,13 +10,13 @@ from advisor.decisions.offers import sketch_switched_design
 from advisor.model.design import Design
 from advisor.model.existing_egress import list_fixed_subnets
 from advisor.model.vocabulary import Cni, Environment, NatMode
+from advisor.model.workload_kinds import is_harmed_by_spot
 from advisor.plan.addresses import plan_addresses
 from advisor.recommend.answers import Answer, get_question
 from advisor.recommend.concessions import (
     MOST_SPOT,
     Adjustment,
     list_allowed_concessions,
-    tolerates_spot,
 )
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
@@ -223,7 +223,8 @@ class Deriver:
 
 def prefers_spot(design: Design) -> bool:
     """Return whether the design takes Spot Instances for any saving, even without a budget."""
-    return design.goals.environment is not Environment.PRODUCTION and tolerates_spot(design)
+    is_wanted = design.goals.allow_spot and design.goals.environment is not Environment.PRODUCTION
+    return is_wanted and not is_harmed_by_spot(design.workload)
 
 
 def has_heavy_egress(design: Design) -> bool:

@@ -17,6 +17,8 @@ from advisor.model.derived_fields import has_derived_architecture, is_field, lis
 from advisor.model.design import Design, cluster_exists
 from advisor.model.frameworks import FRAMEWORKS_FIELD
 from advisor.model.ingress_traffic import retire_unused_defaults
+from advisor.model.zone_goals import CAPACITY_FIELD
+from advisor.plan.required_sizes import must_keep_spare_nodes, must_survive_zone_outage
 from advisor.recommend.answered_fields import (
     read_given_with_answer,
     read_given_with_changes,
@@ -35,7 +37,9 @@ from advisor.recommend.edit_result import Answers, Edit
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.recommend.fix_answers import has_counts, list_open_changes, sets_only_counts
 from advisor.recommend.given import BUDGET, Given, Holder, follows_from_answers, read_given
+from advisor.recommend.layouts import describe_instances
 from advisor.recommend.node_counts import follow_changes
+from advisor.recommend.ordering import Candidate
 from advisor.recommend.regulated_baseline import follow_frameworks
 from advisor.recommend.set_aside import (
     MOVING_QUESTIONS,
@@ -66,7 +70,7 @@ def edit(
 
     Args:
         answers: If empty, the design is only derived again.
-        release: Fields, and holders that give up all of theirs. ``Holder.BUDGET`` fits again.
+        release: Fields, ``Holder.RULES`` for today's choices, and ``Holder.BUDGET`` to fit again.
         run: Says whether the rest of the design follows, and which answers are fixed.
 
     Raises:
@@ -76,7 +80,7 @@ def edit(
         return Edit(design, restored, context, answers)
     start = hold_stored_nodes(design, context) if may_change_nodes(design, answers, run) else design
     editor = _Editor(release_holds(start, release), context, run)
-    fits = Holder.BUDGET in release or _is_fit_due(start, answers, run)
+    fits = Holder.BUDGET in release or _is_fit_due(start, answers, context, run)
     for position, answer in enumerate(answers):
         editor.fits = fits and position == len(answers) - 1
         if isinstance(answer, Answer):
@@ -118,14 +122,19 @@ def may_change_nodes(design: Design, answers: Answers, run: AnswerContext) -> bo
     return run.keeps_answers or not answer.holds_in(design)
 
 
-def _is_fit_due(design: Design, answers: Answers, run: AnswerContext) -> bool:
-    """A budget selects when it changes. A running cluster gets only offers."""
+def _is_fit_due(
+    design: Design, answers: Answers, context: DerivationContext, run: AnswerContext
+) -> bool:
+    """Outside a running cluster, a budget selects when it changes, or is missed and repeated."""
     if not (run.keeps_answers and follows_from_answers(design)):
         return False
-    amounts = [a.value for a in answers if isinstance(a, Answer) and a.decision.path == BUDGET]
-    if not answers:  # the budget may have changed in the file, or by a plain answer
-        amounts.append(design.goals.monthly_budget_usd)
-    return any(amount != design.origin.fitted_usd for amount in amounts)
+    fitted_usd = design.origin.fitted_usd
+    for answer in answers:
+        if isinstance(answer, Answer) and answer.decision.path == BUDGET:
+            is_missed = Candidate("", context.evaluate(design)).exceeds_budget
+            return is_missed or answer.value != fitted_usd
+    # The budget may have changed in the file, or by a plain answer.
+    return not answers and design.goals.monthly_budget_usd != fitted_usd
 
 
 class _Editor:
@@ -155,9 +164,19 @@ class _Editor:
             design = release_for_answer(design, path)
         self.design = self._derive(read_given_with_changes(design, changes))
         if sets_only_counts(changes) and not has_counts(self.design, changes, design):
-            # No other answer leads to these counts, so they are the answer.
-            self.design = apply_changes(design, changes)
-            self.derive_again()
+            self._set_counts(design, changes)
+
+    def _set_counts(self, design: Design, counts: Changes) -> None:
+        """Counts are an answer only if no other answer leads to them."""
+        if must_survive_zone_outage(design) and not must_keep_spare_nodes(design):
+            self.design = self._derive(read_given_with_changes(design, {CAPACITY_FIELD: "normal"}))
+            wanted = describe_instances(apply_changes(design, counts))
+            if describe_instances(self.design) == wanted and has_counts(
+                self.design, counts, design
+            ):
+                return
+        self.design = apply_changes(design, counts)
+        self.derive_again()
 
     def set_answer(self, answer: Answer) -> None:
         design, (decision, value, pool) = self.design, answer

@@ -40,6 +40,8 @@ HELD_FOR_BUDGET: Final = (
     MANAGED, "placement.zones", "network.nat.mode", "network.node_subnets", "observability.metrics",
 )  # fmt: skip
 """The architecture that earlier rules could give up for a budget, without recording why."""
+EARLIER_CONCESSIONS: Final = "earlier-rules"
+"""In ``origin.conceded``: a budget chose the held architecture and the held share of Spot."""
 HELD_GOALS: Final = ("goals.survive_zone_loss", CAPACITY_FIELD)
 """Earlier rules gave a part-time cluster other defaults."""
 HELD_BEYOND_NODES: Final = (*HELD_TRAFFIC_PATH, *HELD_GOALS, HELD_MINIMUMS)
@@ -99,7 +101,7 @@ class Given:
 
     def release_for_budget(self) -> Given:
         """Return these answers without what earlier rules gave up for a budget."""
-        if self.design.origin.fitted_usd is None or not self.held:
+        if EARLIER_CONCESSIONS not in self.design.origin.conceded:
             return self
         return self._hold_only(self.held.difference((*HELD_FOR_BUDGET, SPOT_SHARE)))
 

@@ -138,7 +138,7 @@ class Proposals:
 
     @property
     def confirmed(self) -> Proposals:
-        """The same proposals. An alternative passes all arrival orders when it is exported."""
+        """The same proposals. An export warns if an alternative lacks a node."""
         return self
 
     @cached_property
@@ -382,6 +382,8 @@ def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
     """Say what the design trades, and what an interruption costs if any design uses Spot."""
     has_spot = uses_spot(best.design) or any(uses_spot(each.design) for each in fitting)
     cost = describe_spot_interruption(best.design) if has_spot else ""
+    if cost and best.concessions and not uses_spot(best.design):
+        cost = f"The budget takes no Spot nodes. {cost}"
     selection = describe_spot_selection(best.design.workload)
     gap = explain_price_gap(best.evaluation, (each.evaluation for each in fitting))
     return " ".join(filter(None, (gap, _describe_savings(best, fitting), selection, cost)))

@@ -39,11 +39,13 @@ from advisor.recommend.derive import derive_design
 from advisor.recommend.etcd_size import DATABASE_SIZE, SIZED_FOR_DATABASE, list_etcd_differences
 from advisor.recommend.given import (
     AUTOSCALER,
+    EARLIER_CONCESSIONS,
     HELD_BEYOND_NODES,
     HELD_FOR_BUDGET,
     HELD_GOALS,
     MANAGED,
     Holder,
+    map_holders,
     read_given,
 )
 from advisor.recommend.layouts import uses_spot
@@ -85,8 +87,12 @@ def hold_stored_nodes(design: Design, context: DerivationContext) -> Design:
     while (derived := _derive(design, context)) is not None:
         explained = _explain_differences(design, derived)
         if explained is design:
-            return _explain_node_counts(design, derived, context)
+            design = _explain_node_counts(design, derived, context)
+            break
         design = explained
+    origin = design.origin
+    if origin.fitted_usd is not None and {*HELD_FOR_BUDGET, SPOT_SHARE}.intersection(origin.held):
+        return update_origin(design, conceded=(*origin.conceded, EARLIER_CONCESSIONS))
     return design
 
 
@@ -127,11 +133,11 @@ def _explain_node_counts(design: Design, derived: Design, context: DerivationCon
 
 
 def release_holds(design: Design, released: Collection[str | Holder]) -> Design:
-    """Return ``design`` with these fields, and all that these holders have, as derived."""
+    """Return ``design`` with these fields as derived, and without the holds of these holders."""
     if not (released and has_derived_architecture(design)):
         return design
-    if Holder.RULES in released:
-        design = record_held_fields(design, ())
+    holders = map_holders(design, design.origin.given)
+    design = _release(design, [path for path, holder in holders.items() if holder in released])
     fields = [path for path in released if isinstance(path, str)]
     for path in fields:
         design = release_for_answer(design, path)

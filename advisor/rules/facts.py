@@ -122,7 +122,7 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "plan.workloads_with_several_pdbs": "workload.shapes",
     "plan.workloads_spread_over_failed_nodes": "workload.shapes",
     "plan.spot_groups_with_databases": _PODS_ON_SPOT,
-    "plan.spot_groups_with_jobs": _PODS_ON_SPOT,
+    "plan.spot_groups_with_jobs": f"{_PODS_ON_SPOT} goals.environment",
     "plan.local_volume_hosts": "nodes.pools[].instance_store",
     "plan.pools_over_zones": f"{_ZONES} nodes.pools[].group_per_zone",
     "plan.pools_blocking_karpenter": "autoscaling.engine autoscaling.karpenter.runs_on "

@@ -9,7 +9,7 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import Environment, NodeAutoscaler
+from advisor.model.vocabulary import Environment, NodeAutoscaler, PoolKind, Tool
 from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.layout import pool_zones
 from advisor.plan.required_sizes import must_keep_spare_nodes, must_survive_without_launches
@@ -46,6 +46,9 @@ def choose_minimum_sizes(
             least = max(least, FEWEST_NODES, _count_nodes_for_addons(pool, capacity))
         if design.goals.environment is Environment.PRODUCTION:
             least = max(least, len(pool_zones(pool, design)), _FEWEST_IN_PRODUCTION)
+        elif pool.kind != PoolKind.MANAGED_NODE_GROUP or design.provisioner.tool is Tool.CAPA:
+            # kops starts a group at its minimum, and a MachinePool may not grow from zero.
+            least = max(least, len(pool_zones(pool, design)))
         elif pool.spot_percent and pool is not host:
             least = 0
         sizes[pool.name] = min(least, pool.desired)

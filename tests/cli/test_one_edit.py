@@ -154,3 +154,30 @@ def test_the_fix_command_leaves_the_counts_derived_and_keeps_comments(run, tmp_p
     assert list_differences(read(file), recommend(75)) == ()
     assert not any(path.startswith("nodes.") for path in list_given_fields(read(file)))
     assert file.read_text(encoding="utf-8").startswith("# Our shop")
+
+
+@pytest.mark.parametrize(
+    ("name", "amounts"), [("part-time", (5000, 5001)), ("databases-on-spot", (950,))]
+)
+def test_a_budget_that_asks_for_nothing_new_leaves_stored_nodes(run, tmp_path, name, amounts):
+    file = tmp_path / "shop.yaml"
+    file.write_bytes((STORED / f"{name}.yaml").read_bytes())
+    nodes = read(file).nodes
+    for usd in amounts:
+        assert (
+            run("ask", str(file), "--answer", f"budget={usd}", "--keep-answers", "--no-input").code
+            == 0
+        )
+        assert read(file).nodes == nodes
+
+
+def test_a_fix_that_adds_the_spare_nodes_answers_the_capacity_level():
+    counts = {"nodes.pools[0].min": 6, "nodes.pools[0].desired": 6}
+    fixed = open_wizard(recommend(60, 950)).preview_edit(counts)
+    assert (fixed.nodes, fixed.goals.capacity_after_zone_loss) == (recommend(60).nodes, "normal")
+    assert not any(path.startswith("nodes.") for path in fixed.origin.given)
+
+
+def test_a_platform_stays_if_later_concessions_are_enough():
+    design = recommend(100, 560, hours_per_week=60, survive_zone=False, region="eu-central-1")
+    assert (design.autoscaling.engine, uses_spot(design)) == ("karpenter", True)

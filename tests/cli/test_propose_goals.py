@@ -69,8 +69,7 @@ def test_a_small_development_budget_says_what_it_gives_up(run):
     text = " ".join(result.out.split())
     assert result.code == 0
     assert (
-        "avoids NAT charges with public nodes and runs one small self-managed control plane node"
-        in text
+        "avoids NAT charges with public nodes and runs a small self-managed control plane" in text
     )
     assert "Backups are copied" not in text
 

@@ -77,6 +77,7 @@ def test_an_answer_about_the_nodes_still_changes_them():
 @pytest.mark.slow
 def test_a_budget_that_the_stored_nodes_cannot_meet_takes_other_ones():
     wizard = open_stored("small-nodes")
+    wizard.answer(get_question("zone-loss-capacity"), "normal")
     wizard.answer(get_question("budget"), 4_500)
     assert wizard.evaluation.bill.total <= 4_500
     assert wizard.design.origin.held == ()

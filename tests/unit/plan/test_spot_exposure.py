@@ -39,7 +39,7 @@ def select(value, operator="In"):
         "selects Spot": ("databases", [DATABASE | {"node_selector": select("spot")}], {}, []),
         "an unknown type": ("databases", [DATABASE], {"instance_types": ["zz9.large"]}, None),
         "mainly jobs that fail": ("jobs", [JOB], {}, ["workers"]),
-        "one job among services": ("jobs", [JOB, WEB], {}, []),
+        "one job among services": ("jobs", [JOB, WEB], {}, ["workers"]),
     },
 )
 def test_the_exposed_node_groups(kind, shapes, group, expected):
@@ -47,3 +47,13 @@ def test_the_exposed_node_groups(kind, shapes, group, expected):
     changes |= {"workload.runs": [kind], "workload.shapes": shapes}
     design = paths.replace(presets.load("spot-saver"), changes)
     assert build_spot_exposure_facts(design, bundled())[f"spot_groups_with_{kind}"] == expected
+
+
+def test_one_job_among_services_counts_only_in_production():
+    changes = {
+        "workload.runs": ["jobs"],
+        "workload.shapes": [JOB, WEB],
+        "goals.environment": "staging",
+    }
+    design = paths.replace(presets.load("spot-saver"), changes)
+    assert build_spot_exposure_facts(design, bundled())["spot_groups_with_jobs"] == []

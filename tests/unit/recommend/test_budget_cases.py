@@ -71,6 +71,8 @@ def test_heavy_egress(mode, outbound, expected):
     assert has_heavy_egress(eks({NAT: mode, "workload.outbound_gb_month": outbound})) is expected
 
 
+FAILING_JOB = {"kind": "Job", "eviction": "fails"}
+ON_DEMAND = {"key": "eks.amazonaws.com/capacityType", "values": ["ON_DEMAND"]}
 DATABASES = {"workload.runs": ["databases"]}
 
 
@@ -80,6 +82,12 @@ DATABASES = {"workload.runs": ["databases"]}
         "Spot": ("some-spot", eks(), True),
         "Spot for databases": ("some-spot", eks(DATABASES), False),
         "Spot for jobs": ("most-spot", eks({"workload.longest_run_hours": 24}), False),
+        "Spot beside one job without retries": ("some-spot", eks(pods(**FAILING_JOB)), False),
+        "Spot beside a job that selects On-Demand": (
+            "some-spot",
+            eks(pods(**FAILING_JOB, node_selector=[ON_DEMAND])),
+            True,
+        ),
         "Spot that is ruled out": ("most-spot", eks(NO_SPOT), False),
         "spare nodes": ("no-spare-nodes", eks(), True),
         "spare nodes without an AZ goal": ("no-spare-nodes", eks(NO_ZONE_GOAL), False),
@@ -150,6 +158,11 @@ ON_SPOT = concede(eks(SPOT), "some-spot")
         "made": (eks(), ON_SPOT, ("For the budget, the design uses Spot Instances.",)),
         "kept": (ON_SPOT, ON_SPOT, ()),
         "ended": (ON_SPOT, eks(), ("The design no longer uses Spot Instances.",)),
+        "Spot of earlier rules": (
+            mark(eks(SPOT)),
+            eks(),
+            ("The design no longer uses Spot Instances.",),
+        ),
         "overruled": (ON_SPOT, mark(eks(), SPOT_SHARE), ()),
     },
 )

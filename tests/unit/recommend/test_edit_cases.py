@@ -61,7 +61,13 @@ def fitted(usd, *changes):
     {
         "a new budget": (fitted(900), [ask("budget", 800)], {}, "fit_budget"),
         "no budget any more": (fitted(900), [ask("budget", None)], {}, "fit_budget"),
-        "the same budget": (fitted(900), [ask("budget", 900)], {}, "derive_design"),
+        "the same budget, met": (
+            fitted(9000, {BUDGET: 9000}),
+            [ask("budget", 9000)],
+            {},
+            "derive_design",
+        ),
+        "the same budget, missed": (fitted(9, {BUDGET: 9}), [ask("budget", 9)], {}, "fit_budget"),
         "another answer": (fitted(700), [ask("pods", 7)], {}, "derive_design"),
         "after all answers": (
             fitted(900),
@@ -170,7 +176,11 @@ LIMITED, DATABASES = {BUDGET: 900}, {"workload.runs": ["databases"]}
             (("public-nodes",), (HELD_MINIMUMS,), False),
         ),
         "Spot": (LIMITED, SPOT, (("some-spot",), (), False)),
-        "Spot for databases": (LIMITED | DATABASES, SPOT, ((), (SPOT_SHARE,), False)),
+        "Spot for databases": (
+            LIMITED | DATABASES,
+            SPOT,
+            (("earlier-rules",), (SPOT_SHARE,), False),
+        ),
         "Spot without a budget": ({}, SPOT, ((), (SPOT_SHARE,), False)),
         "no AZ goal": (
             {"workload.hours_per_week": 60},
@@ -201,8 +211,14 @@ def test_a_stored_batch_cluster_keeps_its_goals_while_it_is_part_time(hours, is_
 
 
 @named_cases(
-    "usd, held", {"a budget": (900, {HELD_TYPES}), "none": (None, {HELD_TYPES, SPOT_SHARE})}
+    "conceded, held",
+    {
+        "an earlier budget": (("earlier-rules",), {HELD_TYPES}),
+        "a later one": ((), {HELD_TYPES, SPOT_SHARE}),
+    },
 )
-def test_fitting_again_releases_what_an_earlier_budget_chose(usd, held):
-    design = update_origin(mark(eks(), held=[HELD_TYPES, SPOT_SHARE]), fitted_usd=usd)
+def test_fitting_again_releases_what_an_earlier_budget_chose(conceded, held):
+    design = update_origin(
+        mark(eks(), held=[HELD_TYPES, SPOT_SHARE]), fitted_usd=900, conceded=conceded
+    )
     assert read_given(design, ()).release_for_budget().held == held

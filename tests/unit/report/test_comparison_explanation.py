@@ -619,7 +619,7 @@ def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_detail
     three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})
     pair = [get_context().evaluate(design) for design in (two, three)]
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert "serve 27% of the peak load instead of 36% when an AZ is impaired" in text.risks
+    assert "serve 36% of the peak load instead of 44% when an AZ is impaired" in text.risks
     assert "because" not in text.risks
     details = format_comparison_details(compare(pair), "ab", "", Screen(100))
     assert "only in the share of the load that is served" in str(list(details))

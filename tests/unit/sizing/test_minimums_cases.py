@@ -32,6 +32,10 @@ WITH_SPOT = groups(group("workers", **NINE), group("spot", spot_percent=100, **N
         "no more than the load needs": (WAIT | TWO_ZONES | sizes(2, 2, 4), {"workers": 2}),
         "development": (DEVELOPMENT, {"workers": 2}),
         "Spot beside the add-ons' nodes": (DEVELOPMENT | WITH_SPOT, {"workers": 2, "spot": 0}),
+        "Spot with Cluster API": (
+            DEVELOPMENT | WITH_SPOT | {"provisioner.tool": "capa"},
+            {"workers": 3, "spot": 3},
+        ),
         "Spot that runs the add-ons": (DEVELOPMENT | SPOT, {"workers": 2}),
         "Spot in production": (WAIT | WITH_SPOT, {"workers": 3, "spot": 3}),
         "a fixed size": (DEVELOPMENT | sizes(9, 9, 9), {}),
