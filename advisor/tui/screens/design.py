@@ -68,7 +68,8 @@ _EXPORT: Final = "export"
 class DesignScreen(WizardScreen[None]):
     """The screen for editing one design and viewing its evaluation."""
 
-    CSS_PATH = "design.tcss"
+    # Textual would parse every stylesheet again for the first dialog.
+    CSS_PATH: ClassVar = ["design.tcss", "dialogs.tcss"]
     AUTO_FOCUS = ""
     BLANK = True
 
@@ -555,6 +556,7 @@ class DesignScreen(WizardScreen[None]):
         before = self.look.step
         if event.direction > 0:
             self.look.completed.add(before)
+            self.views.preload_export()
         self.action_step(event.direction)
         if event.direction < 0 and self.look.step != before:
             self._pane.open_last_question()

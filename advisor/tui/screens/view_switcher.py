@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
+from importlib import import_module
 from typing import TYPE_CHECKING
 
 from textual.widgets import ContentSwitcher
 
+from advisor.tui.background import BackgroundSearch
 from advisor.tui.navigation import DECIDE
 
 if TYPE_CHECKING:
@@ -28,6 +31,14 @@ class ViewSwitcher(ContentSwitcher):
         self._views: dict[str, ProblemsView | CostView | ExportView] = {}
         self.problems: ProblemsView | None = None
         self.export: ExportView | None = None
+        self._loader: BackgroundSearch | None = None
+
+    def preload_export(self) -> None:
+        """Import the page at the end of the route in a thread, where that delays no key."""
+        load = partial(import_module, "advisor.tui.screens.export")
+        self._loader = self._loader or BackgroundSearch(
+            lambda _: None, lambda: [self._work.thread_session.run_in_turn(load)]
+        )
 
     def show(self, name: str, evaluation: Evaluation) -> None:
         """Switch to the view ``name`` and draw ``evaluation`` in it."""
