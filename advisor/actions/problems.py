@@ -18,7 +18,7 @@ from advisor.actions.finding_fix import (
 )
 from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
 from advisor.actions.repair import FixProposer, Repair
-from advisor.changes import Loss
+from advisor.changes import Loss, list_losses
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.guards import build_transition
 from advisor.errors import AdvisorError
@@ -166,12 +166,16 @@ def _add_budget_offers(problems: Sequence[Problem], session: Session) -> list[Pr
     missed = next((problem for problem in problems if problem.id == _BUDGET_RULE), None)
     if missed is None or missed.kind is ProblemKind.WAIVED or not session.resizes_after_edits:
         return None
+    from advisor.recommend.concessions import describe_changed_concessions  # slow to import
+
     rows: list[Problem] = []
     for offer in session.list_budget_offers():
         edit = session.prepare_replacement(offer.derivation.design)
         effect = compute_effect(session.evaluation, edit.evaluation)
         values = _list_changed_answers(session.design, edit.design)
-        fix = ProblemFix(values, effect, edit=edit, title=offer.title)
+        edit = replace(edit, notes=describe_changed_concessions(edit.before, edit.design))
+        losses = list_losses(edit.before, edit.design, session.catalog)  # such as new Spot nodes
+        fix = ProblemFix(values, effect, losses, edit=edit, title=offer.title)
         name = f"{_BUDGET_RULE}:{offer.wish.name.lower()}" if rows else _BUDGET_RULE
         rows.append(replace(missed, id=name, fix=fix, no_fix_reason=""))
     if not rows:

@@ -115,7 +115,11 @@ def iter_cheaper_designs(
 
 
 def _is_open(concession: Concession, given: Given, best: Derivation, ideal: Derivation) -> bool:
-    if not concession.is_allowed(best.design):
+    later = CONCESSIONS[CONCESSIONS.index(concession) :]
+    replacing = {each.id for each in later if each.path == concession.path}
+    if replacing.intersection(best.design.origin.conceded) or not concession.is_allowed(
+        best.design
+    ):
         return False
     if concession.path == SPOT_SHARE:
         has_it_anyway = prefers_spot(ideal.design) and concession.shows_in(ideal.design)

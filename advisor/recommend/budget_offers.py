@@ -45,7 +45,7 @@ from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS, loses_answer
 
 SAVINGS_PLAN: Final = {COMMITMENT: Purchase.COMPUTE_SAVINGS_PLAN_1Y.value}
 _PODS: Final = "workload.pods"
-_MOST_FURTHER_SHARE: Final = Decimal("0.15")
+_MOST_FURTHER_SHARE: Final = Decimal("0.1")
 _MOST_FURTHER_USD: Final = 100
 """About the most that fitting again saves after a change which allows no further Spot nodes."""
 

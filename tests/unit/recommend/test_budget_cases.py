@@ -380,8 +380,8 @@ def test_the_offer_of_spot_releases_the_given_share(monkeypatch):
 @named_cases(
     "changes, given, same_concessions, is_offered",
     {
-        "production": ({}, [], 1294, True),
-        "it is out of reach": ({}, [], 1295, False),
+        "production": ({}, [], 1222, True),
+        "it is out of reach": ({}, [], 1223, False),
         "the list of development has it": (
             DEVELOPMENT | {"goals.availability_percent": 99},
             [],

@@ -8,11 +8,10 @@ import pytest
 
 from advisor.actions.new_design import NewDesignAnswers, suggest_designs
 from advisor.actions.problems import iter_problem_lists
-from advisor.model.derived_fields import list_given_fields, remove_record
+from advisor.changes import LossKind
+from advisor.model.derived_fields import remove_record
 from advisor.model.vocabulary import Environment, NetworkAccess
 from advisor.recommend.answers import get_question
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import read_given
 from advisor.recommend.layouts import uses_spot
 from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
 from advisor.report.problems import format_price, name_fix, name_problem
@@ -21,6 +20,8 @@ from advisor.session import Session
 from tests.support.new_design import build_answers
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
+
+TOO_DEAR = {"pods": 30, "region": "us-east-1", "budget_usd": 500, "zone_capacity": "normal"}
 
 
 @cache
@@ -72,21 +73,34 @@ def test_node_groups_come_before_spot_in_production():
 
 
 @pytest.mark.slow
-def test_the_cheapest_type_comes_before_spot_in_production():
-    needs = {"pods": 106, "region": "us-east-1"}
-    steady = propose(needs).proposals.recommended.evaluation
-    found = propose(needs, budget_usd=int(steady.bill.total) - 1)
-    assert not uses_spot(found.recommended)
-    assert (
-        found.recommended.nodes.pools[0].instance_types
-        != steady.design.nodes.pools[0].instance_types
-    )
-    assert "cheapest at this size" in found.proposals.trade_off
+def test_assumed_spare_nodes_go_before_spot_and_the_reason_says_so_first():
+    found = propose({"pods": 700, "region": "us-east-1", "budget_usd": 6_000}).proposals
+    design, reason = found.recommended.design, found.recommended.reason
+    assert (design.control_plane.managed, uses_spot(design)) == (True, False)
+    assert "gives up the spare nodes for an AZ outage" in reason.partition(". ")[0]
+    assert "if EC2 lacks capacity" in reason
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("needs", "wish"),
+    [
+        ({"pods": 700, "budget_usd": 6_000}, "EKS"),
+        (
+            {"pods": 60, "budget_usd": 950, "runs": ["databases"]},
+            "protection from Spot interruptions",
+        ),
+    ],
+)
+def test_what_a_budget_may_not_take_is_offered(needs, wish):
+    result = propose(needs | {"region": "us-east-1", "zone_capacity": "normal"})
+    assert result.recommended is None
+    assert {wish, "the spare capacity", "paying without a commitment"} <= result.compromises.keys()
 
 
 @pytest.mark.slow
 def test_less_spare_capacity_is_offered_before_a_goal_is_given_up():
-    found = propose({"pods": 30, "region": "us-east-1", "budget_usd": 500}).proposals
+    found = propose(TOO_DEAR).proposals
     assert [each.wish for each in found.compromises][:2] == ["the budget", "the spare capacity"]
     assert found.contradiction == ()
     assert found.compromises[1].proposal.evaluation.scenarios.missed == ()
@@ -104,7 +118,7 @@ def test_the_size_that_is_offered_is_the_largest_that_fits():
 
 @pytest.mark.slow
 def test_problems_lists_what_reaches_the_budget_first_and_each_fix_does():
-    wizard = open_wizard(suggest("production", 30, 500).designs[0].evaluation.design)
+    wizard = open_wizard(propose(TOO_DEAR).proposals.closest.design)
     first, *_, problems = iter_problem_lists(wizard, wizard.evaluation.findings, None, SavingsList)
     assert first[0].id == problems[0].id, "the cursor stays on the budget while the fixes arrive"
     offers = [problem for problem in problems if problem.id.startswith("GOAL-001")]
@@ -161,9 +175,7 @@ def test_an_answer_or_a_fix_about_a_conceded_control_plane_keeps_it():
 def test_the_reason_names_no_concession_that_an_answer_overrules():
     wizard = open_wizard(propose({"pods": 250}).recommended)
     wizard.answer(get_question("autoscaler"), "karpenter")
-    wizard.answer(get_question("budget"), 3_400)
-    given = read_given(wizard.design, list_given_fields(wizard.design))
-    concessions = derive_design(given, wizard.recommender.derivation_context).concessions
+    concessions = wizard.prepare_answer(get_question("budget"), 2_400).derivation.concessions
     assert "uses Spot Instances" in concessions
     assert not any("node groups" in each for each in concessions)
 
@@ -183,7 +195,7 @@ def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
 
 @pytest.mark.slow
 def test_the_size_that_fits_is_shown_before_the_other_offers():
-    answers, shown = NewDesignAnswers({"region": "us-east-1", "pods": 30, "budget_usd": 500}), []
+    answers, shown = NewDesignAnswers(TOO_DEAR), []
     found = suggest_designs(answers, get_context().judgement, show_first=shown.append)
     pods = found.proposals.affordable_pods
     assert [len(each.designs) for each in shown] == [1, 2]
@@ -196,11 +208,20 @@ def test_the_size_that_fits_is_shown_before_the_other_offers():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("budget", "adds_on_demand"), [(1150, False), (1300, True)])
-def test_an_option_that_misses_a_goal_stays_within_the_budget(budget, adds_on_demand):
-    design, context = suggest("production", 100, budget).designs[0].evaluation.design, get_context()
-    wizard = Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
-    row = wizard.preview(get_question("nat"), "single")
-    assert row.evaluation.bill.total <= budget
-    assert (row.change_usd > 0) is adds_on_demand
-    assert ("the budget now allows less Spot" in row.price_note) is adds_on_demand
+@pytest.mark.parametrize("budget", [1150, 1300])
+def test_the_saving_of_an_option_is_not_spent_on_other_nodes(budget):
+    design = suggest("production", 100, budget).designs[0].evaluation.design
+    row = open_wizard(design).preview(get_question("nat"), "single")
+    assert row.change_usd < 0
+    assert row.design.nodes == design.nodes
+
+
+@pytest.mark.slow
+def test_problems_names_the_spot_nodes_that_fitting_again_takes():
+    wizard = open_wizard(
+        propose({"pods": 60, "region": "us-east-1", "budget_usd": 950}).recommended
+    )
+    wizard.answer(get_question("pods"), 100)
+    *_, problems = iter_problem_lists(wizard, wizard.evaluation.findings, None, SavingsList)
+    assert name_fix(problems[0]) == "Fit the budget again"
+    assert LossKind.INTERRUPTION in {loss.kind for loss in problems[0].fix.losses}

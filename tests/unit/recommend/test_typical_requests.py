@@ -136,10 +136,12 @@ def test_a_large_cluster_gets_karpenter_with_several_families(request_name: str)
 
 
 @pytest.mark.slow
-def test_a_batch_cluster_scales_to_zero_on_spot() -> None:
+def test_a_batch_cluster_scales_to_zero_and_is_offered_spot() -> None:
     system, workers = get_recommended_groups("batch").values()
     assert (system.always_on, system.spot_percent) == (True, 0)
-    assert (workers.min, workers.spot_percent, workers.on_demand_base) == (0, 100, 0)
+    assert (workers.min, workers.spot_percent) == (0, 0)
+    *_, cheapest = get_groups("batch").values()
+    assert (cheapest.min, cheapest.spot_percent, cheapest.on_demand_base) == (0, 100, 0)
     vcpus = get_context().catalog.require_instance_type(workers.instance_types[0]).vcpus
     assert workers.desired * (vcpus // 4 - 1) >= 500  # the kubelet takes one pod's share
     exported = api.export(api.load(answer("batch").recommended, get_context()), "terraform")
