@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 import advisor.resources
+from advisor.actions.fix import unasked_fixes
 from advisor.api import Context
 from advisor.errors import ExitCode
 from advisor.evaluate import Evaluation
@@ -19,7 +20,7 @@ from tests.cli.conftest import DESIGN, Run
 
 @pytest.fixture
 def judged(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The designs that were judged, in order."""
+    """The designs that were judged, in order. The fixes that are tried for `[*]` do not count."""
     names: list[str] = []
     judge = Context.evaluate
 
@@ -27,7 +28,15 @@ def judged(monkeypatch: pytest.MonkeyPatch) -> list[str]:
         names.append(design.name)
         return judge(self, design)
 
+    select = unasked_fixes.select_unasked_fixes
+
+    def select_uncounted(cluster):
+        count, selected = len(names), select(cluster)
+        del names[count:]
+        return selected
+
     monkeypatch.setattr(Context, "evaluate", counting)
+    monkeypatch.setattr(unasked_fixes, "select_unasked_fixes", select_uncounted)
     return names
 
 

@@ -53,7 +53,7 @@ def test_builds_without_retries_run_on_demand_and_are_not_evicted(tmp_path):
 
 
 def test_jobs_that_are_retried_get_spot_with_its_cost(tmp_path):
-    result = propose(tmp_path, build_job(), hours_per_week=60)
+    result = propose(tmp_path, build_job(), hours_per_week=60, environment="staging")
     assert any(pool.spot_percent for pool in result.recommended.nodes.pools)
     assert "a job loses its work." in result.proposals.trade_off
 
