@@ -174,7 +174,7 @@ def _add_budget_offers(problems: Sequence[Problem], session: Session) -> list[Pr
         effect = compute_effect(session.evaluation, edit.evaluation)
         values = _list_changed_answers(session.design, edit.design)
         edit = replace(edit, notes=describe_changed_concessions(edit.before, edit.design))
-        losses = list_losses(edit.before, edit.design, session.catalog)  # such as new Spot nodes
+        losses = list_losses(edit.before, edit.design, session.catalog)
         fix = ProblemFix(values, effect, losses, edit=edit, title=offer.title)
         name = f"{_BUDGET_RULE}:{offer.wish.name.lower()}" if rows else _BUDGET_RULE
         rows.append(replace(missed, id=name, fix=fix, no_fix_reason=""))

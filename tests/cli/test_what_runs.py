@@ -44,7 +44,13 @@ def list_settings(design):
 
 
 def test_builds_without_retries_run_on_demand_and_are_not_evicted(tmp_path):
-    result = propose(tmp_path, build_job(backoffLimit=0), hours_per_week=60, longest_run_hours=2)
+    result = propose(
+        tmp_path,
+        build_job(backoffLimit=0),
+        hours_per_week=60,
+        longest_run_hours=2,
+        environment="staging",
+    )
     assert list_settings(result.recommended) == {("WhenEmpty", "3h")}
     assert not any(pool.spot_percent for pool in result.recommended.nodes.pools)
     assert "You run jobs that must finish" in result.proposals.recommended.reason

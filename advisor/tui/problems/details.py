@@ -121,6 +121,8 @@ def render_warnings(
     if conditions := _list_other_conditions(problem):
         text = printable(" ".join(map(describe_condition, conditions)), _MAX_TEXT_LENGTH)
         warnings.append(Content.styled(text, WARNING))
+    if problem.fix and problem.fix.edit:
+        notes = (*problem.fix.edit.notes, *notes)
     said = " ".join(warning.plain for warning in warnings)
     warnings += (Content.styled(note, WARNING) for note in notes if note not in said)
     return Content("\n").join(warnings)

@@ -8,7 +8,6 @@ import pytest
 
 from advisor.actions.new_design import NewDesignAnswers, suggest_designs
 from advisor.actions.problems import iter_problem_lists
-from advisor.changes import LossKind
 from advisor.model.derived_fields import remove_record
 from advisor.model.vocabulary import Environment, NetworkAccess
 from advisor.recommend.answers import get_question
@@ -17,6 +16,7 @@ from advisor.report.new_design import describe_shortfall, explain_suggestion, la
 from advisor.report.problems import format_price, name_fix, name_problem
 from advisor.savings import SavingsList
 from advisor.session import Session
+from advisor.tui.problems.details import render_warnings
 from tests.support.new_design import build_answers
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
@@ -224,4 +224,4 @@ def test_problems_names_the_spot_nodes_that_fitting_again_takes():
     wizard.answer(get_question("pods"), 100)
     *_, problems = iter_problem_lists(wizard, wizard.evaluation.findings, None, SavingsList)
     assert name_fix(problems[0]) == "Fit the budget again"
-    assert LossKind.INTERRUPTION in {loss.kind for loss in problems[0].fix.losses}
+    assert "the design uses Spot Instances" in render_warnings(problems[0]).plain

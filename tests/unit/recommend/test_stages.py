@@ -114,8 +114,10 @@ def test_a_budget_takes_only_the_concessions_that_it_needs_in_order():
     assert derive(**needs, budget_usd=int(ideal) + 1).concessions == ()
     node_groups = derive(**needs, budget_usd=int(ideal) - 1)
     assert node_groups.concessions == ("replaces Karpenter with node groups",)
-    with_spot = derive(**needs, budget_usd=int(node_groups.evaluation.bill.total) - 1)
-    assert with_spot.concessions == (*node_groups.concessions, "uses Spot Instances")
+    waiting = derive(**needs, budget_usd=int(node_groups.total) - 1)
+    assert waiting.design.origin.conceded == ("node-groups", "no-spare-nodes")
+    with_spot = derive(**needs, budget_usd=int(waiting.total) - 1)
+    assert with_spot.concessions[-2:] == (waiting.concessions[-1], "uses Spot Instances")
     closest = derive(**needs, budget_usd=1)
     assert closest.exceeds_budget
     assert not closest.evaluation.scenarios.missed
