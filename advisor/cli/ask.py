@@ -473,8 +473,10 @@ def _print_budget_offer(session: Session, reference: str) -> None:
     variant = session.start_variant(session.design)
     if variant.can_fit_budget and session.design.origin.fitted_usd == budget:
         with suppress(AdvisorError):  # the saved design has a finding for it
-            if (total := variant.prepare_fit().evaluation.bill.total) <= budget:
-                print_status(describe_fitting_again(total, budget, reference))
+            fitted = variant.prepare_fit()
+            if (total := fitted.evaluation.bill.total) <= budget:
+                concessions = fitted.require_derivation().concessions
+                print_status(describe_fitting_again(concessions, total, budget, reference))
 
 
 def _print_newer_choice(session: Session, reference: str) -> None:

@@ -27,6 +27,7 @@ SOME_SPOT: Final = 0.01
 MOST_SPOT: Final = 1.0
 NO_SPARE_NODES: Final = "no-spare-nodes"
 NODE_GROUPS_ONLY: Final = "node-groups"
+TWO_ZONES: Final = "two-azs"
 SMALL_CONTROL_PLANE: Final = "small-control-plane"
 _MAX_PODS_FOR_SMALL_CONTROL_PLANE: Final = 100
 _SMALL_INSTANCES: Final = {
@@ -160,7 +161,7 @@ CONCESSIONS: Final = (
         "most-spot", "uses Spot Instances", Adjustment(spot_share=MOST_SPOT), tolerates_spot
     ),
     Concession(
-        "two-azs", "has 2 AZs instead of 3", Adjustment({"zone-count": 2}), _may_drop_third_zone
+        TWO_ZONES, "has 2 AZs instead of 3", Adjustment({"zone-count": 2}), _may_drop_third_zone
     ),
     Concession(
         "one-nat-gateway",

@@ -19,7 +19,7 @@ from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.dollars import format_whole_dollars
 from advisor.model.sentences import lower_first_word
-from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
+from advisor.model.vocabulary import NodeAutoscaler, ScenarioId, WorkloadKind
 from advisor.plan.addresses import plan_addresses
 from advisor.plan.capacity import compute_cluster_capacity
 from advisor.plan.kubernetes_version import describe_expired_version
@@ -33,7 +33,7 @@ from advisor.recommend.budget_offers import (
     iter_offers_for_same_pods,
     pays_on_demand,
 )
-from advisor.recommend.concessions import NO_SPARE_NODES, join_concessions
+from advisor.recommend.concessions import NO_SPARE_NODES, TWO_ZONES, join_concessions
 from advisor.recommend.confirmation import ADDED_NODES_NOTE, confirm_scheduling
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
@@ -356,6 +356,9 @@ def _describe_concessions(best: Derivation) -> str:
     if NO_SPARE_NODES in best.design.origin.conceded:
         outage = best.evaluation.scenarios[ScenarioId.ZONE]
         sentences.append(f"In an AZ outage, {outage.cause}.")
+    has_databases = WorkloadKind.DATABASES in best.design.workload.runs
+    if has_databases and TWO_ZONES in best.design.origin.conceded:
+        sentences.append("In 2 AZs, a replicated database can lose its quorum when one fails.")
     known = Candidate("", best.without_budget).problems
     for rule, finding in best.candidate.problems.items():
         if rule not in known:

@@ -198,6 +198,7 @@ def test_a_budget_selects_once_and_the_printed_command_fits_it_again(ask):
     assert "gives up the spare nodes" in text
     design, text = ask("pods=100", options=keep)
     assert design.origin.conceded == ("no-spare-nodes",)
+    assert "uses Spot Instances meets the budget" in text
     assert f"--answer budget=950 {keep}" in text
     design, _ = ask("budget=950", options=keep)
     assert get_context().evaluate(design).bill.total <= 950

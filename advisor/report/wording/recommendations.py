@@ -23,6 +23,7 @@ from advisor.recommend.given_counts import UndersizedGroup
 from advisor.recommend.platform_names import get_platform_name
 from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
+from advisor.report.layout.text import join_words
 from advisor.update_behavior import IRREVERSIBLE_FIELDS
 
 
@@ -237,10 +238,13 @@ def _is_rejected(evaluation: Evaluation) -> bool:
     return bool(findings.refused) or any(each.blocks_startup for each in findings.fired)
 
 
-def describe_fitting_again(total: Decimal, budget: int, reference: str) -> str:
-    """Name the command that meets a missed budget with further concessions."""
+def describe_fitting_again(
+    concessions: Sequence[str], total: Decimal, budget: int, reference: str
+) -> str:
+    """Name the concessions that meet a missed budget, and the command that makes them."""
+    design = f"A design that {join_words(concessions)}" if concessions else "Another design"
     return (
-        f"Further concessions meet the budget, at {format_whole_dollars(total)}/month. To fit it "
-        f"again, run: k8s-advisor ask {shlex.quote(reference)} --answer budget={budget} "
-        "--recommended --keep-answers"
+        f"{design} meets the budget, at {format_whole_dollars(total)}/month. To fit it again, run: "
+        f"k8s-advisor ask {shlex.quote(reference)} --answer budget={budget} --recommended "
+        "--keep-answers"
     )

@@ -580,3 +580,18 @@ def test_no_other_platform_costs_less_than_the_closest_design(extra_usd, is_list
     total = collect(wishes=[(Wish.BUDGET,)]).closest.evaluation.bill.total
     found = collect(wishes=[(Wish.BUDGET,)], platforms=[proposal(kops(), total + extra_usd)])
     assert len(select_shortlist(found)) == 1 + is_listed
+
+
+@named_cases(
+    "conceded, runs, fired, sentence",
+    {
+        "spare nodes": ("no-spare-nodes", "databases", [], "In an AZ outage, it is unaffected."),
+        "two AZs": ("two-azs", "services", [], "Why autoscaler."),
+        "two AZs for databases": ("two-azs", "databases", [], "In 2 AZs, a replicated database"),
+        "a new warning": ("two-azs", "services", [WARNING], "It then has the warning NET-903"),
+    },
+)
+def test_the_consequence_follows_the_concession(run, conceded, runs, fired, sentence):
+    design = eks({"origin.conceded": [conceded], "workload.runs": [runs]})
+    found = run(result(1000, design, ideal=sketch(1200), concessions=("a",), fired=fired))
+    assert found.recommended.reason.startswith(f"To fit the budget, this design a. {sentence}")

@@ -115,8 +115,8 @@ def test_a_budget_takes_only_the_concessions_that_it_needs_in_order():
     node_groups = derive(**needs, budget_usd=int(ideal) - 1)
     assert node_groups.concessions == ("replaces Karpenter with node groups",)
     waiting = derive(**needs, budget_usd=int(node_groups.total) - 1)
-    assert waiting.design.origin.conceded == ("node-groups", "no-spare-nodes")
-    with_spot = derive(**needs, budget_usd=int(waiting.total) - 1)
+    assert waiting.design.origin.conceded == ("no-spare-nodes",), "that is enough for Karpenter"
+    with_spot = derive(**needs, budget_usd=int(waiting.total) * 9 // 10)
     assert with_spot.concessions[-2:] == (waiting.concessions[-1], "uses Spot Instances")
     closest = derive(**needs, budget_usd=1)
     assert closest.exceeds_budget
