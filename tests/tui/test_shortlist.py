@@ -198,20 +198,17 @@ def test_the_first_screen_says_how_the_design_fits_the_cidr(pods, cidr, notice):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("pods", "has_karpenter"), [(100, False), (200, True)])
-def test_the_break_even_of_karpenter_covers_the_whole_difference_in_the_list(pods, has_karpenter):
+def test_the_reason_for_karpenter_names_the_whole_difference_in_the_list(pods, has_karpenter):
     answers = build_answers(
         Environment.PRODUCTION, pods, None, "eu-central-1", NetworkAccess.PUBLIC
     )
     suggestions = suggest_designs(answers, get_context().judgement)
     text = explain_suggestion(suggestions.designs[0], suggestions)
-    found = re.search(r"or about (\d+)% of its worker cost", text)
+    found = re.search(r"EKS with node groups costs \$(\d+)/month less", text)
     assert bool(found) is has_karpenter
     if found:
         karpenter, groups = (each.evaluation.bill for each in suggestions.designs[:2])
-        lines = [line for line in karpenter.lines if not line.separate_service]
-        workers = sum(line.amount for line in lines if line.group == "workers")
-        share = 100 * (karpenter.total - groups.total) / workers
-        assert int(found[1]) == round(share)
+        assert int(found[1]) == round(karpenter.total) - round(groups.total)
 
 
 @pytest.mark.slow
@@ -236,7 +233,7 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
     alternative = advice.recommendation.runner_up
     assert ("(-$" in alternative) is looks_cheaper
-    reason = r"control plane costs \$2\d\d more, but the rest .* is on system nodes\.$"
+    reason = r"The largest saving is \$\d+ on system nodes\. Only EKS with Karpenter reserves"
     assert bool(re.search(reason, alternative)) is looks_cheaper
 
 
