@@ -179,14 +179,14 @@ class _Editor:
         self.derive_again()
 
     def set_answer(self, answer: Answer) -> None:
-        design, (decision, value, pool) = self.design, answer
+        design, (decision, value, _) = self.design, answer
         if decision.path in COMPANY_FIELDS:  # nothing follows from it, so the nodes stay
             self.design = apply_changes(design, {decision.path: value})
             return
         is_new = not answer.holds_in(design)
         if self._run.is_preset and is_new and decision.path.startswith(_WORKLOAD):
             design = mark_default_estimates(design, self._catalog)
-        if not (has_derived_architecture(design) and pool is None and is_field(decision.path)):
+        if not (has_derived_architecture(design) and is_field(decision.path)):
             self.design = self._apply(design, answer)
             return
         before = release_for_answer(design, decision.path, value) if is_new else design

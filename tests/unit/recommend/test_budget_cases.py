@@ -22,6 +22,7 @@ from tests.unit.recommend.records import (
     DEVELOPMENT,
     ERROR,
     EXISTS,
+    KARPENTER,
     MANAGED,
     NAT,
     NO_ZONE_GOAL,
@@ -176,6 +177,7 @@ def result(usd, *changes, **stated):
 
 
 SHOWN = {
+    "node-groups": {"autoscaling.engine": "cluster-autoscaler"},
     "no-spare-nodes": {CAPACITY_FIELD: "wait"},
     "some-spot": SPOT,
     "two-azs": TWO_ZONES,
@@ -183,16 +185,18 @@ SHOWN = {
 }
 
 
-def fit(monkeypatch, totals, given=None):
+def fit(monkeypatch, totals, given=None, needs=(), tried=None):
     """Fit a budget of $1,000. ``totals`` is by concessions, and any others cannot run the pods."""
 
     def derive(given, *_, **__):
         ids = given.design.origin.conceded
+        if tried is not None:
+            tried.append(ids)
         stated = (
             totals.get(" ".join(sorted([*ids, *["held"] * given.holds_types]))) or reject_workload()
         )
         usd, outcome = stated if isinstance(stated, tuple) else (stated, "unaffected")
-        found = result(usd, *(SHOWN.get(each, {}) for each in ids), zone=outcome)
+        found = result(usd, dict(needs), *(SHOWN.get(each, {}) for each in ids), zone=outcome)
         return replace(found, design=concede(found.design, *ids))
 
     monkeypatch.setattr(budget, "derive_design", derive)
@@ -257,6 +261,32 @@ def test_no_concession_touches_what_is_held(monkeypatch, row, given):
 def test_held_nodes_give_way_only_to_meet_the_budget(monkeypatch, held, free, total):
     given = replace(give(), held=frozenset({HELD_TYPES}))
     assert fit(monkeypatch, {"held": held, "": free}, given).total == total
+
+
+@named_cases("alone, total", {"it is enough alone": (1000, 1000), "it is not": (1001, 900)})
+def test_karpenter_stays_if_a_later_concession_is_enough(monkeypatch, alone, total):
+    totals = {"": 1500, "node-groups": 1400, "node-groups some-spot": 900, "some-spot": alone}
+    assert fit(monkeypatch, totals, needs=KARPENTER).total == total
+
+
+def test_long_jobs_give_up_karpenter_last(monkeypatch):
+    totals = {"": 1100, "node-groups": 900, "no-spare-nodes": 950}
+    assert fit(monkeypatch, totals, needs=KARPENTER).total == 900
+    assert (
+        fit(monkeypatch, totals, needs=KARPENTER | {"workload.longest_run_hours": 24}).total == 950
+    )
+
+
+def test_nothing_is_derived_after_the_first_fit(monkeypatch):
+    fit(monkeypatch, {"": 1100, "no-spare-nodes": 900}, tried=(tried := []))
+    assert tried == [(), ("no-spare-nodes",)]
+
+
+@named_cases("stored, total", {"EKS": (eks(), 1500), "kops": (kops(), 900)})
+def test_stored_nodes_keep_their_control_plane(monkeypatch, stored, total):
+    given = replace(give(), design=stored, held=frozenset({HELD_TYPES}))
+    totals = {"": 1500, "held": 1500, "held self-managed": 900}
+    assert fit(monkeypatch, totals, given, DEVELOPMENT).total == total
 
 
 def stub_edit(monkeypatch, derive):

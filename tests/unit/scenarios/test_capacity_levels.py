@@ -21,6 +21,7 @@ from advisor.plan.zone_capacity import get_zone_loss_capacity
 from advisor.report.wording.outages import describe_outage
 from advisor.report.wording.scenarios import describe_change, describe_requirement, describe_result
 from advisor.scenarios import Outcome, ScenarioChange, list_regressions
+from advisor.scenarios.failure import Failure
 from advisor.sizing.counts import resize_node_groups
 from advisor.whatif.fixes import find_cheapest_fix
 from tests.unit.scenarios.designs import A, B, change, evaluate, sized
@@ -264,3 +265,9 @@ def test_exports_keep_the_priced_nodes_with_placeholder_pods(target, preset, nod
 )
 def test_other_exports_have_no_placeholder_pods(changes):
     assert find_placeholder_deployments("cloudformation", change("eks-auto", changes)) == []
+
+
+def test_the_capacity_level_applies_only_to_an_az_outage():
+    failure = Failure(frozenset(), frozenset(), frozenset(), ZoneLossCapacity.NORMAL)
+    assert not failure.needs_spare_for_normal_load
+    assert failure._replace(zones=frozenset({"eu-central-1a"})).needs_spare_for_normal_load
