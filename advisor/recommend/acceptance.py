@@ -20,6 +20,7 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.existing_egress import list_fixed_subnets
+from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Tool
 from advisor.plan.etcd_size import get_etcd_instance_type
 from advisor.plan.needs import list_needs
@@ -32,7 +33,6 @@ from advisor.recommend.answers import (
     label_answer,
 )
 from advisor.recommend.budget import fit_budget
-from advisor.recommend.concessions import join_concessions
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.cost_change import compute_cost_change, compute_node_cost_change
 from advisor.recommend.derivation import Derivation
@@ -278,7 +278,7 @@ def _iter_changed_nodes(
         label = f"{label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
     if derivation.concessions:
-        reason += f" To fit the budget, the design {join_concessions(derivation.concessions)}."
+        reason += f" To fit the budget, the design {join_words(derivation.concessions)}."
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]
     caution = _describe_address_changes(before, derivation.design)
     if uses_spot(derivation.design):

@@ -43,16 +43,15 @@ def fit_budget(given: Given, context: DerivationContext, *, is_new: bool = True)
 
     def select(concessions: Iterable[Concession]) -> Derivation:
         best = ideal
-        cheaper = iter_cheaper_designs(given, ideal, concessions, context, is_new=is_new)
+        cheaper = _iter_cheaper_designs(given, ideal, concessions, context, is_new=is_new)
         while best.exceeds_budget and (following := next(cheaper, None)):
             best = following
         return best
 
     rows = _order_concessions(ideal.design)
     best = select(rows)
-    if best.exceeds_budget and best.total * _NEAR_MISS <= (
-        ideal.design.goals.monthly_budget_usd or 0
-    ):
+    budget_usd = ideal.design.goals.monthly_budget_usd or 0
+    if best.exceeds_budget and best.total * _NEAR_MISS <= budget_usd:
         best = min(best, select(reversed(rows)), key=lambda each: each.total)
     if best.exceeds_budget and given.holds_earlier_nodes:
         free = fit_budget(given.release(), context, is_new=is_new)
@@ -74,7 +73,7 @@ def _order_concessions(design: Design) -> list[Concession]:
     return sorted(CONCESSIONS, key=lambda each: NODE_GROUPS_ONLY in (each.id, each.companion))
 
 
-def iter_cheaper_designs(
+def _iter_cheaper_designs(
     given: Given,
     ideal: Derivation,
     concessions: Iterable[Concession],
@@ -117,9 +116,8 @@ def iter_cheaper_designs(
 def _is_open(concession: Concession, given: Given, best: Derivation, ideal: Derivation) -> bool:
     later = CONCESSIONS[CONCESSIONS.index(concession) :]
     replacing = {each.id for each in later if each.path == concession.path}
-    if replacing.intersection(best.design.origin.conceded) or not concession.is_allowed(
-        best.design
-    ):
+    is_replaced = not replacing.isdisjoint(best.design.origin.conceded)
+    if is_replaced or not concession.is_allowed(best.design):
         return False
     if concession.path == SPOT_SHARE:
         has_it_anyway = prefers_spot(ideal.design) and concession.shows_in(ideal.design)

@@ -6,7 +6,7 @@ a concession ends with its condition, and returns with it.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
@@ -15,6 +15,7 @@ from advisor.decisions.monitoring import choose_metrics_backend, fits_self_manag
 from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
+from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
 from advisor.model.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
 from advisor.model.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
@@ -230,7 +231,7 @@ def list_concessions(design: Design) -> list[Concession]:
 def describe_changed_concessions(before: Design, after: Design) -> tuple[str, ...]:
     """Name the concessions that an edit made, and those that it ended without being asked to."""
     made = [each.summary for each in list_concessions(after) if not each.shows_in(before)]
-    notes = [f"For the budget, the design {join_concessions(made)}."] if made else []
+    notes = [f"For the budget, the design {join_words(made)}."] if made else []
     earlier = {each.path: each for each in list_concessions(before)}
     if uses_spot(before) and before.origin.derived:  # earlier rules recorded no reason for it
         earlier[SPOT_SHARE] = next(each for each in CONCESSIONS if each.path == SPOT_SHARE)
@@ -238,9 +239,3 @@ def describe_changed_concessions(before: Design, after: Design) -> tuple[str, ..
         if not each.shows_in(after) and path not in after.origin.given:
             notes.append(f"The design no longer {each.summary}.")
     return tuple(notes)
-
-
-def join_concessions(summaries: Sequence[str]) -> str:
-    """Return the summaries as one predicate, as in "uses Spot and shares one NAT gateway"."""
-    *others, last = summaries
-    return f"{', '.join(others)} and {last}" if others else last

@@ -43,7 +43,7 @@ def explain_price_gap(chosen: Evaluation, others: Iterable[Evaluation]) -> str:
         rivals = filter(None, map(find, (NodeAutoscaler.KARPENTER, NodeAutoscaler.AUTO_MODE)))
         cheaper = (each for each in rivals if is_materially_cheaper(each, chosen))
         rival = min(cheaper, key=lambda each: each.bill.total, default=None)
-    else:  # a budget gives each platform its own concessions, which then cause the gap
+    else:  # each platform takes another share of conceded Spot, which then causes the gap
         return ""
     if rival is None or not (cause := explain_saving(chosen, rival)):
         return ""

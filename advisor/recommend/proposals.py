@@ -18,7 +18,7 @@ from advisor.decisions.region_changes import describe_zone_limit
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.dollars import format_whole_dollars
-from advisor.model.sentences import lower_first_word
+from advisor.model.sentences import join_words, lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId, WorkloadKind
 from advisor.plan.addresses import plan_addresses
 from advisor.plan.capacity import compute_cluster_capacity
@@ -33,7 +33,7 @@ from advisor.recommend.budget_offers import (
     iter_offers_for_same_pods,
     pays_on_demand,
 )
-from advisor.recommend.concessions import NO_SPARE_NODES, TWO_ZONES, join_concessions
+from advisor.recommend.concessions import NO_SPARE_NODES, TWO_ZONES
 from advisor.recommend.confirmation import ADDED_NODES_NOTE, confirm_scheduling
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation import Derivation
@@ -352,7 +352,7 @@ def _describe_concessions(best: Derivation) -> str:
     if not best.concessions:
         return ""
     aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
-    sentences = [f"{aim}, this design {join_concessions(best.concessions)}."]
+    sentences = [f"{aim}, this design {join_words(best.concessions)}."]
     if NO_SPARE_NODES in best.design.origin.conceded:
         outage = best.evaluation.scenarios[ScenarioId.ZONE]
         sentences.append(f"In an AZ outage, {outage.cause}.")
