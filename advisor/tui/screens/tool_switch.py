@@ -14,7 +14,9 @@ from advisor.actions.export.tool_choice import (
 )
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import name_tool
+from advisor.errors import AdvisorError
 from advisor.model.vocabulary import Tool
+from advisor.tui.answers import describe_rejection
 from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
@@ -61,7 +63,10 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
     if option.row is not None:
         choices.insert(0, DialogChoice(_SWITCH, "s", f"Switch the design to {other}"))
     if await app.push_screen_wait(Ask(f"Switch to {other}?", text, choices)) == _SWITCH:
-        await work.answer(TOOL_QUESTION, wanted.value)
+        try:
+            await work.answer(TOOL_QUESTION, wanted.value)
+        except AdvisorError as problem:  # a switch of the control plane is derived only now
+            app.notify(describe_rejection(problem), severity="warning", markup=False)
 
 
 def _warn_of_learning_stack(design: Design) -> str:
