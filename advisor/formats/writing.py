@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from advisor.formats.exporting.result import Command, Detail, Export, ExportFile
+from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.registry import check_target, get_writer, writer_names
+from advisor.formats.steps.lines import Command, Detail
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

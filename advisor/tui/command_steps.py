@@ -10,7 +10,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from advisor.formats.exporting.command_blocks import format_block, separate_blocks
-from advisor.formats.exporting.result import Command, Heading
+from advisor.formats.steps.lines import Command, Heading
 
 if TYPE_CHECKING:
     from textual.app import App

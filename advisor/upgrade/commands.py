@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Final
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import as_step, name_command
+from advisor.formats.steps.lines import Command
 
 
 class Host(StrEnum):

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_script import (
     CHOOSE_TERRAFORM_PROGRAM,
     ENTER_OWN_FOLDER,
     render_step_script,
 )
+from advisor.formats.steps.lines import Command
 from advisor.model.document import write_design
 from advisor.store.files import get_data_folder
 from tests.support.existing_clusters import EKSCTL

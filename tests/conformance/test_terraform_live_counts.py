@@ -7,7 +7,7 @@ import pytest
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import answer_preset
 from tests.support.mock_aws import connect_to_mock

@@ -15,7 +15,7 @@ from advisor.formats.aws.writing.change_sets import Stack
 from advisor.formats.cloudformation.changes import preview_update
 from advisor.formats.cloudformation.earlier_change_sets import TWO_UPDATES
 from advisor.formats.exporting.command_blocks import format_block
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import parse_documents
 from tests.support.exported_folders import answer_preset
 from tests.support.fake_tools.call import ToolError

@@ -10,7 +10,7 @@ from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts, write_changes
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.report.upgrade.steps import describe_step_prerequisites
 from tests.support.access_designs import DEVELOPERS
 from tests.support.exported_folders import answer_preset

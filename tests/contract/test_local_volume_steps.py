@@ -15,9 +15,9 @@ from advisor.formats.exporting.local_volumes import (
     describe_erased_volumes,
     select_exported_groups,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_script import render_step_script
 from advisor.formats.exporting.steps import needs_answer, outline_steps
+from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from advisor.model.comments import write_keeping_comments
 from advisor.upgrade.inventory import match_pool_name

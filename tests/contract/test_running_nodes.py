@@ -11,7 +11,7 @@ import yaml
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from tests.support.exported_folders import answer_preset, list_text
 from tests.support.tool_models.bash import run_in_shell
 

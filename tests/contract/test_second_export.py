@@ -16,7 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.formats.coverage import State
 from advisor.formats.exporting.change_steps import get_own_files
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from tests.support.exported_folders import answer_preset
 

@@ -12,8 +12,8 @@ from advisor import api
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import list_numbered_steps, needs_answer, outline_steps
+from advisor.formats.steps.lines import Command
 from advisor.report.upgrade.commands import list_script_lines
 from tests.contract.test_tool_limits import AUTO_MODE, KARPENTER, WORKERS
 from tests.support import existing_clusters

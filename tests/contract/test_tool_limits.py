@@ -11,7 +11,7 @@ from advisor.catalog import bundled
 from advisor.changes import LossKind
 from advisor.changes.guards import build_transition, run_guards
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from advisor.update_behavior import UpdateBehavior
 from tests.support.exported_folders import answer_preset

@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode
 from advisor.formats.exporting.steps import UNTITLED, outline_steps
+from advisor.formats.steps.lines import Command
 from tests.support.programs import require_program
 
 

@@ -5,8 +5,8 @@ from types import SimpleNamespace
 import pytest
 from textual.content import Content
 
-from advisor.formats.exporting.result import Command, Heading
 from advisor.formats.exporting.steps import name_command, summarize_steps
+from advisor.formats.steps.lines import Command, Heading
 from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens.export_comparisons import Comparisons
 from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps

@@ -21,10 +21,10 @@ from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import NODE, REPEAT
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import as_step
+from advisor.formats.steps.lines import Command
 from advisor.model.company import Account
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind

@@ -12,8 +12,8 @@ from advisor.formats.aws.writing.karpenter import get_karpenter_custom_ami
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import is_windows_pool
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, INSTALL
-from advisor.formats.exporting.result import Heading
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.lines import Heading
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode

@@ -20,7 +20,7 @@ from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.folder import README, REGIONS_FOLDER
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Detail, Heading
+from advisor.formats.steps.lines import Detail, Heading
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import has_both_schemes, needs_layer_4_nlb
 from advisor.model.team_addons import installs_velero

@@ -14,8 +14,8 @@ from advisor.decisions.conditions import lacks_public_subnets
 from advisor.formats.aws.writing.vpc import list_endpoint_services
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_private_nodes
-from advisor.formats.exporting.result import Command, Heading
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.lines import Command, Heading
 from advisor.model.design import Design
 from advisor.model.existing_egress import list_tables_without_gateway_endpoint
 from advisor.model.ingress_traffic import list_load_balancer_groups

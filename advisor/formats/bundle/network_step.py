@@ -10,9 +10,9 @@ from advisor.formats.aws.writing.added_cidrs import describe_cidr_wait, track_ad
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Heading
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_step, insert_first_steps
+from advisor.formats.steps.lines import Heading
 
 _LEFTOVER_ENIS: Final = (
     "If a subnet is still in use, delete its network interfaces that have the status available, "

@@ -31,8 +31,9 @@ from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import get_domain, list_placeholders
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
-from advisor.formats.exporting.result import Command, Detail, Heading, Placeholder
+from advisor.formats.exporting.result import Placeholder
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.model.team_addons import list_team_addons
 from advisor.model.vocabulary import IngressController, Tool
 

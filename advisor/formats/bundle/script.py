@@ -19,8 +19,8 @@ from advisor.formats.exporting.bundle_model.placeholders import (
 )
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.shell_functions import COMMENT_LINE, drop_unused_functions
 from advisor.formats.exporting.shell_layout import WIDTH, wrap_command
+from advisor.formats.steps.library import COMMENT_LINE, drop_unused_functions
 
 COMMON_FILE: Final = "common.sh"
 

@@ -54,12 +54,12 @@ from advisor.formats.exporting.node_replacement import (
     replace_older_nodes,
     track_pod_addresses,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import Connector, as_setup, as_step, name_command
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
 from advisor.model.text import printable

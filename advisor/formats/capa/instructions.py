@@ -63,10 +63,10 @@ from advisor.formats.exporting.draft import (
 )
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.private_api import is_api_private
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.steps import Note
 from advisor.formats.exporting.versions import resolve_kubernetes_patch_version
+from advisor.formats.steps.lines import Command
 from advisor.model.vocabulary import EksAuthMode, Tool
 from advisor.plan.network import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import vpc_exists

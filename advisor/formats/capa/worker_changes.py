@@ -20,10 +20,10 @@ from advisor.formats.exporting.node_capacity import (
     define_capacity_functions_by_name,
     wait_for_capacity,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.steps import name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 Documents = Sequence[Mapping[str, Any]]
 

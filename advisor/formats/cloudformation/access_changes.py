@@ -29,12 +29,12 @@ from advisor.formats.aws.writing.logical_ids import (
 from advisor.formats.editing.rollout import EditedFiles
 from advisor.formats.exporting.access_manifest import plan_manifest_edit
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import Note, as_setup, as_step
 from advisor.formats.exporting.user_access import get_oidc_login
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 from advisor.model.text import printable

@@ -74,11 +74,11 @@ from advisor.formats.exporting.node_replacement import (
     terminate_instance,
     track_pod_addresses,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import Note, as_setup, as_step, name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 

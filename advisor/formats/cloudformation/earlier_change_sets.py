@@ -22,11 +22,11 @@ from advisor.formats.aws.writing.change_sets import (
 from advisor.formats.cloudformation.node_counts import VERSION_PROPERTIES
 from advisor.formats.cloudformation.stack_update import StackUpdate, evaluate_resources
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import Note, as_step
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import Tree
 from advisor.model.text import printable
 

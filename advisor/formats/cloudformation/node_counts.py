@@ -15,10 +15,10 @@ from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
 from advisor.formats.aws.writing.change_sets import Stack, select_resources
 from advisor.formats.cloudformation.stack_update import evaluate_resources
 from advisor.formats.exporting.live_counts import format_clamp, format_count_lookup
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.steps import as_setup, name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 VERSION_PROPERTIES: Final = ("Version", "ReleaseVersion", "LaunchTemplate")
 """These go to UpdateNodegroupVersion, which takes no size."""

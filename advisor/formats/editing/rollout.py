@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 from advisor.changes.transition import Transition
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.import_result import ImportResult
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
 from advisor.formats.input_files import InputFile
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import Tree, parse_documents
 
 

@@ -26,11 +26,11 @@ from advisor.formats.eksctl.running_cluster import ConfigFile, RunningCluster
 from advisor.formats.exporting.conditional_commands import run_if_missing
 from advisor.formats.exporting.draft import ExportDraft, drop_none_values
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.steps import as_setup, name_command
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
 from advisor.formats.reader_context import list_nested_mappings
+from advisor.formats.steps.lines import Command
 from advisor.model.company import CLUSTER_ADMIN_POLICY, OIDC_PREFIX
 from advisor.model.design import Design
 

@@ -29,9 +29,9 @@ from advisor.formats.eksctl.planner import (
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.change_plan import ChangePlan, CreationGuard, parse_file
 from advisor.formats.exporting.history import NODE_GROUP, History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import as_setup, name_command
 from advisor.formats.reader_context import list_nested_mappings
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
 from advisor.model import paths

@@ -98,9 +98,9 @@ from advisor.formats.exporting.draft import (
     drop_none_values,
 )
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
+from advisor.formats.steps.lines import Command
 from advisor.model.company import CLUSTER_ADMIN_POLICY
 from advisor.model.design import Design, is_imported
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter

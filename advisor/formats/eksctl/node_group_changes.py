@@ -29,10 +29,10 @@ from advisor.formats.exporting.node_capacity import (
     select_other_workers,
     wait_for_capacity,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step, name_command
+from advisor.formats.steps.lines import Command
 
 _NAME_LABEL: Final = "alpha.eksctl.io/nodegroup-name"
 _TAINTS, _RENAMED = "node group taints", "renamed node group"

@@ -15,11 +15,11 @@ from advisor.formats.eksctl.configured_groups import ConfiguredGroup, Sizes, for
 from advisor.formats.eksctl.running_cluster import RunningCluster
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.node_capacity import NEEDED_NODES
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step
 from advisor.formats.reader_context import get_nested_list, list_nested_mappings
+from advisor.formats.steps.lines import Command
 
 SIZES: Final = "node group sizes"
 _NEW_COUNT: Final = "new node count"

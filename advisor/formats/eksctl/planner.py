@@ -42,13 +42,14 @@ from advisor.formats.exporting.conditional_commands import (
     split_variable,
 )
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
-from advisor.formats.exporting.history import History, compute_digest
+from advisor.formats.exporting.history import History
 from advisor.formats.exporting.live_counts import changes_zones
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import as_step, name_command
 from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import compute_digest
 from advisor.model.design import is_imported
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import ControlPlaneLog

@@ -30,10 +30,10 @@ from advisor.formats.eksctl.planner import ClusterState, plan_steps
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.access_manifest import plan_manifest_edit
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars, replace_scalars
 from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import Tree, parse_documents
 from advisor.formats.yaml.merge import apply_edits
 from advisor.model.design import Design

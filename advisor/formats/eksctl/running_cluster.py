@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 from advisor.formats.aws.network_stack_names import RENDER_SCRIPT, VPC_CIDR_PLACEHOLDER
 from advisor.formats.aws.writing.eks_updates import write_own_kubeconfig
 from advisor.formats.exporting.conditional_commands import pipe_on_success
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.importing.placeholders import iter_scalars
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 
 class ConfigFile(NamedTuple):

@@ -19,7 +19,7 @@ from advisor.formats.exporting.local_volumes import (
     SCALED_IN,
     describe_erased_volumes,
 )
-from advisor.formats.exporting.result import Command, Export
+from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import (
@@ -29,6 +29,7 @@ from advisor.formats.exporting.steps import (
     insert_first_steps,
     name_command,
 )
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 

@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import groupby
 from typing import Final
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell_layout import lay_out_compound, split_and_list
 from advisor.formats.exporting.steps import ListedStep
+from advisor.formats.steps.lines import Command
 
 CONTINUE_ON_SUCCESS: Final = "Continue only if that block succeeded."
 _MAIN_COMMAND_INDENT: Final = " " * 5

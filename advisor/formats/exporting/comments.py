@@ -48,7 +48,7 @@ def render_comment(lines: Sequence[str]) -> str:
 def render_comment_lines(lines: Sequence[str], width: int = _WIDTH) -> list[str]:
     """Render header lines as wrapped comments, keeping list items indented."""
     from advisor.formats.exporting.command_blocks import format_block  # `check` exports nothing
-    from advisor.formats.exporting.result import Command, Detail, Heading
+    from advisor.formats.steps.lines import Command, Detail, Heading
 
     found: list[str] = []
     for kind, group in groupby(lines, type):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.steps.lines import Command
 
 RANDOM_KEY: Final = "head -c 32 /dev/urandom | base64"
 

@@ -13,7 +13,7 @@ from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.network_limits import describe_network_limits
-from advisor.formats.exporting.result import Command, Detail, Export, ExportFile, Heading
+from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.step_script import (
     CHOOSE_TERRAFORM_PROGRAM,
     ENTER_OWN_FOLDER,
@@ -22,6 +22,7 @@ from advisor.formats.exporting.step_script import (
 )
 from advisor.formats.exporting.steps import ListedStep, summarize_steps
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.model.document import write_design
 from advisor.model.folder_design import convert_to_folder_design
 from advisor.model.markdown import (

@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor import __version__
 from advisor.formats.exporting.comments import collapse_to_one_line
-from advisor.formats.exporting.result import Detail
+from advisor.formats.steps.lines import Detail
 from advisor.model.design import Design, is_imported
 from advisor.model.text import printable, quote
 from advisor.model.vocabulary import NatMode, NodeSubnets

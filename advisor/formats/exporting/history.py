@@ -6,12 +6,11 @@ two exports differ in it, and a resource as retired once any export had it.
 
 from __future__ import annotations
 
-import hashlib
-import json
 import re
 from collections.abc import Iterable
 from typing import Any, Final, NamedTuple
 
+from advisor.formats.steps.step import compute_digest
 from advisor.model import paths
 from advisor.model.design import Design
 
@@ -172,9 +171,3 @@ def build_name_pattern(name: str) -> str:
 
 def _get_stem(name: str) -> str:
     return f"{name[: _MAX_NAME_LENGTH - _SUFFIX_LENGTH - 1]}-"
-
-
-def compute_digest(settings: Any) -> str:
-    """Return a short hash of JSON data."""
-    text = json.dumps(settings, sort_keys=True, default=str)
-    return hashlib.sha256(text.encode()).hexdigest()[:12]

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import as_setup
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode

@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.steps import as_setup, name_command
+from advisor.formats.steps.lines import Command
 
 NEEDED_NODES: Final = '"$needed"'
 """The shell word for the number of nodes that a successor needs. It can be 0."""

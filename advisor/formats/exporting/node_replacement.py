@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import Connector, as_step
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import PoolKind

@@ -6,31 +6,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from advisor.formats.steps.lines import Command
+
 if TYPE_CHECKING:
     from advisor.formats.coverage import Coverage
     from advisor.formats.exporting.change_plan import ChangePlanner
-    from advisor.formats.exporting.step_kinds import Step
     from advisor.model.design import Design
     from advisor.plan.address_table import AddressTable
-
-
-class Command(str):
-    """A shell command in an export header. It is never wrapped or escaped, so it can be copied."""
-
-    step: Step | None = None
-    """The step of a change that it belongs to."""
-
-
-class Detail(str):
-    """A list item in an export header, nested under the preceding line."""
-
-    __slots__ = ()
-
-
-class Heading(str):
-    """The title of a section in an export header."""
-
-    __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)

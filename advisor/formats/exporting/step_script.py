@@ -16,9 +16,7 @@ from textwrap import wrap
 from typing import Final
 
 from advisor.formats.exporting.command_blocks import format_steps
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.shell_functions import drop_unused_functions
 from advisor.formats.exporting.shell_layout import lay_out_compound, split_and_list, wrap_command
 from advisor.formats.exporting.step_kinds import Mode
 from advisor.formats.exporting.steps import (
@@ -27,6 +25,8 @@ from advisor.formats.exporting.steps import (
     needs_answer,
     outline_steps,
 )
+from advisor.formats.steps.library import drop_unused_functions
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.text import printable
 

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import Final, NamedTuple
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode, Step
+from advisor.formats.steps.lines import Command
 from advisor.model.text import printable
 
 MAX_PASTED_COMMANDS: Final = 6

@@ -14,7 +14,7 @@ from advisor.formats.coverage import (
     only_when,
     partly_manual,
 )
-from advisor.formats.exporting.history import compute_digest
+from advisor.formats.steps.step import compute_digest
 from advisor.model.company import OIDC_PREFIX, Oidc, RoleAccess
 from advisor.model.design import Design
 from advisor.model.vocabulary import UserAuthentication

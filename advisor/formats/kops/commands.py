@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.exporting.steps import name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 FIRST_WITH_PRUNE: Final = (1, 29)
 FIRST_WITH_RECONCILE: Final = (1, 31)

@@ -19,12 +19,12 @@ from advisor.formats.exporting.node_capacity import (
     define_capacity_functions_by_name,
     wait_for_capacity,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import Connector, as_step, name_command
 from advisor.formats.kops.commands import KopsCluster
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 
 def remove_instance_groups(

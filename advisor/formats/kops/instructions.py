@@ -18,7 +18,7 @@ from advisor.formats.exporting.bundle_model.description import (
 from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_new_key
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
-from advisor.formats.exporting.result import Command, Placeholder
+from advisor.formats.exporting.result import Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops import isolation
 from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis
@@ -27,6 +27,7 @@ from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name,
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.pod_network import needs_cilium_ipsec_secret
 from advisor.formats.kops.restore_script import RESTORE_NOTE
+from advisor.formats.steps.lines import Command
 from advisor.model.vocabulary import Tool, UserAuthentication
 
 _ENCRYPTION: Final = (

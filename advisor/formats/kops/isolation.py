@@ -17,10 +17,11 @@ from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, re
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_suffix
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
-from advisor.formats.exporting.result import Command, ExportFile
+from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.kops.capabilities import mirrors_assets
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.vocabulary import Cni, Encryption, ImageFamily
 from advisor.model.vpc_cidrs import list_stated_vpc_cidrs

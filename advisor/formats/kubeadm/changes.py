@@ -16,7 +16,6 @@ from advisor.formats.exporting.node_replacement import (
     NODE,
     track_pod_addresses,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import Connector, as_setup, as_step
@@ -30,6 +29,7 @@ from advisor.formats.kubeadm.draft import (
 )
 from advisor.formats.kubeadm.nodes import PATCHES
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 UPLOAD_PHASES: Final = {"ClusterConfiguration": "kubeadm", "KubeletConfiguration": "kubelet"}
 """kubeadm reads these kinds from ConfigMaps, which the phases of that name write."""

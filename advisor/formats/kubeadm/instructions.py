@@ -13,7 +13,6 @@ from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_on_success
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command, Detail, Heading
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm import cluster as etcd
 from advisor.formats.kubeadm.cluster import (
@@ -35,6 +34,7 @@ from advisor.formats.kubeadm.draft import (
     list_joinable_node_groups,
 )
 from advisor.formats.kubeadm.nodes import PATCHES, POOL_PATCH, build_node_group_kubelet_patch
+from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, Tool
 from advisor.plan.node_groups import place_desired_nodes
 

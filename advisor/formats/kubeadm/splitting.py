@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.exporting.result import Command, Export, ExportFile
+from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.kubeadm.configurations import (
     classify_documents,
     derive_node_group_names,
     parse_export_titles,
 )
+from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import ParsedDocuments, parse_documents
 from advisor.formats.yaml.splice import is_json
 

@@ -16,10 +16,10 @@ from advisor.actions.export_history.changes import (
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
-from advisor.formats.exporting.result import Detail, Heading
 from advisor.formats.exporting.step_script import quote_script_path
 from advisor.formats.exporting.steps import summarize_steps
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Detail, Heading
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Final
 
 from advisor.actions.step_scripts import ScriptSource, move_steps_to_script
 from advisor.formats.exporting.node_replacement import REPLACE_NODES, TERMINATE_INSTANCE
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import UNTITLED, Note, as_step
+from advisor.formats.steps.lines import Command
 from advisor.upgrade.commands import Host, UpgradeCommand
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.actions.upgrade.plan import UpgradeResult
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.text import capitalize_first, format_count

@@ -8,7 +8,6 @@ from functools import partial
 from pathlib import PurePath
 
 from advisor.actions.upgrade.plan import UpgradeResult
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_script import (
     ENTER_OWN_FOLDER,
     check_account,
@@ -16,6 +15,7 @@ from advisor.formats.exporting.step_script import (
     render_step_script,
 )
 from advisor.formats.exporting.steps import needs_script, summarize_steps
+from advisor.formats.steps.lines import Command
 from advisor.report.document import CodeBlock, ListBlock, Section
 from advisor.report.document_markdown import render_section
 from advisor.report.layout.details import append_details, omit_repeats

@@ -12,8 +12,8 @@ from typing import Final
 from textual.content import Content
 
 from advisor.formats.exporting.command_blocks import CONTINUE_ON_SUCCESS, format_steps
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import ListedStep
+from advisor.formats.steps.lines import Command
 from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
 from advisor.tui.screens.export_rows import join_lines
 from advisor.tui.theme import MUTED

@@ -25,7 +25,7 @@ from advisor.actions.export.tool_choice import describe_target
 from advisor.actions.export_history.placeholders import had_placeholders
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.inputs.overlap import list_input_files
 from advisor.model.design import cluster_exists
 from advisor.report.changes.export_changes import (

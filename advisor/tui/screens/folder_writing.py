@@ -15,8 +15,8 @@ from advisor.actions.export.folder import (
     update_export_directory,
 )
 from advisor.actions.export.node_offers import KeptNodes, offer_keeping_nodes
-from advisor.formats.exporting.result import Detail
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Detail
 from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changed_files, describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes

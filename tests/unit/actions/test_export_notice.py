@@ -15,8 +15,9 @@ from advisor.actions.export_history.changes import ExportChanges, FieldChange, r
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.changes import Loss, LossKind
 from advisor.errors import AdvisorError
-from advisor.formats.exporting.result import Command, Export
+from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from advisor.model.derived_fields import record_estimates, record_given_fields, update_origin
 from advisor.model.design import UNREAD_SWITCHES

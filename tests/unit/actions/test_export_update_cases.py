@@ -30,10 +30,11 @@ from advisor.actions.loading.load import load_design_or_files
 from advisor.actions.step_scripts import ScriptSource
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.result import Command, Export
+from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.steps import get_step
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.kops.commands import KopsCluster
+from advisor.formats.steps.lines import Command
 from advisor.inputs import InputOptions
 from advisor.model import paths
 from advisor.model.declarations import Declarations, DeclaredAccessEntry

@@ -18,8 +18,8 @@ from advisor.actions.step_scripts import ScriptSource, move_steps_to_script
 from advisor.catalog import bundled
 from advisor.changes import Loss, LossKind
 from advisor.changes.guards import build_transition
-from advisor.formats.exporting.result import Command
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Command
 from advisor.inputs.access import DiskAccess
 from advisor.inputs.exported_folder import read_exported_folder
 from advisor.model import paths

@@ -11,8 +11,8 @@ from advisor.formats.exporting.conditional_commands import (
     run_if_present,
     undo_on_failure,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell_layout import WIDTH, wrap_command
+from advisor.formats.steps.lines import Command
 
 LONG = "x" * WIDTH
 

@@ -11,8 +11,8 @@ from advisor.addons.resolution import resolve
 from advisor.addons.target import infer_target
 from advisor.catalog import bundled
 from advisor.formats.coverage import State
-from advisor.formats.exporting.result import Command
 from advisor.formats.importer import import_file
+from advisor.formats.steps.lines import Command
 from advisor.formats.writing import coverage_of, export
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.paths import get

@@ -9,9 +9,10 @@ from advisor.formats.capa.changes import remove_replaced_groups
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
 from advisor.formats.exporting.history import NODE_GROUP, History
-from advisor.formats.exporting.result import Command, Export
+from advisor.formats.exporting.result import Export
 from advisor.formats.kops.commands import KopsCluster
 from advisor.formats.kops.group_removal import remove_instance_groups
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.writing import export
 from tests.support.eksctl_changes import KARPENTER, REGION, build_draft, if_found

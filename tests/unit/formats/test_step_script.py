@@ -5,7 +5,6 @@ from pathlib import PurePath
 
 import pytest
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.step_script import (
     ENTER_OWN_FOLDER,
@@ -25,6 +24,7 @@ from advisor.formats.exporting.steps import (
     needs_script,
     summarize_steps,
 )
+from advisor.formats.steps.lines import Command
 from tests.contract.test_step_outlines import compare_with_golden
 from tests.support.step_scripts import run_script, shellcheck
 

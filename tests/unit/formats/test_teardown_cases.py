@@ -8,7 +8,7 @@ from importlib.resources import files
 import pytest
 
 from advisor.catalog import bundled
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from advisor.formats.writing import export
 from tests.support.eksctl_changes import AUTO_MODE, KARPENTER
 from tests.support.exported_folders import list_text

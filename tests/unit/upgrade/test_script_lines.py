@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import name_command, needs_answer, summarize_steps
+from advisor.formats.steps.lines import Command
 from advisor.report.upgrade.commands import list_script_lines
 from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand
 

@@ -14,10 +14,10 @@ from advisor.formats.aws.writing.access_entries import (
 from advisor.formats.aws.writing.eks_updates import format_eks_command
 from advisor.formats.exporting.conditional_commands import run_if_present, split_variable
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_step
+from advisor.formats.steps.lines import Command
 from advisor.model.arns import parse_iam_arn
 from advisor.model.company import CLUSTER_ADMIN_POLICY, GROUP_PREFIX
 from advisor.model.design import Design

@@ -15,10 +15,10 @@ from advisor.formats.aws.writing.stack_template import (
     DEPLOY_COMMAND,
     MAX_INLINE_BYTES,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.steps import as_setup, name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.lines import Command
 
 CLUSTER_STACK: Final = '"${STACK:?set STACK to the stack of the cluster}"'
 REVIEW_CHANGE_SET: Final = (

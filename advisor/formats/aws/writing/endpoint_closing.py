@@ -18,10 +18,10 @@ from advisor.formats.exporting.conditional_commands import (
 )
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.private_api import is_api_private
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step, name_command
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 
 _CLOSING: Final = ("setting", "closing public endpoint")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.aws.writing.intrinsics import to_logical_id
-from advisor.formats.exporting.history import compute_digest
+from advisor.formats.steps.step import compute_digest
 
 ADMIN: Final = "AdminRoleArn"
 ADMIN_ENTRY: Final = "AdminAccess"

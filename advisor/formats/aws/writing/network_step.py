@@ -28,8 +28,8 @@ from advisor.formats.aws.writing.stack_template import (
 )
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 
 ADDITIONS_TITLE: Final = "Add the pod subnets to the VPC"

@@ -22,9 +22,10 @@ from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.file_header import SEE_FOLDER, Instructions, build_file_header
 from advisor.formats.exporting.header import list_remaining_notes
 from advisor.formats.exporting.live_counts import has_live_count
-from advisor.formats.exporting.result import Command, Export, Placeholder
+from advisor.formats.exporting.result import Export, Placeholder
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
+from advisor.formats.steps.lines import Command
 from advisor.model.infrastructure import NodePool
 
 MAX_INLINE_BYTES: Final = 51_200

@@ -46,8 +46,8 @@ from advisor.formats.exporting.draft import (
     ExportDraft,
 )
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.plan.layout import pool_zones
 

@@ -41,12 +41,12 @@ from advisor.formats.exporting.bundle_model.description import (
 from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.formats.exporting.draft import has_api_load_balancer
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm.deployment import (
     describe_kubeadm_deployment,
 )
 from advisor.formats.kubeadm.draft import KubeadmDraft
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 

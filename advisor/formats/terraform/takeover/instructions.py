@@ -7,8 +7,8 @@ from typing import Final
 
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.header import build_title_lines
-from advisor.formats.exporting.result import Command, Detail
 from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.steps.lines import Command, Detail
 from advisor.formats.terraform.takeover.resources import has_recorded_settings
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps

@@ -31,10 +31,10 @@ from advisor.formats.exporting.node_replacement import (
     replace_older_nodes,
     track_pod_addresses,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step, name_command
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.terraform.writing.access import keep_other_groups, plan_access_update
 from advisor.formats.terraform.writing.group_removal import create_successors_first

@@ -11,10 +11,10 @@ from typing import Final
 
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import as_step
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.node_counts import format_address
 from advisor.formats.terraform.writing.nodes import plan_node_group_resources
 

@@ -22,8 +22,8 @@ from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import ExportDraft, uses_cluster_autoscaler
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode

@@ -13,8 +13,8 @@ from advisor.formats.aws.writing.log_key import (
 )
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.steps import name_command
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     HclFunctionCall,

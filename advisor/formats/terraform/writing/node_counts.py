@@ -20,10 +20,10 @@ from advisor.formats.exporting.live_counts import (
     define_resize_function,
     name_resize_function,
 )
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.shell import format_command, format_option, quote_shell_word
 from advisor.formats.exporting.step_kinds import Step
 from advisor.formats.exporting.steps import as_setup, as_step
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.nodes import NodeGroupResource, plan_node_group_resources
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode

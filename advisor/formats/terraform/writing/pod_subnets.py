@@ -17,7 +17,8 @@ from advisor.formats.aws.writing.pod_networking import (
 from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft, reserve_name
-from advisor.formats.exporting.result import Command, ExportFile
+from advisor.formats.exporting.result import ExportFile
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     NestedBlock,

@@ -7,7 +7,8 @@ from typing import Any, Final
 from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.resource_selection import creates_kms_key
 from advisor.formats.exporting.conditional_commands import undo_on_failure
-from advisor.formats.exporting.result import Command, ExportFile
+from advisor.formats.exporting.result import ExportFile
+from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.hcl.writer import NestedBlock, render_file, resource_block
 from advisor.formats.terraform.writing.log_key import FORGET_LOG_KEY, get_log_key_arn
 from advisor.model.design import Design

@@ -10,9 +10,9 @@ import pytest
 from advisor.catalog import bundled
 from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
 from advisor.formats.exporting.user_access import get_oidc_login
 from advisor.formats.importer import import_file
+from advisor.formats.steps.lines import Command
 from advisor.formats.writing import export
 from advisor.model.company import RoleAccess
 from tests.support.access_designs import (

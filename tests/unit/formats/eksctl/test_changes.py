@@ -10,7 +10,7 @@ from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from tests.support.exported_folders import answer_preset
 
 pytestmark = pytest.mark.slow

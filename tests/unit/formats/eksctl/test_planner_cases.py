@@ -11,7 +11,7 @@ import pytest
 from advisor.formats.eksctl.planner import ChangeSteps
 from advisor.formats.eksctl.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Command
+from advisor.formats.steps.lines import Command
 from tests.support.eksctl_changes import (
     AUTO_MODE,
     CLUSTER,
