@@ -11,8 +11,7 @@ from typing import Final
 
 from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_step
+from advisor.formats.steps.step import Consent, Once, Prose, Step
 from advisor.model.design import Design
 from advisor.plan.layout import subnets
 from advisor.plan.pod_subnets import get_added_pod_cidr, list_pod_subnets
@@ -30,14 +29,23 @@ def track_added_cidrs(design: Design, history: History) -> list[str]:
     return [cidr for cidr in added if any(map(ip_network(cidr).overlaps, used))]
 
 
-def describe_cidr_wait(cidrs: Sequence[str]) -> str:
-    """Return the prose between the association of ``cidrs`` and their first use."""
+def plan_cidr_wait(cidrs: Sequence[str]) -> Step:
+    """Return the step between the association of ``cidrs`` and their first use."""
     text = (
         f"If that added {' or '.join(cidrs)} to the VPC, wait one hour. EKS can take that long to "
         "recognize a new CIDR. Until then, webhooks, kubectl exec and kubectl logs can fail for "
         "its nodes and pods. Then continue:"
     )
-    return as_step(Step("Wait one hour after adding a CIDR"), [text])[0]
+    return Step(
+        "Wait one hour after adding a CIDR",
+        [Prose(text, Consent.PERSON)],
+        once=Once("CIDR wait", list(cidrs)),
+    )
+
+
+def describe_cidr_wait(cidrs: Sequence[str]) -> str:
+    """Return the text of that step."""
+    return next(part.text for part in plan_cidr_wait(cidrs).parts if isinstance(part, Prose))
 
 
 def _list_secondary_cidrs(design: Design) -> list[str]:

@@ -22,14 +22,14 @@ from advisor.formats.aws.writing.stack_network import (
     get_network_stack_name,
     name_pod_subnets,
 )
+from advisor.formats.aws.writing.stack_steps import Stack, list_override_flags
 from advisor.formats.aws.writing.stack_template import (
     CloudFormationTemplate,
     list_stack_deletion_commands,
 )
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.shell import format_command
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import Call, call_program, expand_variable
 from advisor.model.design import Design
 
 ADDITIONS_TITLE: Final = "Add the pod subnets to the VPC"
@@ -41,24 +41,20 @@ def build_stack_step(
     title: str,
     template: CloudFormationTemplate,
     explanation: Sequence[str],
-    lookups: Sequence[tuple[str, str]] = (),
+    lookups: Sequence[Call] = (),
 ) -> NetworkStep:
-    """Build the step that deploys ``template``. ``lookups`` has each parameter's command."""
+    """Build the step that deploys ``template``. Each of ``lookups`` sets a parameter."""
     stack, region = get_network_stack_name(design), design.placement.region
-    deploy = format_command(
-        *("aws", "cloudformation", "deploy", "--region", region, "--stack-name", stack),
-        *("--template-file", NETWORK_STACK_FILE, "--no-fail-on-empty-changeset"),
-        *list_stack_tag_options(design.account),
+    overrides = list_override_flags({each.into: expand_variable(each.into) for each in lookups})
+    deploy = Stack(stack, ("--region", region)).deploy(
+        NETWORK_STACK_FILE, *list_stack_tag_options(design.account), *overrides
     )
-    assignments = "".join(f"{name}=$({lookup}) && " for name, lookup in lookups)
-    parameters = [f'{name}="${name}"' for name, _ in lookups]
-    overrides = ("--parameter-overrides", *parameters) if parameters else ()
     about = f"{template.description} (CloudFormation, deployed before the cluster)"
     return NetworkStep(
         title,
         [render_stack_file(NETWORK_STACK_FILE, template, design.account, about)],
         explanation,
-        [Command(assignments + " ".join((deploy, *overrides)))],
+        [*lookups, *deploy],
         list_stack_deletion_commands(stack, region),
         f"aws cloudformation deploy --template-file {NETWORK_STACK_FILE}",
     )
@@ -111,10 +107,10 @@ def _build_additions_template(draft: ExportDraft) -> CloudFormationTemplate:
     return CloudFormationTemplate(description, resources, parameters, conditions, outputs)
 
 
-def _look_up_parameters(design: Design) -> Iterator[tuple[str, str]]:
-    def look_up(parameter: str, *arguments: str) -> tuple[str, str]:
+def _look_up_parameters(design: Design) -> Iterator[Call]:
+    def look_up(parameter: str, *arguments: str) -> Call:
         options = ("--region", design.placement.region, "--output", "text")
-        return parameter, format_command("aws", "ec2", *arguments, *options)
+        return call_program("aws", "ec2", *arguments, *options, into=parameter)
 
     if design.network.vpc_id is None:
         first = next(subnet.id for subnet in design.network.subnets if subnet.id)

@@ -15,6 +15,8 @@ from advisor.formats.exporting.bundle_model.buckets import Bucket
 from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.result import ExportFile
+from advisor.formats.steps.calls import Call
+from advisor.formats.steps.step import Prose
 from advisor.model.design import Design
 from advisor.plan.layout import cache_per_design
 
@@ -50,8 +52,8 @@ class NetworkStep(NamedTuple):
     title: str
     files: Sequence[ExportFile]
     explanation: Sequence[str]
-    apply: Sequence[str]
-    """The steps that create or update the resources."""
+    apply: Sequence[Call | Prose]
+    """The parts of the step that creates or updates the resources."""
     delete: Sequence[str]
     main_command: str
     """The one that stands for ``apply`` in a list of steps."""

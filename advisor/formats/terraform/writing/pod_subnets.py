@@ -18,7 +18,9 @@ from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft, reserve_name
 from advisor.formats.exporting.result import ExportFile
+from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Consent, Prose
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     NestedBlock,
@@ -127,7 +129,8 @@ def build_additions_step(draft: ExportDraft) -> NetworkStep | None:
         return None
     about = f"Pod subnets of the cluster {design.name} (root module, applied before the cluster)"
     text = render_file(_build_root_module(draft), [f"{about}."])
-    backend, tofu = build_backend_template(f"{NETWORK_MODULE}/"), f"tofu -chdir={NETWORK_MODULE}"
+    backend = build_backend_template(f"{NETWORK_MODULE}/")
+    tofu = call_program("tofu", f"-chdir={NETWORK_MODULE}")
     return NetworkStep(
         ADDITIONS_TITLE,
         [ExportFile(f"{NETWORK_MODULE}/main.tf", text, about), backend],
@@ -136,13 +139,13 @@ def build_additions_step(draft: ExportDraft) -> NetworkStep | None:
             f"This root module has a separate state. To share it, first edit {backend.name}.",
         ],
         [
-            Command(f"{tofu} init"),
-            Command(f"{tofu} plan -out=plan"),
-            "Review the plan, then apply it:",
-            Command(f"{tofu} apply plan"),
+            tofu.extend("init"),
+            tofu.extend("plan", "-out=plan"),
+            Prose("Review the plan, then apply it:", Consent.REVIEW),
+            tofu.extend("apply", "plan"),
         ],
-        [Command(f"{tofu} destroy")],
-        f"{tofu} apply plan",
+        [Command(tofu.extend("destroy").format())],
+        tofu.extend("apply", "plan").format(),
     )
 
 
