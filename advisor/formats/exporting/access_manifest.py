@@ -44,10 +44,15 @@ _ROUTE_VERBS: Final = {
 
 def build_access_objects(design: Design, *, is_eks: bool) -> list[Manifest]:
     """Build the access manifest. It is empty if only cluster admins of EKS log in."""
-    bindings = _build_bindings(design.identity.roles, is_eks=is_eks)
+    bindings = build_bindings(design.identity.roles, is_eks=is_eks)
     if not bindings and get_oidc_login(design) is None:
         return []
-    return [*map(_build_route_role, _ROUTE_VERBS), *bindings]
+    return [*build_route_roles(), *bindings]
+
+
+def build_route_roles() -> list[Manifest]:
+    """Build the ClusterRoles that extend the built-in ones to routes."""
+    return list(map(_build_route_role, _ROUTE_VERBS))
 
 
 def _build_route_role(permissions: Permissions) -> Manifest:
@@ -66,7 +71,8 @@ def _build_route_role(permissions: Permissions) -> Manifest:
     }
 
 
-def _build_bindings(roles: Sequence[RoleAccess], *, is_eks: bool) -> list[Manifest]:
+def build_bindings(roles: Sequence[RoleAccess], *, is_eks: bool) -> list[Manifest]:
+    """Build one binding for each Kubernetes group of ``roles``."""
     bindings = {
         group: _build_binding(role, group, namespace)
         for role in roles
@@ -96,7 +102,7 @@ def plan_manifest_edit(
     """
     changed = {role.arn for role in set(before.identity.roles) ^ set(after.identity.roles)}
     roles = [role for role in after.identity.roles if role.arn in changed]
-    bindings = _build_bindings(roles, is_eks=is_eks)
+    bindings = build_bindings(roles, is_eks=is_eks)
     if not bindings:
         return
     for name in list_role_namespaces(roles):

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from typing import Final
+
 from advisor.changes.transition import GroupChange, Transition
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import (
@@ -11,6 +14,9 @@ from advisor.formats.exporting.local_volumes import (
     list_groups_with_volumes,
 )
 from advisor.formats.exporting.node_replacement import changes_pod_addresses
+from advisor.formats.steps.step import compute_digest
+
+_ERASING_EDIT: Final = "erasing edit"
 
 
 def find_erased_groups(transition: Transition) -> dict[str, str]:
@@ -33,7 +39,7 @@ def _classify_loss(group: GroupChange) -> str:
 
 def track_local_volumes(transition: Transition | None, history: History) -> None:
     """Record what a change erases. The earlier changes count too, as they may not be applied."""
-    for kind in (WITH_VOLUMES, REPLACED, SCALED_IN):
+    for kind in (WITH_VOLUMES, REPLACED, SCALED_IN, _ERASING_EDIT):
         for name in history.list_retired(kind):
             history.track(kind, name)
     if transition is not None:
@@ -41,3 +47,11 @@ def track_local_volumes(transition: Transition | None, history: History) -> None
             history.track(WITH_VOLUMES, name)
         for name, kind in find_erased_groups(transition).items():
             history.track(kind, name)
+            edit = [list_erasing_edits([name], history), sorted(transition.fields)]
+            history.track(_ERASING_EDIT, f"{name} {compute_digest(edit)}")
+
+
+def list_erasing_edits(groups: Collection[str], history: History) -> list[str]:
+    """Return settings for a receipt, which grow with each edit that erases one of ``groups``."""
+    edits = history.list_current(_ERASING_EDIT)
+    return sorted((*groups, *(edit for edit in edits if edit.rpartition(" ")[0] in groups)))

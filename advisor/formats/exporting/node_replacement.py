@@ -9,8 +9,10 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import Connector, as_step
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Once
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
+from advisor.model.paths import get_plain
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.pod_subnets import list_pod_subnets
 from advisor.plan.reserved_enis import uses_eni_configs
@@ -52,6 +54,12 @@ def track_pod_addresses(design: Design, history: History) -> bool:
         cidrs = [subnet.cidr for subnet in list_pod_subnets(design)]
         changes.append(history.track("ENIConfigs", "all", cidrs))
     return any(changes) or bool(history.list_retired("ENIConfigs"))
+
+
+def mark_pod_addresses(design: Design) -> Once:
+    """Return the receipt of the step that replaces nodes after ``track_pod_addresses``."""
+    cidrs = [subnet.cidr for subnet in list_pod_subnets(design)] if uses_eni_configs(design) else []
+    return Once("pod addresses", [cidrs, *(get_plain(design, path) for path in _NETWORK_FIELDS)])
 
 
 def changes_pod_addresses(transition: Transition) -> bool:

@@ -1,0 +1,1 @@
+"""The steps for a running EKS cluster that its tools share. They read CLUSTER and REGION."""

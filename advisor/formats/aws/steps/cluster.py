@@ -1,0 +1,34 @@
+"""Read an EKS cluster and connect to it."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
+from advisor.formats.steps.calls import Call, Word, call_function
+from advisor.formats.steps.library import Library
+from advisor.formats.steps.step import Step
+from advisor.model.design import Design
+
+PACKAGE: Final = "advisor.formats.aws.steps"
+EKS: Final = Library(PACKAGE, "cluster.sh", (COMMON,))
+
+
+def build_variables(design: Design) -> dict[str, Word | tuple[Word, ...]]:
+    """Return what the libraries read. The connecting step sets ``KUBE``."""
+    return {"CLUSTER": design.name, "REGION": design.placement.region}
+
+
+def call_eks(design: Design, command: str, *options: Word) -> Call:
+    """Return an ``aws eks`` command in the design's Region. ``command`` may have two words."""
+    return call_aws(f"eks {command}", design.placement.region, *options)
+
+
+def log_in(design: Design) -> Call:
+    """Return the call that adds the cluster to the kubeconfig and selects it."""
+    return call_eks(design, "update-kubeconfig", "--name", design.name)
+
+
+def connect_to_cluster(*first: Call) -> Step:
+    """Return the step after which ``run_kubectl`` works. A folder passes ``log_in`` too."""
+    return Step("", [*first, call_function(EKS, "use_own_kubeconfig")], connects=True)

@@ -1,0 +1,94 @@
+# shellcheck shell=bash disable=SC2016,SC2046,SC2116
+# A LOOKUP is a function that takes a selector and options of kubectl get nodes.
+
+get_labeled_nodes() { run_kubectl get nodes --selector "$@"; }
+
+# get_named_nodes NAMES OPTION...: without any name, kubectl would list all nodes.
+get_named_nodes() {
+  [ -n "${1//[[:space:]]/}" ] || return 0
+  run_kubectl get nodes $(echo "$1") "${@:2}" --ignore-not-found
+}
+
+# count_needed_nodes LOOKUP OLD_NODES NAME=VALUE...: prints how many nodes a new group needs.
+# The values describe that group. "total" is the sum of "max" over the groups that share the pods.
+count_needed_nodes() {
+  local sizes
+  sizes=$("$1" "$2" --no-headers \
+    --output custom-columns=CPU:.status.capacity.cpu,MEMORY:.status.capacity.memory) || return
+  echo "$sizes" | awk '
+    NF { old++; cpus += $1; memory += $2 / ($2 ~ /Ki/ ? 1048576 : $2 ~ /Mi/ ? 1024 : 1) }
+    END {
+      nodes = vcpus ? (cpus / vcpus > memory / gib ? cpus / vcpus : memory / gib) : old
+      nodes = int(nodes * max / (total ? total : max) + 0.999)
+      if (nodes > max + 0 && shrink != "yes") {
+        print "The old nodes need " nodes " new ones, but the maximum is " max "." > "/dev/stderr"
+        print "Raise it, or set ALLOW_LESS_CAPACITY=yes, and run this again." > "/dev/stderr"
+        exit 1
+      }
+      print (nodes < max + 0 ? nodes : max)
+    }' shrink="${ALLOW_LESS_CAPACITY-}" "${@:3}" -
+}
+
+# wait_for_nodes LOOKUP NODES COUNT: a cordoned node is Ready,SchedulingDisabled, and does not count.
+wait_for_nodes() {
+  local attempt listing ready
+  [ "$3" = 0 ] && return
+  for attempt in $(seq 60); do
+    listing=$("$1" "$2" --no-headers) || return
+    ready=$(echo "$listing" | awk '$2 == "Ready" { count++ } END { print count + 0 }') || return
+    echo "$ready of $3 nodes are Ready for $2 (check $attempt of 60)"
+    [ "$ready" -ge "$3" ] && return
+    sleep 15
+  done
+  report_failure "Too few nodes are Ready, so the old node group is kept. Check the size and the" \
+    "Auto Scaling activity of the remaining groups, then run these commands again."
+}
+
+# drain_nodes LOOKUP NODES
+drain_nodes() {
+  local nodes
+  nodes=$("$1" "$2" --output name) || return
+  [ -n "$nodes" ] || return 0
+  run_kubectl drain $(echo "$nodes") --ignore-daemonsets --delete-emptydir-data
+}
+
+# read_node_group_size NAME [CLUSTER]
+read_node_group_size() {
+  run_aws eks describe-nodegroup --cluster-name "${2:-$CLUSTER}" --nodegroup-name "$1" \
+    --query nodegroup.scalingConfig.desiredSize --output text
+}
+
+read_auto_scaling_group_size() {
+  run_aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names "$1" \
+    --query 'AutoScalingGroups[0].DesiredCapacity' --output text
+}
+
+# clamp_size SIZE LOW HIGH: a limit can be empty. Arithmetic would take the answer "None" for 0.
+clamp_size() {
+  local low=${2:-0} high=${3:-$1}
+  case $1 in
+    '' | *[!0-9]*) report_failure "Cannot read the size of a node group: AWS returned \"$1\"." ;;
+    *) echo "$(($1 < low ? low : $1 > high ? high : $1))" ;;
+  esac
+}
+
+# resize_node_group NAME MIN MAX [LOW [HIGH]]: keeps the size in LOW to HIGH, and sets "size" to it.
+# EKS rejects limits that exclude the current size, so all three values are set together.
+resize_node_group() {
+  local live
+  live=$(read_node_group_size "$1") && size=$(clamp_size "$live" "${4:-$2}" "${5-}") || return
+  [ "$size" = "$live" ] && return
+  run_aws eks update-nodegroup-config --cluster-name "$CLUSTER" --nodegroup-name "$1" \
+    --scaling-config "minSize=$2,maxSize=$3,desiredSize=$size" || return
+  run_aws eks wait nodegroup-active --cluster-name "$CLUSTER" --nodegroup-name "$1"
+}
+
+# resize_auto_scaling_group NAME MIN MAX [LOW [HIGH]]: keeps the size in LOW to HIGH, and sets "size".
+resize_auto_scaling_group() {
+  local live
+  live=$(read_auto_scaling_group_size "$1") || return
+  size=$(clamp_size "$live" "${4:-$2}" "${5-}") || return
+  [ "$size" = "$live" ] && return
+  run_aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$1" \
+    --min-size "$2" --max-size "$3" --desired-capacity "$size"
+}
