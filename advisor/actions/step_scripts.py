@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from advisor.errors import StorageError
+from advisor.formats.exporting.script_setup import check_account, check_files
 from advisor.formats.exporting.shell import quote_shell_word
-from advisor.formats.exporting.step_script import (
-    check_account,
-    check_files,
-    enter_folder,
-    render_step_script,
+from advisor.formats.steps.calls import Call, call_program
+from advisor.formats.steps.scripts import render_single_script
+from advisor.formats.steps.step import (
+    Consent,
+    Notice,
+    Procedure,
+    Prose,
 )
-from advisor.formats.exporting.steps import needs_script, summarize_steps
+from advisor.formats.steps.summary import needs_script, summarize_steps
 from advisor.model.design import Design
 from advisor.store.scripts import save_script
 
@@ -26,7 +30,7 @@ class ScriptSource(NamedTuple):
     """The steps that apply an edit of a cluster's files."""
 
     cluster: str
-    lines: Sequence[str]
+    procedure: Procedure
     texts: Mapping[str, str]
     """What the edited files must contain, by path."""
     notes: Sequence[str] = ()
@@ -36,11 +40,12 @@ class ScriptSource(NamedTuple):
     design: Design | None = None
     """The script stops in another account than this design's."""
 
-    def render(self, *preparation: str) -> str:
+    def render(self, *preparation: Call) -> str:
         """Return the script. Without any ``preparation``, it runs in the current folder."""
-        lines = [*self.notes, *self.lines]
+        notes = [Notice(Prose(note, Consent.PERSON)) for note in self.notes]
+        procedure = replace(self.procedure, notices=[*notes, *self.procedure.notices])
         checks = [*check_account(self.design), *check_files(self.texts)]
-        return render_step_script(lines, [*preparation, *checks])
+        return render_single_script(procedure, [*preparation, *checks])
 
 
 def move_steps_to_script(
@@ -50,15 +55,15 @@ def move_steps_to_script(
 
     ``blocks`` has the same steps for pasting. It is returned if no script is needed or possible.
     """
-    if not needs_script(source.lines):
+    if not needs_script(source.procedure):
         return list(blocks)
     try:
-        preparation = [enter_folder(str(Path.cwd()))] if source.reads_files else []
+        preparation = [call_program("cd", str(Path.cwd()))] if source.reads_files else []
         path = save_script(store.root, source.cluster, source.render(*preparation))
     except FileNotFoundError:
         problem = "The current folder was deleted."
     except StorageError as error:
         problem = error.message
     else:
-        return summarize_steps(source.lines, quote_shell_word(str(path)))
+        return summarize_steps(source.procedure, quote_shell_word(str(path)))
     return [f"{problem} No script was saved, so paste these blocks one at a time.", *blocks]

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from advisor.catalog import bundled
-from advisor.formats.exporting.change_steps import add_retirement, get_own_files, list_change_steps
+from advisor.formats.exporting.change_steps import add_retirement, add_steps, get_own_files
 from advisor.formats.exporting.history import History
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
@@ -37,6 +37,6 @@ def export_in_turn(target: str, *designs: Design) -> Export:
         exported = export(target, design, bundled())
         assert exported.plan_change is not None
         plan = exported.plan_change(get_own_files(exported), history)
-        steps = list_change_steps(exported, plan, history)
+        steps = add_steps(exported, plan, history).change_steps
         history = History(history.entries, design)
     return replace(add_retirement(exported, plan.retirement), change_steps=steps)

@@ -5,13 +5,12 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from advisor.actions.editing.verified_edit import VerifiedEdit
+from advisor.changes.transition import Transition
 from advisor.formats.editing.rollout import EditedFiles, Rollout
-from advisor.formats.exporting.erased_volumes import find_erased_groups
-from advisor.formats.exporting.local_volumes import (
-    REQUIRE_CONSENT,
-    describe_erased_volumes,
-)
-from advisor.formats.exporting.steps import insert_first_steps
+from advisor.formats.exporting.erased_volumes import track_local_volumes
+from advisor.formats.exporting.guards import add_guards
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.node_pools import track_designed_node_pools
 from advisor.formats.registry import get_reader
 
 
@@ -29,17 +28,29 @@ def plan_rollout(edit: VerifiedEdit, file: str = "") -> Rollout:
         edit.transition, before, after, imported, edit.replaced_groups, source.files, folder
     )
     rollout = get_reader(imported.source).plan_rollout(files)
-    rollout = require_consent_to_erase(rollout, list(find_erased_groups(edit.transition)))
+    rollout = guard_rollout(rollout, edit.transition)
     streams = {each.name for each in source.files if each.is_stream}
     texts = tuple((path, after[path]) for path in files.changed if path not in streams)
     return rollout._replace(texts=texts)
 
 
-def require_consent_to_erase(rollout: Rollout, groups: list[str]) -> Rollout:
-    """Return ``rollout`` with a first step that stops it if it erases the volumes of ``groups``."""
-    # A planner that reports groups with data leaves their deletion to the user.
-    if not (groups and rollout.commands) or rollout.groups_with_data:
+def guard_rollout(rollout: Rollout, transition: Transition) -> Rollout:
+    """Return ``rollout`` with the guards of a folder whose only export had the earlier design."""
+    if not rollout.commands:
         return rollout
-    steps = insert_first_steps([REQUIRE_CONSENT], rollout.steps)
-    guarded = Rollout.from_steps([*describe_erased_volumes(groups), *steps])
-    return rollout._replace(commands=guarded.commands, pauses=guarded.pauses)
+    earlier = History()
+    track_designed_node_pools(transition.before, earlier)
+    history = History(earlier.entries, transition.before)
+    track_designed_node_pools(transition.after, history)
+    track_local_volumes(transition, history)
+    procedure = add_guards(
+        rollout.procedure,
+        transition.after,
+        history,
+        rollout.undrained_groups,
+        # A planner that reports groups with data leaves their deletion to the user.
+        asks_before_erasing=rollout.asks_before_erasing or bool(rollout.groups_with_data),
+    )
+    return Rollout.from_procedure(procedure)._replace(
+        obstacle=rollout.obstacle, groups_with_data=rollout.groups_with_data
+    )

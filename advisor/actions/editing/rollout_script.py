@@ -26,7 +26,7 @@ def list_steps_with_notes(effects: EditEffects, store: DesignStore) -> tuple[str
 def build_rollout_script(effects: EditEffects) -> ScriptSource:
     """Return the steps of an edit, and what the user must confirm before the first."""
     rollout, transition = effects.rollout, effects.transition
-    notes = [*describe_other_losses(effects.losses), *rollout.notes]
+    notes = list(describe_other_losses(effects.losses))
     if transition and transition.irreversible_fields:
         fields = ", ".join(transition.irreversible_fields)
         notes.append(f"First undo the changes that need a new cluster: {fields}.")
@@ -35,4 +35,4 @@ def build_rollout_script(effects: EditEffects) -> ScriptSource:
         notes.append(f"These changes need manual steps, which this script lacks: {fields}.")
     name = transition.after.name if transition else "cluster"
     design = transition.after if transition else None
-    return ScriptSource(name, rollout.steps, dict(rollout.texts), notes, design=design)
+    return ScriptSource(name, rollout.procedure, dict(rollout.texts), notes, design=design)

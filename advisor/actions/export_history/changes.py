@@ -20,7 +20,12 @@ from advisor.changes.transition import Transition
 from advisor.decisions.company import describe_changed_entries
 from advisor.errors import NotFoundError
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.change_steps import add_retirement, get_own_files, list_change_steps
+from advisor.formats.exporting.change_steps import (
+    add_first_steps,
+    add_retirement,
+    add_steps,
+    get_own_files,
+)
 from advisor.formats.exporting.erased_volumes import track_local_volumes
 from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
 from advisor.formats.exporting.history import History
@@ -120,9 +125,8 @@ def plan_export_update(
     }
     updated = _replace_regions(export, {name: region.export for name, region in regions.items()})
     if plan is not None:
-        steps = list_change_steps(export, plan, history)
-        updated = add_retirement(updated, plan.retirement)
-        updated = replace(_replace_texts(updated, plan.files), change_steps=steps)
+        updated = add_retirement(add_steps(updated, plan, history), plan.retirement)
+        updated = _replace_texts(updated, plan.files)
     records = {name: region.record for name, region in regions.items() if region.record}
     fixed = [
         change._replace(path=f"{change.path} in {name}")
@@ -168,15 +172,13 @@ def describe_new_cluster(reasons: Sequence[str]) -> list[str]:
 def restrict_to_new_cluster(export: Export, reasons: Sequence[str]) -> Export:
     """Return ``export`` with the warning first, and no command that updates an earlier cluster."""
     plan = export.plan_change(get_own_files(export), History()) if export.plan_change else None
-    guard = plan.guard if plan else None
+    checks = plan.creation_checks if plan else {}
     title, *lines = export.header or (f"Export for {export.target}",)
-    if guard is not None:
-        lines = [
-            Command(f"{guard.check} && {line}")
-            if isinstance(line, Command) and guard.command in line
-            else line
-            for line in lines
-        ]
+    lines = [Command(f"{checks[line]} && {line}") if line in checks else line for line in lines]
+    if folder_plan := add_first_steps(export).folder_plan:
+        # Only apply.sh can tell the new cluster from the earlier one.
+        folder_plan = folder_plan._replace(new_cluster="\n".join(reasons))
+        export = replace(export, folder_plan=folder_plan, render_creation=None)
     stop = "Creating the cluster fails while the earlier one exists. If a command fails, stop."
     header = (title, Heading("New cluster needed"), *describe_new_cluster(reasons), stop, *lines)
     regions = {

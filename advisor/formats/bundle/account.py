@@ -20,11 +20,17 @@ from advisor.formats.exporting.account_coverage import quote_keys
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.node_replacement import NODE, REPEAT
 from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.step_kinds import Mode, Step
-from advisor.formats.exporting.steps import as_step
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import Expansion, call_function
+from advisor.formats.steps.library import BASICS
+from advisor.formats.steps.step import (
+    Consent,
+    Mode,
+    Notice,
+    Once,
+    Prose,
+    Step,
+)
 from advisor.model.company import Account
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind
@@ -33,9 +39,6 @@ from advisor.plan.provisioning import vpc_exists
 _TAG_OPTION: Final = re.compile(r"(?: \\\n +| )\$\{TAG_[A-Z]+:\+.*\}")
 _LIST_BUILT_IN_NODES: Final = (
     f"kubectl get nodes --selector 'karpenter.sh/nodepool in ({','.join(BUILT_IN_POOLS)})'"
-)
-_REPLACE_UNTAGGED_NODES: Final = Step(
-    "Replace the untagged nodes", 'kubectl delete node "$NODE"', Mode.FOR_EACH, ("NODE",)
 )
 
 
@@ -49,15 +52,19 @@ def define_tag_variables(account: Account, users: str) -> Iterator[str]:
     tags = account.tags
     if not tags:
         return
-    # In the AWS CLI's shorthand, quotes keep spaces and "=". No tag contains a quote.
     arrays = {
         "TAG_PAIRS": [f"{key}={value}" for key, value in tags.items()],
-        "TAG_LIST": [f'Key="{key}",Value="{value}"' for key, value in tags.items()],
+        "TAG_LIST": format_tag_list(account),
         "TAG_MAP": [json.dumps(tags)],
     }
     for name, items in arrays.items():
         if name in users:
             yield from (f"{name}=(", *(f"  {quote_shell_word(item)}" for item in items), ")")
+
+
+def format_tag_list(account: Account) -> list[str]:
+    """In the AWS CLI's shorthand, quotes keep spaces and "=". No tag contains a quote."""
+    return [f'Key="{key}",Value="{value}"' for key, value in account.tags.items()]
 
 
 def drop_unused_tag_options(text: str, account: Account) -> str:
@@ -97,9 +104,20 @@ def add_tag_change(plan: ChangePlan, design: Design, history: History) -> Change
             f"{_LIST_BUILT_IN_NODES}. EKS drains a node that you delete, and a tagged NodePool "
             "replaces it. Run this for one node at a time:"
         )
-        delete = Command(f"{plan.kubectl} delete node {NODE}")
-        steps = as_step(_REPLACE_UNTAGGED_NODES, [introduction, delete, REPEAT])
-    return replace(plan, notes=[*plan.notes, note], clean_up=[*plan.clean_up, *steps])
+        node = Expansion('"${NODE:?set NODE to the node name}"')
+        delete = call_function(BASICS, "run_kubectl", "delete", "node", node)
+        steps.append(
+            Step(
+                "Replace the untagged nodes",
+                [Prose(introduction, Consent.PERSON), delete],
+                'kubectl delete node "$NODE"',
+                once=Once("untagged nodes", None),
+                mode=Mode.FOR_EACH,
+                variables=("NODE",),
+            )
+        )
+    notice = Notice(Prose(note, Consent.REVIEW), design.account.tags)
+    return replace(plan, notes=[*plan.notes, notice], clean_up=[*plan.clean_up, *steps])
 
 
 def assess_account(

@@ -21,6 +21,11 @@ from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.folder import README, REGIONS_FOLDER
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.lines import Detail, Heading
+from advisor.formats.steps.step import (
+    Consent,
+    Notice,
+    Prose,
+)
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import has_both_schemes, needs_layer_4_nlb
 from advisor.model.team_addons import installs_velero
@@ -75,7 +80,7 @@ def add_routing_change(plan: ChangePlan, routing: Routing | None, history: Histo
         "To change between latency, failover and simple records, first delete the host's routes "
         "in the other Regions, and remove the old annotations in the primary."
     )
-    return replace(plan, notes=[*plan.notes, note])
+    return replace(plan, notes=[*plan.notes, Notice(Prose(note, Consent.PERSON), switch)])
 
 
 def describe_additional_regions(design: Design) -> Iterator[str]:

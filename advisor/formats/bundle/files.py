@@ -9,9 +9,9 @@ from functools import cache
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.account import render_stack_file
-from advisor.formats.aws.writing.stack_template import list_stack_deletion_commands
-from advisor.formats.bundle.account import add_tag_change, drop_unused_tag_options
+from advisor.formats.bundle.account import add_tag_change, drop_unused_tag_options, format_tag_list
 from advisor.formats.bundle.account_scripts import (
+    list_required_tools,
     render_preflight_script,
     render_prepare_script,
 )
@@ -36,7 +36,6 @@ from advisor.formats.bundle.network_step import plan_network_first
 from advisor.formats.bundle.protection_commands import (
     NONE_DROPPED,
     DroppedProtections,
-    list_web_acl_detachment,
     track_protections,
 )
 from advisor.formats.bundle.protection_notes import describe_dropped_key
@@ -53,7 +52,7 @@ from advisor.formats.bundle.regions import derive_regional_designs
 from advisor.formats.bundle.routing_script import ROUTE_HOST, render_routing_script
 from advisor.formats.bundle.script import render_common_file
 from advisor.formats.bundle.smoke_script import render_smoke_objects, render_smoke_script
-from advisor.formats.bundle.stacks import track_stacks
+from advisor.formats.bundle.stacks import delete_retired_stacks, track_stacks
 from advisor.formats.bundle.teardown_script import render_teardown_script
 from advisor.formats.coverage import State
 from advisor.formats.exporting.bundle_model.description import Deployment
@@ -61,9 +60,19 @@ from advisor.formats.exporting.bundle_model.placeholders import list_placeholder
 from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner, Retirement
+from advisor.formats.exporting.change_steps import add_first_steps
 from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Export, ExportFile
+from advisor.formats.exporting.script_setup import check_account, check_folder
+from advisor.formats.steps.blocks import list_step_lines
+from advisor.formats.steps.calls import Word
+from advisor.formats.steps.step import (
+    Consent,
+    Notice,
+    Prose,
+    Step,
+)
 from advisor.model.design import Design
 from advisor.model.setup import Setup
 from advisor.model.vocabulary import Tool
@@ -101,6 +110,7 @@ def complete_export(
         if each.path.startswith("account.") and each.state is State.APPROXIMATED
     }
     as_exported = with_provisioner(Tool(export.target), deployment.design)
+    dns_change = describe_dns_change(deployment)
     render = cache(lambda: (*export.deployment_files, *_render_files(deployment, regions)))
 
     def plan_change(files: Mapping[str, str], history: History) -> ChangePlan:
@@ -108,9 +118,10 @@ def complete_export(
         plan = plan_network_first(deployment, change, files, history)
         plan = add_tag_change(plan, deployment.design, history)
         plan = add_routing_change(plan, deployment.routing, history)
-        return replace(plan, retirement=_plan_retirement(deployment, names, history))
+        retirement = _plan_retirement(deployment, names, history)
+        return replace(_add_setup(plan, deployment), retirement=retirement, dns_change=dns_change)
 
-    return replace(
+    completed = replace(
         export,
         teardown=build_teardown(deployment, delete),
         placeholders=list_placeholders(deployment),
@@ -119,9 +130,31 @@ def complete_export(
         addresses=build_address_table(as_exported, deployment.draft.catalog),
         regions=regions,
         plan_change=plan_change,
-        dns_steps=describe_dns_change(deployment),
+        dns_steps=tuple(list_step_lines(Step("", dns_change))),
         render_deployment=render,
     )
+    if not deployment.has_apply_script:
+        return completed
+    return replace(completed, render_creation=cache(lambda: _list_creation_lines(completed)))
+
+
+def _list_creation_lines(export: Export) -> Sequence[str]:
+    render = add_first_steps(export).render_creation
+    assert render is not None, "a target with apply.sh has a lifecycle"
+    return render()
+
+
+def _add_setup(plan: ChangePlan, deployment: Deployment) -> ChangePlan:
+    design = deployment.design
+    shared: dict[str, Word | tuple[Word, ...]] = {
+        "CLUSTER": deployment.cluster,
+        "REGION": design.placement.region,
+        "TAG_LIST": tuple(format_tag_list(design.account)),
+    }
+    if lifecycle := plan.lifecycle:
+        checks = [check_folder(list_required_tools(deployment)), *check_account(design)]
+        lifecycle = replace(lifecycle, setup=[*checks, *lifecycle.setup])
+    return replace(plan, variables={**shared, **plan.variables}, lifecycle=lifecycle)
 
 
 def _plan_retirement(
@@ -136,14 +169,13 @@ def _plan_retirement(
     dropped = track_protections(deployment, history)
     if not stacks and not addons and not any(dropped):
         return Retirement()
-    deleted, region = [s.name for s in stacks if not s.is_kept], deployment.design.placement.region
+    deleted = [stack.name for stack in stacks if not stack.is_kept]
     kept_key = [describe_dropped_key(deployment.design)] if dropped.log_key else []
-    deletions = list_web_acl_detachment(deployment.design) if dropped.web_acl else []
-    deletions += (line for name in deleted for line in list_stack_deletion_commands(name, region))
+    notes = [*(stack.describe_retirement() for stack in stacks), *kept_key]
     scripts = _render_scripts(deployment, addons, deleted, dropped)
     return Retirement(
-        notes=[*(stack.describe_retirement() for stack in stacks), *kept_key],
-        deletions=deletions,
+        notes=[Notice(Prose(note, Consent.REVIEW)) for note in notes],
+        deletions=list(delete_retired_stacks(deployment, history)),
         teardown=[*(stack.describe_retirement() for stack in stacks if stack.is_kept), *kept_key],
         scripts={file.name: file.text for file in scripts},
     )

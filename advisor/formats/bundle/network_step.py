@@ -6,13 +6,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.aws.writing.added_cidrs import describe_cidr_wait, track_added_cidrs
+from advisor.formats.aws.writing.added_cidrs import plan_cidr_wait, track_added_cidrs
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_step, insert_first_steps
+from advisor.formats.exporting.marked_lines import adapt_notices, adapt_steps
+from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Heading
+from advisor.formats.steps.step import (
+    Once,
+    Phase,
+    Procedure,
+    Step,
+)
 
 _LEFTOVER_ENIS: Final = (
     "If a subnet is still in use, delete its network interfaces that have the status available, "
@@ -24,7 +30,9 @@ def describe_network_creation(deployment: Deployment) -> Iterator[str]:
     """Yield the section before the cluster is created. Other text refers to the step numbers."""
     if step := deployment.network_step:
         yield Heading(f"Step 1b: {step.title}")
-        yield from (*step.explanation, *step.apply)
+        yield from step.explanation
+        variables = {"REGION": deployment.design.placement.region}
+        yield from list_pasted_lines(Procedure([Step("", step.apply)], (), variables))
 
 
 def describe_network_deletion(deployment: Deployment) -> Iterator[str]:
@@ -37,13 +45,20 @@ def describe_network_deletion(deployment: Deployment) -> Iterator[str]:
 def plan_network_first(
     deployment: Deployment, plan_change: ChangePlanner, files: Mapping[str, str], history: History
 ) -> ChangePlan:
-    """Return the target's plan, preceded by the network step if an earlier export differs in it."""
+    """Return the target's plan, preceded by the steps that create or update the network."""
     plan, step = plan_change(files, history), deployment.network_step
+    own = adapt_steps(plan.apply)
+    notes = [*adapt_notices(plan.notes), *own.notices]
+    clean_up = adapt_steps([Step("", []), *plan.clean_up]).steps[1:]
+    plan = replace(plan, apply=own.steps, clean_up=clean_up, notes=notes)
     if step is None:
         return plan
+    parts, texts = step.apply, [file.text for file in step.files]
+    steps = [Step(step.title, parts, step.main_command, phase=Phase.CREATION)]
     cidrs = track_added_cidrs(deployment.design, history)
-    if not history.track("setting", "network", [f.text for f in step.files]):
-        return plan
-    wait = [describe_cidr_wait(cidrs)] if cidrs else []
-    network = as_step(Step("Update the network", step.main_command), [*step.apply, *wait])
-    return replace(plan, apply=insert_first_steps(network, plan.apply))
+    if history.track("setting", "network", texts):
+        once = Once("network", [texts, deployment.design.account.tags])
+        steps.append(Step("Update the network", parts, step.main_command, once=once))
+        if cidrs:
+            steps.append(plan_cidr_wait(cidrs))
+    return replace(plan, apply=[*steps, *plan.apply])

@@ -19,13 +19,19 @@ from advisor.formats.aws.writing.features import (
 )
 from advisor.formats.bundle import protection_stacks as stacks
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.conditional_commands import run_for_each, run_if_present
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.calls import Call, call_function
+from advisor.formats.steps.library import Library
+from advisor.formats.steps.step import (
+    Consent,
+    Prose,
+)
 from advisor.model.design import Design
 from advisor.model.protections import LogGroup, list_encrypted_log_groups
 
 _PROTECTION: Final = "protection"
+_LIBRARY: Final = Library("advisor.formats.bundle", "web_acl.sh")
 _DETACH_WEB_ACL: Final = (
     "AWS WAF deletes only a web ACL that is attached to nothing. This detaches it from all load "
     "balancers, including any outside the cluster:"
@@ -111,24 +117,11 @@ def list_reset_commands(dropped: DroppedProtections) -> Iterator[str]:
         yield format_command("turn_off_attributes", "ingress", *keys)
 
 
-def list_web_acl_detachment(design: Design) -> list[str]:
-    """Return the steps before the stack of the web ACL is deleted. It may never have existed."""
-    region = ("--region", design.placement.region)
-    query = f"Stacks[0].Outputs[?OutputKey=='{stacks.WEB_ACL_OUTPUT}'].OutputValue"
-    find_acl = format_command(
-        *("aws", "cloudformation", "describe-stacks", *region),
-        *("--stack-name", stacks.get_web_acl_stack_name(design)),
-        *("--query", query, "--output", "text"),
-    )
-    list_attached = format_command(
-        *("aws", "wafv2", "list-resources-for-web-acl", *region),
-        *("--query", "ResourceArns", "--output", "text"),
-    )
-    detach = format_command("aws", "wafv2", "disassociate-web-acl", *region)
-    detach_all = run_for_each(
-        "arn", f'{list_attached} --web-acl-arn "$answer"', f'{detach} --resource-arn "$arn"'
-    )
-    return [_DETACH_WEB_ACL, run_if_present(find_acl, detach_all)]
+def detach_web_acl(design: Design) -> tuple[Call | Prose, ...]:
+    """Return what precedes the deletion of the web ACL's stack."""
+    stack = stacks.get_web_acl_stack_name(design)
+    detach = call_function(_LIBRARY, "detach_web_acl", stack, stacks.WEB_ACL_OUTPUT)
+    return Prose(_DETACH_WEB_ACL, Consent.REVIEW), detach
 
 
 def announce_lifting(design: Design) -> Iterator[str]:

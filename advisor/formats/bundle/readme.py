@@ -32,8 +32,13 @@ from advisor.formats.exporting.bundle_model.placeholders import get_domain, list
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Placeholder
-from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.blocks import list_step_lines
+from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.step import (
+    Prose,
+    Step,
+)
 from advisor.model.team_addons import list_team_addons
 from advisor.model.vocabulary import IngressController, Tool
 
@@ -221,7 +226,7 @@ def _describe_installation(deployment: Deployment) -> Iterator[str]:
             f"{get_committed_folder(deployment.design)}/. Commit that folder at the same path of "
             f"your Git repository, now and after each later run."
         )
-    yield from _describe_manual_dns(deployment)
+    yield from list_step_lines(Step("", list(_describe_manual_dns(deployment))))
     if charted := next((each for each in deployment.addons if _takes_overrides(each)), None):
         yield (
             f"To change an add-on's Helm values, put yours in a file such as "
@@ -245,7 +250,7 @@ def _describe_nlb_settings(deployment: Deployment) -> Iterator[str]:
         yield from filter(None, (ingress.alpn.reason, ingress.client_ip.reason))
 
 
-def _describe_manual_dns(deployment: Deployment) -> Iterator[str]:
+def _describe_manual_dns(deployment: Deployment) -> Iterator[Call | Prose]:
     """Yield the command that prints the target of a DNS record that the user must create."""
     if deployment.design.load_balancing.ingress == IngressController.NONE:
         return  # each Service gets its own load balancer
@@ -253,19 +258,20 @@ def _describe_manual_dns(deployment: Deployment) -> Iterator[str]:
     kubectl = ("kubectl", "--kubeconfig", kubeconfig) if kubeconfig else ("kubectl",)
     for addon in deployment.addons:
         if addon.address and any(each.field == "load_balancing.dns" for each in addon.manual_steps):
-            yield f"Point the DNS record *.{get_domain(deployment.design)} at this load balancer:"
-            yield Command(format_command(*kubectl, "--namespace", addon.namespace, *addon.address))
+            domain = get_domain(deployment.design)
+            yield Prose(f"Point the DNS record *.{domain} at this load balancer:")
+            yield call_program(*kubectl, "--namespace", addon.namespace, *addon.address)
 
 
-def describe_dns_change(deployment: Deployment) -> tuple[str, ...]:
+def describe_dns_change(deployment: Deployment) -> tuple[Call | Prose, ...]:
     """Return the steps that send traffic to a new load balancer, or none if there is no ingress."""
     if not any(addon.address for addon in deployment.addons):
         return ()
     if manual := tuple(_describe_manual_dns(deployment)):
         return manual
     if deployment.installation.get("external-dns"):
-        return ("external-dns points the DNS records at the new load balancer.",)
-    return ("Point your DNS records at the new load balancer.",)
+        return (Prose("external-dns points the DNS records at the new load balancer."),)
+    return (Prose("Point your DNS records at the new load balancer."),)
 
 
 def _describe_istio_upgrade(deployment: Deployment) -> Iterator[str]:

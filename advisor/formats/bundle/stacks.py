@@ -3,20 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE, NETWORK_STACK_FILE
+from advisor.formats.aws.writing import stack_steps
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
 from advisor.formats.aws.writing.stack_template import to_stack_name
 from advisor.formats.bundle import protection_stacks
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, get_addon_stack_name
 from advisor.formats.bundle.backups import BACKUP_STACK_FILE, get_backup_stack_name
 from advisor.formats.bundle.key_stack import get_key_stack_name
+from advisor.formats.bundle.protection_commands import detach_web_acl
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.history import History
+from advisor.formats.steps.step import (
+    Resource,
+    Step,
+)
 
 _STACK: Final = "stack"
+_WEB_ACL: Final = "web ACL"
 
 
 class Stack(NamedTuple):
@@ -52,6 +60,18 @@ def track_stacks(
             history.add_retired(_STACK, role)
         if history.was_exported(_STACK, role):
             yield stack
+
+
+def delete_retired_stacks(deployment: Deployment, history: History) -> Iterator[Step]:
+    """Yield a step for each retired stack that nothing depends on. Call ``track_stacks`` first."""
+    design, retired = deployment.design, history.list_retired(_STACK)
+    for role, stack in _list_stacks(deployment).items():
+        if stack.is_kept or role not in retired:
+            continue
+        deployed = stack_steps.Stack(stack.name, ("--region", design.placement.region))
+        step = deployed.plan_deletion(Resource(_STACK, role))
+        detachment = detach_web_acl(design) if role == _WEB_ACL else ()
+        yield replace(step, parts=[*detachment, *step.parts])
 
 
 def _list_stacks(deployment: Deployment) -> dict[str, Stack]:
@@ -90,7 +110,7 @@ def _list_stacks(deployment: Deployment) -> dict[str, Stack]:
             "the S3 bucket with the access logs",
             is_kept=True,
         ),
-        "web ACL": Stack(
+        _WEB_ACL: Stack(
             protection_stacks.get_web_acl_stack_name(design),
             (protection_stacks.WEB_ACL_STACK_FILE,),
             "the web ACL",

@@ -3,15 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from advisor.changes.transition import Transition
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
-from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.exporting.marked_lines import adapt_steps
 from advisor.formats.import_result import ImportResult
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
 from advisor.formats.input_files import InputFile
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import Expansion, Word, format_word
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import (
+    Consent,
+    Notice,
+    Procedure,
+    Prose,
+)
+from advisor.formats.steps.summary import list_notice_texts
 from advisor.formats.yaml.documents import Tree, parse_documents
 
 
@@ -35,11 +45,15 @@ class EditedFiles(NamedTuple):
         """The paths of the edited files."""
         return [path for path, text in self.after.items() if self.before.get(path) != text]
 
-    def format_path(self, path: str) -> str:
-        """Return the shell word for a file. One that came from a pipe has no path."""
+    def get_path_word(self, path: str) -> Word:
+        """Return the argument for a file. One that came from a pipe has no path."""
         if any(file.is_stream and file.name == path for file in self.inputs):
-            return '"${FILE:?set FILE to the edited file}"'
-        return quote_shell_word(path)
+            return Expansion('"${FILE:?set FILE to the edited file}"')
+        return path
+
+    def format_path(self, path: str) -> str:
+        """Return ``get_path_word`` as it is typed."""
+        return format_word(self.get_path_word(path))
 
     def parse_documents(self) -> tuple[list[Tree], list[Tree]]:
         """Return the YAML documents of all files, before and after."""
@@ -75,6 +89,26 @@ class Rollout(NamedTuple):
     """Prose that ends a block, as after a preview, with the number of commands before it."""
     texts: tuple[tuple[str, str], ...] = ()
     """The path and the new text of each edited file that the commands read."""
+    planned: Procedure | None = None
+    """The typed steps behind ``commands``. A plug-in can leave it out."""
+    undrained_groups: tuple[str, ...] = ()
+    """A warning for each node group that the tool deletes before its successor exists."""
+    asks_before_erasing: bool = False
+    """Whether node groups with local volumes are replaced one at a time, each after a question."""
+
+    @classmethod
+    def from_procedure(cls, procedure: Procedure) -> Rollout:
+        """Return the rollout for typed steps. Their notices become its notes."""
+        rollout = cls.from_steps(list_pasted_lines(procedure))
+        return rollout._replace(planned=procedure, notes=tuple(list_notice_texts(procedure)))
+
+    @property
+    def procedure(self) -> Procedure:
+        """The steps, with a notice for each note."""
+        procedure = self.planned or adapt_steps(self.steps)
+        known = list_notice_texts(procedure)
+        added = [Notice(Prose(note, Consent.PERSON)) for note in self.notes if note not in known]
+        return replace(procedure, notices=[*added, *procedure.notices])
 
     @classmethod
     def from_steps(cls, steps: Iterable[str]) -> Rollout:

@@ -7,6 +7,15 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from advisor.formats.exporting.history import History
+from advisor.formats.steps.calls import Call, Word
+from advisor.formats.steps.step import (
+    Lifecycle,
+    Notice,
+    Procedure,
+    Prose,
+    Resource,
+    Step,
+)
 
 
 class CreationGuard(NamedTuple):
@@ -22,9 +31,9 @@ class CreationGuard(NamedTuple):
 class Retirement:
     """What follows from the stacks and add-ons that only earlier exports had."""
 
-    notes: Sequence[str] = ()
-    deletions: Sequence[str] = ()
-    """The last commands of a change, because NodePools and add-ons may use a stack until then."""
+    notes: Sequence[Notice] = ()
+    deletions: Sequence[Step] = ()
+    """The last steps of a change, because NodePools and add-ons may use a stack until then."""
     teardown: Sequence[str] = ()
     """Further lines for the teardown instructions."""
     scripts: Mapping[str, str] = field(default_factory=dict)
@@ -33,17 +42,17 @@ class Retirement:
 
 @dataclass(frozen=True, slots=True)
 class ChangePlan:
-    """The steps are lines of prose and ``Command``. Each command is safe to repeat."""
+    """A target's own steps. ``change_steps`` adds those that all targets share."""
 
-    apply: Sequence[str]
+    apply: Sequence[Step]
     """The steps before the add-ons are installed."""
-    clean_up: Sequence[str] = ()
+    clean_up: Sequence[Step] = ()
     """The steps that remove what was replaced, once its successor runs."""
     files: Mapping[str, str] = field(default_factory=dict)
     """The new text of each file in which a resource was renamed."""
     guard: CreationGuard | None = None
-    notes: Sequence[str] = field(default=(), kw_only=True)
-    """What to know before the first command. Within ``apply``, it would split the block."""
+    notes: Sequence[Notice] = field(default=(), kw_only=True)
+    """What to know before the first command."""
     kubectl: str = "kubectl"
     """The command that reaches the exported cluster."""
     fixed_fields: tuple[str, ...] = ()
@@ -53,6 +62,26 @@ class ChangePlan:
     retirement: Retirement = field(default_factory=Retirement)
     asks_before_erasing: bool = False
     """Whether node groups with local volumes are replaced one at a time, each after a question."""
+    variables: Mapping[str, Word | tuple[Word, ...]] = field(default_factory=dict)
+    """See ``Procedure``. The shared steps need ``KUBE``."""
+    environment: Mapping[str, Word] = field(default_factory=dict)
+    lifecycle: Lifecycle | None = None
+    """With one, the folder gets ``apply.sh``, and the steps also create the cluster."""
+    waits_for_node_pools: bool = False
+    """Whether ``clean_up`` has its own wait for the NodePools."""
+    creation_checks: Mapping[str, str] = field(default_factory=dict)
+    """For each pasted command that would update an earlier cluster, one that fails if it exists."""
+    dns_change: Sequence[Call | Prose] = ()
+    """What follows the replacement of the ingress load balancer, if there is one."""
+
+
+class FolderPlan(NamedTuple):
+    """All that the scripts of a folder are rendered from. See ``render_apply_scripts``."""
+
+    procedure: Procedure
+    lifecycle: Lifecycle | None = None
+    current: Sequence[Resource] = ()
+    new_cluster: str = ""
 
 
 ChangePlanner = Callable[[Mapping[str, str], History], ChangePlan]

@@ -3,26 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from itertools import groupby, takewhile
 from typing import Final
 
 from advisor.formats.coverage import Coverage, State, merge_shared_steps
-from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting import folder_scripts, standbys
+from advisor.formats.exporting.change_steps import add_first_steps
 from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment
-from advisor.formats.exporting.history import History
+from advisor.formats.exporting.folder_scripts import get_folder_plan, render_folder_scripts
 from advisor.formats.exporting.network_limits import describe_network_limits
 from advisor.formats.exporting.result import Export, ExportFile
-from advisor.formats.exporting.step_script import (
-    CHOOSE_TERRAFORM_PROGRAM,
-    ENTER_OWN_FOLDER,
-    render_rejecting_script,
-    render_step_script,
-)
-from advisor.formats.exporting.steps import ListedStep, summarize_steps
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.summary import ListedStep, list_notice_texts, summarize_steps
 from advisor.model.document import write_design
 from advisor.model.folder_design import convert_to_folder_design
 from advisor.model.markdown import (
@@ -30,12 +24,11 @@ from advisor.model.markdown import (
     format_code_block,
     format_markdown_rows,
 )
-from advisor.model.vocabulary import Tool
 from advisor.plan.address_table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"
-CHANGE_SCRIPT: Final = "change.sh"
+CHANGE_SCRIPT: Final = folder_scripts.CHANGE_SCRIPT
 INSTALL: Final = "addons/install.sh"
 VALUES_FOLDER: Final = "addons/values/"
 OVERRIDES_FOLDER: Final = "addons/overrides/"
@@ -44,7 +37,7 @@ EXAMPLES_FOLDER: Final = "addons/examples/"
 GITOPS_FOLDER: Final = "addons/gitops/"
 COMMITTED_FOLDER: Final = "clusters/"
 """Where the install script writes the GitOps objects, as they belong in the Git repository."""
-REGIONS_FOLDER: Final = "regions/"
+REGIONS_FOLDER: Final = standbys.REGIONS_FOLDER
 
 _FOLDERS: Final = {
     VALUES_FOLDER: "Helm values of each add-on",
@@ -87,11 +80,11 @@ def is_set_in_target_files(coverage: Coverage) -> bool:
 
 def list_files_with_readme(export: Export) -> tuple[ExportFile, ...]:
     """Return all files of ``export``, followed by the coverage report and the README."""
-    export = _add_change_steps(export)
+    export = add_first_steps(export)
     files = (
         *list_export_files(export),
         *_list_design_file(export),
-        *_render_change_script(export),
+        *render_folder_scripts(export),
         ExportFile(COVERAGE, _render_coverage(export), "How each design field was exported"),
     )
     return (*files, ExportFile(README, _render_readme(export, files), "Deployment instructions"))
@@ -149,35 +142,6 @@ def _render_network_limits(export: Export) -> Iterator[str]:
         yield "\n".join(f"- {limit}" for limit in limits)
 
 
-def _add_change_steps(export: Export) -> Export:
-    """Give an export that has no folder yet the steps of a first one."""
-    if export.change_steps is not None or export.plan_change is None:
-        return export
-    history = History()
-    plan = export.plan_change(get_own_files(export), history)
-    return replace(export, change_steps=list_change_steps(export, plan, history))
-
-
-def _list_warnings_and_steps(export: Export) -> Iterator[str]:
-    if export.change_warnings:
-        yield "Warning: on a cluster that runs the previous export,"
-        yield from map(Detail, export.change_warnings)
-    yield from export.change_steps or ()
-
-
-def _render_change_script(export: Export) -> Iterator[ExportFile]:
-    if export.change_steps:
-        preparation = [ENTER_OWN_FOLDER]
-        if export.target == Tool.TERRAFORM:
-            preparation.append(CHOOSE_TERRAFORM_PROGRAM)
-        script = render_step_script(_list_warnings_and_steps(export), preparation)
-        yield ExportFile(CHANGE_SCRIPT, script, "Applies a later export to the running cluster")
-    elif export.change_steps is not None:
-        # A folder keeps the files that an export no longer has.
-        reason = f"This export needs a new cluster, so nothing was changed. See {README}."
-        yield ExportFile(CHANGE_SCRIPT, render_rejecting_script(reason), "Disabled for now")
-
-
 def _render_change_section(export: Export) -> Iterator[str]:
     if not export.change_steps:
         return
@@ -187,7 +151,8 @@ def _render_change_section(export: Export) -> Iterator[str]:
         "and adds any further steps here. They also work if you skipped an earlier export. "
         "For a new Kubernetes version, follow k8s-advisor upgrade first."
     )
-    steps = summarize_steps(_list_warnings_and_steps(export), f"./{CHANGE_SCRIPT}")
+    procedure = get_folder_plan(export).procedure
+    steps = [*list_notice_texts(procedure), *summarize_steps(procedure, f"./{CHANGE_SCRIPT}")]
     yield from _render_header_markdown([Heading("Change the cluster"), introduction, *steps])
 
 

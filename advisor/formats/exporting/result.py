@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,7 @@ from advisor.formats.steps.lines import Command
 
 if TYPE_CHECKING:
     from advisor.formats.coverage import Coverage
-    from advisor.formats.exporting.change_plan import ChangePlanner
+    from advisor.formats.exporting.change_plan import ChangePlanner, FolderPlan
     from advisor.model.design import Design
     from advisor.plan.address_table import AddressTable
 
@@ -88,6 +88,12 @@ class Export:
     """Whether a folder gets the design as a file. An edit of imported files has no need of one."""
     version_warning: str = field(default="", compare=False)
     """Set if the Kubernetes version is past standard support on the day of the export."""
+    folder_plan: FolderPlan | None = field(default=None, compare=False, repr=False)
+    """The typed steps, of which ``change_steps`` is the form for pasting."""
+    render_creation: Callable[[], Sequence[str]] | None = field(
+        default=None, compare=False, repr=False
+    )
+    """Returns the lines that create the cluster, if ``header`` leaves that to ``apply.sh``."""
 
     @property
     def deployment_files(self) -> tuple[ExportFile, ...]:
@@ -102,4 +108,5 @@ class Export:
     @property
     def commands(self) -> list[Command]:
         """The commands to run, in order."""
-        return [line for line in self.header if isinstance(line, Command)]
+        lines = self.render_creation() if self.render_creation else self.header
+        return [line for line in lines if isinstance(line, Command)]

@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.summary import ListedStep
 from advisor.model.text import printable
 
 MAX_PASTED_COMMANDS: Final = 6
@@ -38,19 +39,6 @@ class Note(Prose):
 
 class Connector(Prose):
     """Text that only leads from one pasted block to the next. A script leaves it out."""
-
-
-class ListedStep(str):
-    """The number and title of a step, in a list of steps."""
-
-    command: str = ""
-    is_abridged: bool = False
-    """Whether the step runs ``command`` with further arguments."""
-
-    @property
-    def summary(self) -> str:
-        """The main command, marked if it cannot be run as it stands."""
-        return f"{self.command} ..." if self.is_abridged else self.command
 
 
 class PlannedStep(NamedTuple):

@@ -16,10 +16,10 @@ from advisor.actions.export_history.changes import (
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
-from advisor.formats.exporting.step_script import quote_script_path
-from advisor.formats.exporting.steps import summarize_steps
+from advisor.formats.exporting.folder_scripts import get_folder_plan
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Detail, Heading
+from advisor.formats.steps.summary import quote_script_path, summarize_steps
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
@@ -134,7 +134,7 @@ def list_apply_steps(update: FolderUpdate, folder: Path = Path()) -> tuple[str, 
         return ()
     script = quote_script_path(folder / CHANGE_SCRIPT)
     return (
-        *summarize_steps(update.export.change_steps, script),
+        *summarize_steps(get_folder_plan(update.export).procedure, script),
         *_iter_region_steps(update, folder),
     )
 
@@ -153,7 +153,7 @@ def _iter_region_steps(update: FolderUpdate, folder: Path) -> Iterator[str]:
             yield Heading(f"Apply it in {name} too")
             yield "Switch to the kubectl context of that cluster first."
             script = quote_script_path(folder / prefix / CHANGE_SCRIPT)
-            yield from summarize_steps(region.change_steps, script)
+            yield from summarize_steps(get_folder_plan(region).procedure, script)
 
 
 def format_changes(

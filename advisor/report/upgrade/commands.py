@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Final
 
 from advisor.actions.step_scripts import ScriptSource, move_steps_to_script
+from advisor.formats.exporting.marked_lines import adapt_steps
 from advisor.formats.exporting.node_replacement import REPLACE_NODES, TERMINATE_INSTANCE
 from advisor.formats.exporting.step_kinds import Mode, Step
 from advisor.formats.exporting.steps import UNTITLED, Note, as_step
@@ -84,7 +85,9 @@ def list_shown_steps(
         texts = {name: files.after[name] for name in files.changed} if files else {}
     lines = list(list_script_lines(commands))
     design = result.plan.design
-    source = ScriptSource(design.name, lines, texts, reads_files=bool(result.files), design=design)
+    source = ScriptSource(
+        design.name, adapt_steps(lines), texts, reads_files=bool(result.files), design=design
+    )
     return move_steps_to_script(source, store, list(list_steps(commands)))
 
 

@@ -13,7 +13,7 @@ from advisor.actions.opened.pending_edits import overlaps
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.exporting.folder import CHANGE_SCRIPT
-from advisor.formats.exporting.steps import needs_script, summarize_steps
+from advisor.formats.steps.summary import needs_script, summarize_steps
 from advisor.model.text import printable
 from advisor.report.changes.write_back import list_write_warnings
 from advisor.report.wording.repairs import value_text
@@ -74,11 +74,14 @@ def _send_diff(app: App[Any], work: OpenDesign) -> WriteOutcome:
     send_to_browser(app, name, write_back.diff.encode("utf-8", errors="surrogateescape"))
     rollout = write_back.effects.rollout
     steps = rollout.steps
-    if needs_script(steps):  # the data folder is on the server
+    if needs_script(rollout.procedure):  # the data folder is on the server
         script = f"{work.design.name}-{CHANGE_SCRIPT}"
         text = build_rollout_script(write_back.effects).render()
         send_to_browser(app, script, text.encode("utf-8", errors="surrogateescape"))
-        name, steps = f"{name}, {script}", summarize_steps(steps, f"bash {quote(script)}")
+        name, steps = (
+            f"{name}, {script}",
+            summarize_steps(rollout.procedure, f"bash {quote(script)}"),
+        )
     first = ("Apply the patch, and continue in the same folder.", *rollout.notes)
     return WriteOutcome(
         f"Sent to your browser: {name}",

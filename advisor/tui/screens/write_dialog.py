@@ -13,7 +13,7 @@ from textual.widgets import Static
 
 from advisor.actions.editing.write_back import WriteBack
 from advisor.formats.editing.rollout import Rollout
-from advisor.formats.exporting.steps import ListedStep, needs_script, summarize_steps
+from advisor.formats.steps.summary import ListedStep, needs_script, summarize_steps
 from advisor.model.text import printable
 from advisor.report.changes.edit_effects import describe_obstacle
 from advisor.report.changes.notice import build_edit_notice
@@ -114,9 +114,9 @@ class WriteDialog(Dialog[str]):
 
 def _preview_steps(rollout: Rollout) -> tuple[str, list[str]]:
     """Return the title and the lines of the last pane. Any script is saved only with the edit."""
-    if needs_script(rollout.steps):
+    if needs_script(rollout.procedure):
         title = "Steps of the script to run after writing"
-        return title, [*rollout.notes, *summarize_steps(rollout.steps)]
+        return title, [*rollout.notes, *summarize_steps(rollout.procedure)]
     lines = [*rollout.notes, *rollout.steps, *describe_obstacle(rollout)]
     return "Commands to run after writing", lines
 

@@ -20,7 +20,7 @@ from yaml import CSafeLoader
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.coverage import fields
-from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting.change_steps import add_steps, get_own_files
 from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line
 from advisor.formats.exporting.folder import README, list_files_with_readme
@@ -90,7 +90,9 @@ def live(command: str) -> str:
 
 def commands(found: Export) -> list[str]:
     history = History()
-    change = list_change_steps(found, found.plan_change(get_own_files(found), history), history)
+    change = add_steps(
+        found, found.plan_change(get_own_files(found), history), history
+    ).change_steps
     return [line for line in (*found.header, *change, *found.teardown) if isinstance(line, Command)]
 
 

@@ -7,7 +7,7 @@ import pytest
 from advisor.catalog import bundled
 from advisor.formats.capa.changes import remove_replaced_groups
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.change_steps import get_own_files, list_change_steps
+from advisor.formats.exporting.change_steps import add_steps, get_own_files
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Export
 from advisor.formats.kops.commands import KopsCluster
@@ -170,9 +170,9 @@ def list_steps_after_node_pool(changes):
     for kind in ("EC2NodeClass", "NodePool"):
         first.track(kind, "old")
     exported = Export("eksctl", "shop.yaml", "", design=build_design(EKSCTL | changes))
-    list_change_steps(exported, ChangePlan([]), first)
+    add_steps(exported, ChangePlan([]), first)
     plan = ChangePlan([Command("apply")], [Command("clean up")])
-    return list_change_steps(exported, plan, History(first.entries))
+    return add_steps(exported, plan, History(first.entries)).change_steps
 
 
 NODE_POOL_DELETIONS = [

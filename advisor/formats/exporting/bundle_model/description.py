@@ -16,7 +16,9 @@ from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.steps.calls import Call
-from advisor.formats.steps.step import Prose
+from advisor.formats.steps.step import (
+    Prose,
+)
 from advisor.model.design import Design
 from advisor.plan.layout import cache_per_design
 
@@ -113,6 +115,8 @@ class Deployment:
     """The names of the roles for which the target has no setting for a permissions boundary."""
     routing: Routing | None = None
     """The cluster's part in the Route 53 routing between Regions, if it has one."""
+    has_apply_script: bool = False
+    """Whether the target's plan has a lifecycle, so that the README needs no pasted blocks."""
 
     @property
     def design(self) -> Design:

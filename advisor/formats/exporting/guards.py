@@ -1,0 +1,98 @@
+"""What stops a change that loses data or nodes, in a folder and for the user's own files alike."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from advisor.formats.exporting.auto_mode_switch import describe_auto_mode_switch
+from advisor.formats.exporting.erased_volumes import list_erasing_edits
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.local_volumes import REPLACED, SCALED_IN, describe_erased_volumes
+from advisor.formats.exporting.node_pools import KARPENTER_NODE_CLASS, NODE_POOL
+from advisor.formats.steps.calls import Expansion, call_program
+from advisor.formats.steps.step import Consent, Notice, Once, Procedure, Prose, Step
+from advisor.model.design import Design
+from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+
+_KARPENTER_HANDOVER: Final = (
+    "Stop if Karpenter still has nodes. Auto Mode cannot take over its NodePools, and these steps "
+    "can remove the nodes that run it. First apply a design with node groups that can hold the "
+    "pods. Then delete Karpenter's NodePools and EC2NodeClasses."
+)
+
+
+def add_guards(
+    procedure: Procedure,
+    design: Design | None,
+    history: History,
+    undrained_groups: Sequence[str],
+    *,
+    asks_before_erasing: bool,
+) -> Procedure:
+    """Return ``procedure`` with the guards first. See ``ChangePlan`` for the last two arguments."""
+    kinds = [SCALED_IN] if asks_before_erasing else [SCALED_IN, REPLACED]
+    erased = sorted({name for kind in kinds for name in history.list_current(kind)})
+    orphaned = list(_describe_orphaned_nodes(design, history))
+    switch = describe_auto_mode_switch(design, history)
+    parts = [
+        _require_variable(
+            "ERASE_LOCAL_VOLUMES",
+            "you accept that local volumes are erased",
+            describe_erased_volumes(erased),
+            [edit for kind in kinds for edit in list_erasing_edits(history, kind)],
+        ),
+        _require_variable(
+            "OLD_NODES_DRAINED", "you have drained the old nodes", [*undrained_groups, *orphaned]
+        ),
+        Procedure(notices=[] if orphaned else list(_announce_node_pool_deletion(procedure))),
+        Procedure(notices=[Notice(Prose(text, Consent.PERSON)) for text in switch]),
+        procedure,
+    ]
+    return replace(
+        procedure,
+        steps=[step for part in parts for step in part.steps],
+        notices=[notice for part in parts for notice in part.notices],
+    )
+
+
+def _require_variable(
+    name: str, condition: str, warnings: Sequence[str], edits: Sequence[str] = ()
+) -> Procedure:
+    """The variable is the consent, so ``--yes`` may pass the warnings."""
+    if not warnings:
+        return Procedure()
+    test = call_program(Expansion("["), Expansion(f'"${{{name}-}}"'), "=", "yes", Expansion("]"))
+    once = Once(name, [warnings, edits], lasts_whole_run=True)
+    return Procedure(
+        [Step(f"Stop unless {condition} and set {name}=yes", [test], once=once)],
+        [Notice(Prose(text, Consent.REVIEW), once.settings) for text in warnings],
+    )
+
+
+def _describe_orphaned_nodes(design: Design | None, history: History) -> Iterator[str]:
+    if design is None:
+        return
+    retired = ", ".join(sorted(history.list_retired(NODE_POOL)))
+    if uses_auto_mode(design):
+        if history.list_retired(KARPENTER_NODE_CLASS):
+            yield _KARPENTER_HANDOVER
+    elif retired and not uses_karpenter(design):
+        yield (
+            f"Stop if any of these NodePools still has nodes: {retired}. These steps can remove "
+            "the controller or IAM roles of those nodes before they are drained. First apply a "
+            "design that has both them and the new node groups. Then delete the NodePools and "
+            "their node classes."
+        )
+
+
+def _announce_node_pool_deletion(procedure: Procedure) -> Iterator[Notice]:
+    deleted = [step.deletes for step in procedure.steps if step.deletes]
+    if names := ", ".join(name for kind, name in deleted if kind == NODE_POOL):
+        text = (
+            f"These steps delete any of these NodePools that still exist: {names}. That drains "
+            "all their nodes at once, before new ones start. Only PodDisruptionBudgets slow it, so "
+            "give one to each workload that must stay up."
+        )
+        yield Notice(Prose(text, Consent.REVIEW))
