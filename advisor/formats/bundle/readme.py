@@ -69,6 +69,8 @@ class TargetInstructions:
     after_install: Sequence[str] = ()
     tool: Tool | None = None
     """The tool that runs etcd, if the target can build a self-managed control plane."""
+    needs: Sequence[str] = ()
+    """What to have or set before ``apply.sh`` creates the cluster."""
 
 
 def build_instructions(deployment: Deployment, own: TargetInstructions) -> Instructions:

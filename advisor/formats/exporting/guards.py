@@ -41,7 +41,7 @@ def add_guards(
             "ERASE_LOCAL_VOLUMES",
             "you accept that local volumes are erased",
             describe_erased_volumes(erased),
-            [edit for kind in kinds for edit in list_erasing_edits(history, kind)],
+            list_erasing_edits(erased, history),
         ),
         _require_variable(
             "OLD_NODES_DRAINED", "you have drained the old nodes", [*undrained_groups, *orphaned]
