@@ -102,6 +102,6 @@ class KopsFormat(ManifestFormat):
         return describe_manifest_risks(before, after)
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.kops.changes import plan_rollout
+        from advisor.formats.kops.planner.own_files import plan_rollout
 
         return plan_rollout(edit)

@@ -93,7 +93,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
 def _plan_change(
     draft: KopsExportContext, files: Mapping[str, str], history: History
 ) -> ChangePlan:
-    from advisor.formats.kops.changes import plan_change  # only a folder needs it
+    from advisor.formats.kops.planner.folder import plan_change  # only a folder needs it
 
     return plan_change(draft, files, history)
 

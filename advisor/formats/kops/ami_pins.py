@@ -16,8 +16,8 @@ from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.exporting.steps import name_command
-from advisor.formats.kops.commands import index_instance_groups
 from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.specs import index_instance_groups
 from advisor.formats.steps.lines import Command
 from advisor.model.design import Design, is_imported
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
-from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.kops.specs import find_cluster_spec
+from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.model.text import printable
 
@@ -15,12 +16,7 @@ _DEFAULT_ETCD_QUOTA_BYTES: Final = 2 * 1024**3
 
 def describe_manifest_risks(before: Sequence[Tree], after: Sequence[Tree]) -> Iterator[str]:
     """Yield the risks of edited manifests."""
-    old, new = _find_cluster_spec(before), _find_cluster_spec(after)
-    if get_nested(new, "encryptionConfig") and not get_nested(old, "encryptionConfig"):
-        yield (
-            "Run kops create secret encryptionconfig before kops update cluster. List the identity "
-            "provider last in that configuration, or existing Secrets become unreadable."
-        )
+    old, new = find_cluster_spec(before), find_cluster_spec(after)
     old_quotas = _read_etcd_quotas(old)
     for name, quota in _read_etcd_quotas(new).items():
         if quota < old_quotas.get(name, 0):
@@ -38,7 +34,3 @@ def _read_etcd_quotas(spec: Any) -> dict[str, int]:
         quota = int(value) if value.isdecimal() else 0
         quotas[str(cluster.get("name"))] = quota or _DEFAULT_ETCD_QUOTA_BYTES
     return quotas
-
-
-def _find_cluster_spec(documents: Sequence[Tree]) -> Any:
-    return next((each.get("spec") for each in documents if each.get("kind") == "Cluster"), None)

@@ -15,31 +15,27 @@ from advisor.formats.exporting.bundle_model.description import (
     ContextGuard,
     Deployment,
 )
-from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_new_key
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops import isolation
-from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis
-from advisor.formats.kops.capabilities import count_dedicated_api_servers, uses_cilium_gateway
+from advisor.formats.kops.ami_pins import pins_amis
+from advisor.formats.kops.capabilities import (
+    mirrors_assets,
+    uses_cilium_gateway,
+)
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name, get_state_store_url
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
+from advisor.formats.kops.planner.commands import KopsCluster, build_environment
+from advisor.formats.kops.planner.keys import IPSEC_TEMPLATE, SECRETS_TEMPLATE
 from advisor.formats.kops.pod_network import needs_cilium_ipsec_secret
 from advisor.formats.kops.restore_script import RESTORE_NOTE
 from advisor.formats.steps.lines import Command
 from advisor.model.vocabulary import Tool, UserAuthentication
 
-_ENCRYPTION: Final = (
-    r"apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\n"
-    r"resources: [{resources: [secrets], providers: "
-    r"[{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n"
-)
-
 _SSH_KEY: Final = "YOUR-KEY.pub"
-
-_IPSEC_KEYS: Final = r"keys: 3 rfc4106(gcm(aes)) %s 128\n"
-_RANDOM_IPSEC_KEY: Final = r"head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \n'"
+_NEEDS_SSH_KEY: Final = "Set SSH_PUBLIC_KEY to the full path of your public SSH key."
 
 
 def describe_deployment(draft: KopsExportContext) -> Deployment:
@@ -60,6 +56,7 @@ def describe_deployment(draft: KopsExportContext) -> Deployment:
         tags_existing_subnets=True,  # pkg/model/awsmodel/network.go
         guard=ContextGuard("name", '"$CLUSTER"', f"Run: {format_login_command(draft)}"),
         lookups={},
+        has_apply_script=True,
         granted=list_granted_addons(draft),
         buckets=(state, *list_oidc_buckets(design), *isolation.list_asset_buckets(design)),
     )
@@ -67,10 +64,7 @@ def describe_deployment(draft: KopsExportContext) -> Deployment:
 
 def format_login_command(draft: KopsExportContext) -> str:
     """Return the command that writes admin credentials to the kubeconfig."""
-    return format_command(
-        *("kops", "export", "kubeconfig", "--admin", "--name", draft.cluster),
-        *("--state", get_state_store_url(draft.design)),
-    )
+    return KopsCluster.from_export(draft).log_in().format()
 
 
 def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructions:
@@ -79,7 +73,11 @@ def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructio
     title = f"Cluster {draft.cluster} for kops {draft.kops}"
     own = TargetInstructions(
         title=export_header.build_title_lines(draft.design, title),
-        create=_build_apply_commands(draft),
+        create=describe_private_endpoint(draft.design),
+        needs=[
+            *isolation.describe_mirror_needs(draft.design),
+            *([_NEEDS_SSH_KEY] if draft.design.security.ssh_cidrs else []),
+        ],
         create_from_file=list(_list_file_steps(draft, deployment)),
         ami_updates=[
             AmiUpdate.KOPS if pins_amis(draft.design) else AmiUpdate.IMPORTED_KOPS,
@@ -94,10 +92,7 @@ def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructio
 
 def list_delete_steps(draft: KopsExportContext) -> list[str]:
     """Return the steps that delete the cluster."""
-    command = format_command(
-        *("kops", "delete", "cluster", "--name", draft.cluster),
-        *("--state", get_state_store_url(draft.design), "--yes"),
-    )
+    command = KopsCluster.from_export(draft).call("delete cluster", "--yes").format()
     return [
         *describe_disconnection(draft.design),
         *isolation.list_endpoint_deletion_steps(draft),
@@ -152,56 +147,30 @@ def _describe_validation_scope(draft: KopsExportContext) -> list[str]:
 
 def list_environment_commands(draft: KopsExportContext) -> list[Command]:
     """Return the commands that set the variables which kops reads."""
-    store = quote_shell_word(get_state_store_url(draft.design))
-    commands = [Command(f"export KOPS_STATE_STORE={store}")]
-    if count_dedicated_api_servers(draft.design):
-        commands.append(Command("export KOPS_FEATURE_FLAGS=APIServerNodes"))
-    return commands
+    variables = build_environment(draft.design).items()
+    return [Command(f"export {name}={quote_shell_word(value)}") for name, value in variables]
 
 
-def list_secret_commands(draft: KopsExportContext) -> dict[str, str]:
-    """Return the command that stores each key, by the arguments with which kops get finds it."""
+def _list_key_commands(draft: KopsExportContext) -> Iterator[str]:
+    """The functions that ``apply.sh`` calls for these would not fit into a file's header."""
     name, security = quote_shell_word(draft.cluster), draft.design.security
-    commands: dict[str, str] = {}
+
+    def generate(secret: str, template: str, generator: str) -> str:
+        fill, store = f"printf '{template}' \"$key\"", f"kops create secret {secret} -f -"
+        return f"(set -o pipefail; key=$({generator}) && {fill} | {store} --name {name})"
+
     if security.secrets_encryption:
-        commands["secrets encryptionconfig"] = pipe_new_key(
-            _ENCRYPTION, RANDOM_KEY, f"kops create secret encryptionconfig -f - --name {name}"
-        )
+        yield generate("encryptionconfig", SECRETS_TEMPLATE, "head -c 32 /dev/urandom | base64")
     if needs_cilium_ipsec_secret(draft):
-        commands["secrets ciliumpassword"] = pipe_new_key(
-            _IPSEC_KEYS, _RANDOM_IPSEC_KEY, f"kops create secret ciliumpassword -f - --name {name}"
-        )
+        random_hex = r"head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \n'"
+        yield generate("ciliumpassword", IPSEC_TEMPLATE, random_hex)
     if security.ssh_cidrs:
-        commands["sshpublickeys"] = f"kops create sshpublickey {name} -i {_SSH_KEY}"
-    return commands
-
-
-def _build_apply_commands(draft: KopsExportContext) -> list[str]:
-    """Return the commands that create the cluster, in order."""
-    design, name = draft.design, quote_shell_word(draft.cluster)
-    lines: list[str] = [
-        *list_environment_commands(draft),
-        Command(f"kops create -f {quote_shell_word(draft.file())}"),
-        *map(Command, list_secret_commands(draft).values()),
-        *isolation.list_preparation_steps(draft),
-        *([Command(f"./{PIN_SCRIPT}")] if pins_amis(design) else []),
-        Command(f"kops update cluster --name {name} --yes --admin"),
-    ]
-    if connect := describe_private_endpoint(design):  # the next host has no kubeconfig
-        lines += [*connect, *list_environment_commands(draft), Command(format_login_command(draft))]
-    if uses_cilium_gateway(design):
-        lines.append(
-            "kops cannot finish installing Cilium without the Gateway API CRDs. This waits for the "
-            "API server and applies them."
-        )
-        lines.append(Command(f"API_WAIT_SECONDS=900 ./{INSTALL} gateway-api-crds"))
-    lines.append(Command(f"kops validate cluster --name {name} --wait 15m"))
-    return lines
+        yield f"kops create sshpublickey {name} -i {_SSH_KEY}"
 
 
 def _list_file_steps(draft: KopsExportContext, deployment: Deployment) -> Iterator[str]:
     design, name = draft.design, quote_shell_word(draft.cluster)
-    if isolation.list_preparation_steps(draft):
+    if mirrors_assets(design) or isolation.creates_endpoints(design):
         yield "This file cannot be deployed alone: its nodes need VPC endpoints and mirrored files."
         return
     buckets = ", ".join(
@@ -211,7 +180,7 @@ def _list_file_steps(draft: KopsExportContext, deployment: Deployment) -> Iterat
     yield f"Create these S3 buckets first: {buckets}."
     yield from list_environment_commands(draft)
     yield Command(f"kops create -f {quote_shell_word(draft.file())}")
-    yield from map(Command, list_secret_commands(draft).values())
+    yield from map(Command, _list_key_commands(draft))
     yield Command(f"kops update cluster --name {name} --yes --admin")
     if uses_cilium_gateway(design):
         yield "Then apply the Gateway API CRDs, without which kops cannot finish installing Cilium."

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from advisor.addons.cluster import get_mirror_prefix, lacks_internet_egress
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE
-from advisor.formats.aws.writing.account import list_stack_tag_options, render_stack_file
+from advisor.formats.aws.writing.account import render_stack_file
 from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref, to_logical_id
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_suffix
@@ -61,29 +61,14 @@ def build_assets(draft: KopsExportContext) -> dict[str, Any] | None:
     }
 
 
-def list_preparation_steps(draft: KopsExportContext) -> list[str]:
-    """Return the steps that must come before ``kops update cluster`` starts any instance."""
-    steps: list[str] = []
-    if mirrors_assets(draft.design):
-        assets = format_command("kops", "get", "assets", "--name", draft.cluster)
-        steps += [
-            *_describe_packages(draft.design),
-            (
-                "Log in to your mirror. Unless it creates repositories on push, create one for "
-                "each container image in this list. Nodes use their instance role for ECR. Any "
-                "other mirror must allow anonymous pulls."
-            ),
-            Command(assets),
-            Command(f"{assets} --copy"),
-        ]
-    if creates_endpoints(draft.design):
-        network = ("kops", "update", "cluster", "--name", draft.cluster, "--phase", "network")
-        steps += [
-            "Nodes need the VPC endpoints to boot, so create the network and the endpoints first.",
-            Command(format_command(*network, "--yes", "--create-kube-config=false")),
-            Command(_format_deploy_command(draft)),
-        ]
-    return steps
+def describe_mirror_needs(design: Design) -> list[str]:
+    """Return what the user must provide before kops copies its assets, if it does."""
+    login = (
+        "Log in to your mirror. Unless it creates repositories on push, create one for each "
+        "container image that kops get assets lists. Nodes use their instance role for ECR. Any "
+        "other mirror must allow anonymous pulls."
+    )
+    return [*_describe_packages(design), login] if mirrors_assets(design) else []
 
 
 def _describe_packages(design: Design) -> list[str]:
@@ -105,7 +90,7 @@ def list_endpoint_deletion_steps(draft: KopsExportContext) -> list[str]:
     """Return the steps that must come before ``kops delete cluster``."""
     if not creates_endpoints(draft.design):
         return []
-    stack = ("--region", draft.design.placement.region, "--stack-name", _get_stack_name(draft))
+    stack = ("--region", draft.design.placement.region, "--stack-name", get_stack_name(draft))
     return [
         "kops cannot delete a VPC that still has endpoints.",
         Command(format_command("aws", "cloudformation", "delete-stack", *stack)),
@@ -124,7 +109,7 @@ def render_endpoint_files(draft: KopsExportContext) -> tuple[ExportFile, ...]:
     }
     title = f"VPC endpoints of {draft.cluster}"
     template = CloudFormationTemplate(title, _build_resources(draft.design), parameters)
-    about = f"{title} (CloudFormation, deployed in step 2)"
+    about = f"{title} (CloudFormation, deployed by apply.sh)"
     return (render_stack_file(ENDPOINTS_FILE, template, draft.design.account, about),)
 
 
@@ -159,29 +144,6 @@ def _build_resources(design: Design) -> dict[str, Value]:
     return resources
 
 
-def _get_stack_name(draft: KopsExportContext) -> str:
+def get_stack_name(draft: KopsExportContext) -> str:
+    """Return the name of the stack with the VPC endpoints."""
     return to_stack_name(f"{draft.cluster}-endpoints")
-
-
-def _format_deploy_command(draft: KopsExportContext) -> str:
-    region = draft.design.placement.region
-
-    def look_up(command: str, query: str, *filters: str) -> str:
-        words = format_command("aws", "ec2", command, "--region", region, "--query", query)
-        return f"$({words} --output text --filters {' '.join(filters)})"
-
-    owned = format_command(f"Name=tag:kubernetes.io/cluster/{draft.cluster},Values=owned")
-    vpc = look_up("describe-vpcs", "Vpcs[0].VpcId", owned)
-    private = "Name=tag:SubnetType,Values=Private"
-    subnets = look_up("describe-subnets", 'join(`","`, Subnets[].SubnetId)', owned, private)
-    main = ('"Name=vpc-id,Values=$vpc"', "Name=association.main,Values=true")
-    table = look_up("describe-route-tables", "RouteTables[0].RouteTableId", *main)
-    deploy = format_command(
-        *("aws", "cloudformation", "deploy", "--region", region, "--no-fail-on-empty-changeset"),
-        *("--stack-name", _get_stack_name(draft), "--template-file", ENDPOINTS_FILE),
-        *list_stack_tag_options(draft.design.account),
-    )
-    return (
-        f"vpc={vpc} && subnets={subnets} && table={table} && {deploy} "
-        '--parameter-overrides VpcId="$vpc" SubnetIds="$subnets" RouteTableId="$table"'
-    )

@@ -11,8 +11,8 @@ from typing import Final
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops.capabilities import list_control_plane_members
-from advisor.formats.kops.commands import KopsCluster
 from advisor.formats.kops.draft import KopsExportContext, get_state_store_url
+from advisor.formats.kops.planner.commands import KopsCluster
 from advisor.model.infrastructure import EtcdCluster
 from advisor.plan.provisioning import kops_etcd_clusters
 
@@ -31,8 +31,8 @@ def render_restore_script(draft: KopsExportContext) -> ExportFile:
     clusters = kops_etcd_clusters(design.etcd)
     others = "".join(f" [{each.name.upper()}_BACKUP]" for each in clusters[1:])
     usage = f"./{RESTORE_SCRIPT} [MAIN_BACKUP{others}]"
-    replace_workers = KopsCluster(draft.cluster, get_state_store_url(design)).run(
-        "rolling-update cluster", "--instance-group-roles node --force --yes"
+    replace_workers = KopsCluster.from_export(draft).call(
+        "rolling-update cluster", "--instance-group-roles", "node", "--force", "--yes"
     )
     lines = [
         "#!/usr/bin/env bash",
@@ -48,7 +48,7 @@ def render_restore_script(draft: KopsExportContext) -> ExportFile:
         *(f"  {quote_shell_word(_get_backup_store(draft, each))}" for each in clusters),
         ")",
         f"USAGE={quote_shell_word(usage)}",
-        f"REPLACE_WORKERS={quote_shell_word(replace_workers)}",
+        f"REPLACE_WORKERS={quote_shell_word(replace_workers.format())}",
         Path(__file__).with_name(RESTORE_SCRIPT).read_text("utf-8"),
     ]
     return ExportFile(RESTORE_SCRIPT, "\n".join(lines), _ABOUT)

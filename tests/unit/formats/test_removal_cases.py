@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from advisor.formats.kops.group_removal import remove_instance_groups
 
 from advisor.catalog import bundled
 from advisor.formats.capa.changes import remove_replaced_groups
@@ -11,7 +12,6 @@ from advisor.formats.exporting.change_steps import add_steps, get_own_files
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Export
 from advisor.formats.kops.commands import KopsCluster
-from advisor.formats.kops.group_removal import remove_instance_groups
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.writing import export

@@ -1,0 +1,104 @@
+# shellcheck shell=bash
+# An OPTION selects the cluster: --name, and --state unless KOPS_STATE_STORE is set.
+
+# has_kops_cluster BUCKET OPTION...: kops reports a missing bucket like one that it cannot read.
+has_kops_cluster() {
+  local has_bucket
+  has_bucket=$(is_found '(404)' run_aws s3api head-bucket --bucket "$1") || return
+  [ "$has_bucket" = no ] && echo no && return
+  is_found 'cluster not found' kops get cluster "${@:2}"
+}
+
+# run_if_exported SCRIPT ARGUMENT...
+run_if_exported() { [ ! -f "$1" ] || "$@"; }
+
+# has_kops_secret NAME OPTION...
+has_kops_secret() { is_found 'no secrets found' kops get secrets "$@"; }
+
+# store_new_key TEMPLATE KEY NAME OPTION...: the key is never in a file or a program's arguments.
+# Without --force, kops keeps an existing key. A second one would make all Secrets unreadable.
+store_new_key() {
+  [ "${#2}" -ge 40 ] || report_failure 'Cannot generate a random key.' || return
+  # shellcheck disable=SC2059
+  printf "$1" "$2" | kops create secret "$3" -f - "${@:4}"
+}
+
+# create_secrets_key TEMPLATE NAME OPTION...
+create_secrets_key() { store_new_key "$1" "$(head -c 32 /dev/urandom | base64)" "${@:2}"; }
+
+# create_ipsec_key TEMPLATE NAME OPTION...
+create_ipsec_key() {
+  store_new_key "$1" "$(head -c 20 /dev/urandom | od -An -tx1 | tr -d ' \n')" "${@:2}"
+}
+
+has_ssh_key() { is_found 'no SSH public key found' kops get sshpublickeys "$@"; }
+
+store_ssh_key() {
+  local file=${SSH_PUBLIC_KEY:-YOUR-KEY.pub}
+  [ -f "$file" ] ||
+    report_failure "Cannot find $file. Set SSH_PUBLIC_KEY to the full path of your public key." ||
+    return
+  kops create sshpublickey "$@" -i "$file"
+}
+
+has_internal_api() {
+  local stored
+  stored=$(kops get cluster "$@" --output yaml) || return
+  has_value Internal pipe_text "$stored" kubectl patch --local -f - --type merge --patch '{}' \
+    -o 'jsonpath={.spec.api.loadBalancer.type}'
+}
+
+# The request has no credentials, and only its address is used.
+test_private_server() {
+  local server address
+  server=$(kubectl config view \
+    -o "jsonpath={.clusters[?(@.name==\"$CLUSTER\")].cluster.server}") || return
+  address=$(curl --silent --show-error --output /dev/null --noproxy '*' --max-time 10 \
+    --insecure --write-out '%{remote_ip}' "$server/readyz") || address=''
+  echo "$address" | grep -qE \
+    '^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\.' ||
+    report_failure "The API does not answer on a private address, so it stays public." \
+      "It needs an internal load balancer, and this host a route to the VPC."
+}
+
+reaches_api() {
+  is_found 'Unable to connect' run_kubectl get --raw /readyz --request-timeout=20s
+}
+
+# has_current_nodes GROUP OPTION...: without --yes, kops only compares. A plan can precede the group.
+has_current_nodes() {
+  local answer
+  answer=$(kops rolling-update cluster "${@:2}" --instance-group "$1" 2>&1) ||
+    [[ $answer == *"InstanceGroup \"$1\" not found"* ]] || report_failure "$answer" || return
+  if [[ $answer == *'No rolling-update required'* ]]; then echo yes; else echo no; fi
+}
+
+# has_identity_mapping CRD NAME
+has_identity_mapping() {
+  local has_crd
+  has_crd=$(is_found '(NotFound)' run_kubectl get crd "$1") || return
+  [ "$has_crd" = no ] && echo no && return
+  is_found '(NotFound)' run_kubectl get "$1" "$2"
+}
+
+# has_instance_group NAME OPTION...
+has_instance_group() { is_found 'instancegroup not found' kops get instancegroup "$@"; }
+
+# list_old_groups NAME...: joins them with commas. One that apply.sh has deleted before is the team's.
+list_old_groups() {
+  local name names=''
+  for name in "$@"; do
+    contains_word "${RECEIPTS-}" "node-group:$name" || names+=${names:+,}$name
+  done
+  echo "$names"
+}
+
+# get_group_nodes GROUPS OPTION...: a node is named after its instance ID or its private DNS name.
+get_group_nodes() {
+  local names
+  names=$(run_aws ec2 describe-instances --output text \
+    --filters "Name=tag:KubernetesCluster,Values=$CLUSTER" \
+    "Name=tag:kops.k8s.io/instancegroup,Values=$1" Name=instance-state-name,Values=running \
+    --query 'Reservations[].Instances[].[InstanceId,PrivateDnsName]') || return
+  get_named_nodes "$names" "${@:2}"
+}

@@ -1,0 +1,135 @@
+"""Order the steps that bring a kops cluster to a state, from nothing or from any earlier one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from advisor.formats.aws.steps.private_api import track_closing
+from advisor.formats.aws.writing.api_access import describe_private_endpoint
+from advisor.formats.exporting.change_plan import ChangePlan
+from advisor.formats.exporting.draft import uses_cluster_autoscaler
+from advisor.formats.exporting.erased_volumes import list_erasing_edits
+from advisor.formats.exporting.history import NODE_GROUP, History
+from advisor.formats.exporting.live_counts import SCALE_IN_WARNING
+from advisor.formats.exporting.local_volumes import REPLACED, WITH_VOLUMES, select_exported_groups
+from advisor.formats.exporting.node_replacement import track_pod_addresses
+from advisor.formats.kops.ami_pins import pins_amis
+from advisor.formats.kops.capabilities import uses_cilium_gateway
+from advisor.formats.kops.planner.access import (
+    delete_retired_mappings,
+    require_private_server,
+    restore_api_access,
+)
+from advisor.formats.kops.planner.group_removal import remove_instance_groups
+from advisor.formats.kops.planner.keys import store_missing_keys
+from advisor.formats.kops.planner.rolling_updates import force_rolls, roll_one_at_a_time
+from advisor.formats.kops.planner.state import ClusterState
+from advisor.formats.kops.specs import index_instance_groups
+from advisor.formats.steps.step import Consent, Notice, Once, Phase, Prose, Step
+from advisor.model.design import Design
+from advisor.versions import parse_major_minor
+
+_INSTALL_CRDS: Final = "Install the Gateway API CRDs"
+_REVIEW_PREVIEW: Final = Prose(
+    "Review that preview. kops then replaces the outdated instances, the control plane first and "
+    "one instance group at a time. It drains each node, and stops if the cluster does not validate:",
+    Consent.REVIEW,
+)
+
+
+def plan_steps(state: ClusterState, history: History) -> ChangePlan:
+    """Record ``state`` in ``history``, and return the steps that reach it."""
+    cluster, design = state.cluster, state.draft.design
+    groups = index_instance_groups(state.documents)
+    for name in groups:
+        history.track(NODE_GROUP, name)
+    erased = select_exported_groups(groups, history.list_current(REPLACED))
+    others = ",".join(name for name in groups if name not in erased) if erased else ""
+    apply = [
+        *state.set_up,
+        *([require_private_server(cluster)] if track_closing(design, history) else []),
+        state.store_manifests,
+        *store_missing_keys(state, history),
+        *state.prepare_instances,
+        *(replace(step, phase=Phase.CREATION) for step in _create_cluster(state, others)),
+        *(replace(step, phase=Phase.CHANGE) for step in _update_cluster(state, others, history)),
+        *delete_retired_mappings(state.documents, history),
+        *roll_one_at_a_time(cluster, erased),
+    ]
+    removals = remove_instance_groups(
+        cluster,
+        history.list_retired(NODE_GROUP),
+        groups,
+        successors=history.track_successors(NODE_GROUP),
+        catalog=state.draft.catalog,
+        with_volumes=history.list_current(WITH_VOLUMES),
+    )
+    notes = list(_describe_kept_nodes(history.previous, design))
+    if erased:  # a plan sees their nodes before the update, and so lists no step for them
+        text = (
+            f"Replacing the nodes of {', '.join(erased)} erases their local volumes. The steps ask "
+            "before each instance group that the update leaves outdated."
+        )
+        notes.append(
+            Notice(Prose(text), list_erasing_edits(history.list_current(REPLACED), history))
+        )
+    return ChangePlan(
+        apply,
+        [*removals, *force_rolls(state, history), replace(cluster.validate(), phase=Phase.CHANGE)],
+        notes=notes,
+        asks_before_erasing=not track_pod_addresses(design, history),
+        variables={
+            "CLUSTER": cluster.name,
+            "REGION": state.region,
+            "KUBE": ("--context", cluster.name),
+        },
+    )
+
+
+def _create_cluster(state: ClusterState, groups: str) -> Iterator[Step]:
+    """The first update creates the CA, without which nobody can log in."""
+    cluster, design = state.cluster, state.draft.design
+    update = cluster.call("update cluster", "--yes", "--admin")
+    where = map(Prose, describe_private_endpoint(design))
+    yield Step("Create the cluster", [update, *where], "kops update cluster --yes --admin")
+    if uses_cilium_gateway(design):  # kops cannot finish installing Cilium without them
+        yield Step(_INSTALL_CRDS, [state.install_gateway_crds])
+    yield replace(cluster.validate(), connects=True)
+    yield Step("Replace any outdated instances of an earlier attempt", [cluster.roll(groups)])
+
+
+def _update_cluster(state: ClusterState, groups: str, history: History) -> Iterator[Step]:
+    """kops applies the allowlist before it needs the API, so no earlier step may depend on that."""
+    cluster = state.cluster
+    needs_crds = uses_cilium_gateway(state.draft.design) and history.track("CRDs", "gateway-api")
+    if needs_crds:
+        yield replace(restore_api_access(cluster), connects=True)
+        yield Step(_INSTALL_CRDS, [state.install_gateway_crds], once=Once("CRDs", "gateway-api"))
+    yield cluster.preview()
+    update = cluster.apply(parse_major_minor(state.draft.kops), groups)
+    yield replace(update, parts=[_REVIEW_PREVIEW, *update.parts], connects=not needs_crds)
+
+
+def _describe_kept_nodes(before: Design | None, after: Design) -> Iterator[Notice]:
+    """kops sets only the limits of a group (1.37: awstasks/autoscalinggroup.go)."""
+    earlier = {pool.name: pool for pool in before.nodes.pools} if before else {}
+    for pool in after.nodes.pools:
+        old = earlier.get(pool.name, pool)
+        if pool.max < old.max:
+            text = f'Node group "{pool.name}" gets a lower maximum. {SCALE_IN_WARNING}'
+            yield Notice(Prose(text, Consent.REVIEW), pool.max)
+        elif pool.desired < old.desired and not uses_cluster_autoscaler(after):
+            text = (
+                f'kops does not scale in node group "{pool.name}". Afterwards, drain each surplus '
+                "node, and run aws autoscaling terminate-instance-in-auto-scaling-group "
+                "--should-decrement-desired-capacity for its instance."
+            )
+            yield Notice(Prose(text, Consent.REVIEW), pool.desired)
+        if old.custom_image and not pool.custom_image and pins_amis(after):
+            text = (
+                f'If the preview has no new AMI for node group "{pool.name}", stop there, and '
+                "start again with UPDATE_AMI=yes."
+            )
+            yield Notice(Prose(text, Consent.REVIEW), old.custom_image)

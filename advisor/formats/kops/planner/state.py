@@ -1,0 +1,26 @@
+"""What the planner knows of a kops cluster, from an export or from the user's manifests."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.planner.commands import KopsCluster
+from advisor.formats.steps.calls import Call
+from advisor.formats.steps.step import Prose, Step
+
+
+class ClusterState(NamedTuple):
+    """What a cluster should be. A folder and the user's manifests differ only in these values."""
+
+    cluster: KopsCluster
+    draft: KopsExportContext
+    documents: Sequence[Mapping[str, Any]]
+    region: str
+    """Empty if it is unknown."""
+    set_up: Sequence[Step]
+    store_manifests: Step
+    prepare_instances: Sequence[Step]
+    """What needs the stored manifests, and must precede any new instance."""
+    install_gateway_crds: Call | Prose
