@@ -34,7 +34,8 @@ from advisor.versions import parse_major_minor
 _INSTALL_CRDS: Final = "Install the Gateway API CRDs"
 _REVIEW_PREVIEW: Final = Prose(
     "Review that preview. kops then replaces the outdated instances, the control plane first and "
-    "one instance group at a time. It drains each node, and stops if the cluster does not validate:",
+    "one instance group at a time. It drains each node, and stops if the cluster does not "
+    "validate:",
     Consent.REVIEW,
 )
 

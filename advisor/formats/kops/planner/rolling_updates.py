@@ -27,7 +27,8 @@ _ETCD_MANIFEST_FIELDS: Final = (
 )  # fmt: skip
 """A node's config has only the path of these manifests (1.37: nodemodel/nodeupconfigbuilder.go)."""
 _OF_EARLIER_EXPORT: Final = Prose(
-    "This change needs no rolling update with --force. Skip it if you ran it for an earlier export.",
+    "This change needs no rolling update with --force. Skip it if you ran it for an earlier "
+    "export.",
     Consent.PERSON,
 )
 _ERASES_VOLUMES: Final = Prose("This erases the data on the workers' local disks.", Consent.PERSON)
