@@ -12,12 +12,7 @@ from advisor.formats.exporting.script_setup import check_account, check_files
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.scripts import render_single_script
-from advisor.formats.steps.step import (
-    Consent,
-    Notice,
-    Procedure,
-    Prose,
-)
+from advisor.formats.steps.step import Consent, Notice, Procedure, Prose
 from advisor.formats.steps.summary import needs_script, summarize_steps
 from advisor.model.design import Design
 from advisor.store.scripts import save_script

@@ -24,6 +24,7 @@ from advisor.actions.loading.cluster import Cluster
 from advisor.actions.loading.load import switch_to_folder_design
 from advisor.actions.tool_versions import resolve_supported_release
 from advisor.catalog import Catalog
+from advisor.cost import Bill
 from advisor.cost.omissions import list_gaps
 from advisor.errors import AdvisorError, DocumentError, ExportError, UnsupportedControlPlaneError
 from advisor.evaluate import Evaluation
@@ -191,7 +192,9 @@ def export_and_check_design(
     checked = _with_target_provisioner(target, design, version)
     evaluation = evaluator(checked)
     expired = describe_expired_version(checked, catalog, evaluation.today)
-    exported = replace(exported, version_warning=expired)
+    exported = replace(
+        exported, version_warning=expired, estimate=_describe_estimate(evaluation.bill)
+    )
     rejected = [
         finding
         for finding in evaluation.findings.refused
@@ -210,6 +213,17 @@ def export_and_check_design(
     errors = (f for f in evaluation.findings.fired if f.severity is Severity.ERROR)
     others = tuple(finding for finding in errors if finding.rule not in named)
     return ExportResult(design, exported, refused, other_errors=others)
+
+
+def _describe_estimate(bill: Bill) -> str:
+    if not bill.total:
+        return ""
+    amount = f"at least ${bill.total:,.2f}" if bill.is_lower_bound else f"${bill.total:,.2f}"
+    commitment = ", with the design's commitments" if bill.commitments else ""
+    return (
+        f"The estimated cost is {amount} a month{commitment}. For the details at current prices, "
+        "run k8s-advisor cost on this folder."
+    )
 
 
 def find_placeholder_findings(evaluation: Evaluation) -> tuple[Finding, ...]:

@@ -31,6 +31,7 @@ from advisor.catalog import Catalog
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.model.folder_design import list_different_fields
 from advisor.store.output_folder import OutputFile, OutputKind, hash_content, is_kept
 
 EXPORT: Final = OutputKind(
@@ -52,6 +53,7 @@ def adapt_export(
         reasons: Why an earlier export to the folder needed a new cluster.
     """
     last, names = earlier.record, earlier.list_files()
+    export = _keep_estimate(export, last)
     export_now, record, changes = plan_export_update(
         export, last, catalog, is_first=is_first, earlier_files=names
     )
@@ -61,7 +63,7 @@ def adapt_export(
         repeated = repeat_export(export, last, catalog, names)
         shown = restrict_to_new_cluster(repeated.export, reasons) if reasons else repeated.export
         # A later date alone is no edit, and must not drop steps that were not applied yet.
-        shown = replace(shown, version_warning=last.version_warning)
+        shown = replace(shown, version_warning=last.version_warning, estimate=last.estimate)
         if not list_regenerated_files(list_output_files(shown, ()), earlier):
             same = replace(
                 last,
@@ -69,6 +71,7 @@ def adapt_export(
                 holds_design=record.holds_design,
                 has_shapes=True,
                 version_warning=record.version_warning,
+                estimate=record.estimate,
             )
             return ExportUpdate(repeated.export, same, ExportChanges()), FileEffects()
     effects = FileEffects() if changes.fixed_fields else _find_effects(export_now, record, earlier)
@@ -79,6 +82,16 @@ def adapt_export(
     export_now = replace(export_now, change_warnings=warnings)
     record = replace(record, before=last, warnings=warnings)
     return ExportUpdate(export_now, record, changes), effects
+
+
+def _keep_estimate(export: Export, last: ExportRecord | None) -> Export:
+    """A colleague's prices or discounts must not change the folder of the same design."""
+    design = export.design
+    if not (last and last.estimate and design) or last.version_warning != export.version_warning:
+        return export
+    if list_different_fields(last.restore_design(design), design):
+        return export
+    return replace(export, estimate=last.estimate)
 
 
 def list_regenerated_files(files: Iterable[OutputFile], earlier: EarlierExport) -> tuple[str, ...]:

@@ -21,4 +21,9 @@ def keep_cluster_subnets(export: Export, earlier: ExportRecord, catalog: Catalog
     if kept is design:
         return export
     again = writing.export(export.target, kept, catalog)
-    return replace(again, holds_design=export.holds_design, version_warning=export.version_warning)
+    return replace(
+        again,
+        holds_design=export.holds_design,
+        version_warning=export.version_warning,
+        estimate=export.estimate,
+    )

@@ -142,6 +142,7 @@ def plan_export_update(
             records,
             export.holds_design,
             version_warning=export.version_warning,
+            estimate=export.estimate,
         ),
         replace(changes, fixed_fields=changes.fixed_fields or tuple(fixed)),
     )

@@ -136,7 +136,10 @@ def generate_again(
     """Return the text of the files of ``record``. ``design`` is the present one."""
     export = writing.export(record.target, record.restore_design(design), catalog)
     export = replace(
-        export, holds_design=record.holds_design, version_warning=record.version_warning
+        export,
+        holds_design=record.holds_design,
+        version_warning=record.version_warning,
+        estimate=record.estimate,
     )
     repeated = repeat_export(export, record, catalog, names).export
     return {file.name: file.text for file in list_files_with_readme(repeated)}

@@ -60,7 +60,12 @@ def keep_ingress_settings(
         kept = record_given_fields(kept, list_given_fields(design).union(fields))
     again = writing.export(export.target, kept, catalog)
     if export.holds_design:
-        again = replace(again, holds_design=True, version_warning=export.version_warning)
+        again = replace(
+            again,
+            holds_design=True,
+            version_warning=export.version_warning,
+            estimate=export.estimate,
+        )
         return again, tuple(fields)
     # The main file is an edit of the user's own, and only the add-ons have these settings.
     addons = {

@@ -38,7 +38,8 @@ class ExportRecord:
     has_shapes: bool = True
     """Whether ``design`` has its pod shapes. Earlier releases left them out."""
     version_warning: str = ""
-    """The only text that depends on the day of the export."""
+    """Like ``estimate``, it depends on the day of the export, and so cannot be generated again."""
+    estimate: str = ""
 
     def restore_design(self, present: Design) -> Design:
         """Return the exported design. Shapes that were not recorded are those of ``present``."""
@@ -68,6 +69,8 @@ def serialize_record(record: ExportRecord) -> dict[str, Any]:
             data[name] = "\n".join(lines)
     if record.version_warning:
         data["version_warning"] = record.version_warning
+    if record.estimate:
+        data["estimate"] = record.estimate
     if record.before:
         data["before"] = serialize_record(replace(record.before, before=None))
     return data
@@ -108,6 +111,7 @@ def parse_record(data: Any, folder: Path) -> ExportRecord:
             parse_record(data["before"], folder) if "before" in data else None,
             bool(data.get("has_shapes")),
             str(data.get("version_warning", "")),
+            str(data.get("estimate", "")),
         )
     except (AdvisorError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
         problem = "its design is damaged, or was written by a newer release"

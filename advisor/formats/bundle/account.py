@@ -23,14 +23,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.steps.calls import Expansion, call_function
 from advisor.formats.steps.library import BASICS
-from advisor.formats.steps.step import (
-    Consent,
-    Mode,
-    Notice,
-    Once,
-    Prose,
-    Step,
-)
+from advisor.formats.steps.step import Consent, Mode, Notice, Once, Prose, Step
 from advisor.model.company import Account
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind

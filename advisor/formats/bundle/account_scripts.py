@@ -13,10 +13,12 @@ from advisor.formats.aws.writing.iam_policies import build_policy_document
 from advisor.formats.bundle import backups
 from advisor.formats.bundle.account import list_account_checks, list_bucket_tag_commands
 from advisor.formats.bundle.capacity_checks import list_capacity_checks
+from advisor.formats.bundle.install_script import needs_helm
 from advisor.formats.bundle.key_stack import get_key_stack_name
 from advisor.formats.bundle.protection_commands import list_preparation_commands
 from advisor.formats.bundle.protection_stacks import needs_log_key_stack
 from advisor.formats.bundle.script import render_script
+from advisor.formats.bundle.smoke_script import has_http_check
 from advisor.formats.exporting.bundle_model.buckets import Bucket, get_replica_name
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import get_domain, mark_missing_answers
@@ -45,7 +47,14 @@ def list_required_tools(deployment: Deployment) -> dict[str, str]:
     design = deployment.design
     is_protected = design.control_plane.managed and design.control_plane.deletion_protection
     aws = _AWS_CLI_WITH_DELETION_PROTECTION if is_protected else _OLDEST_AWS_CLI
-    return {**deployment.tools, "kubectl": _OLDEST_KUBECTL, "helm": _OLDEST_HELM, "aws": aws}
+    helm = {"helm": _OLDEST_HELM} if needs_helm(deployment.installation.addons) else {}
+    return {**deployment.tools, "kubectl": _OLDEST_KUBECTL, **helm, "aws": aws}
+
+
+def needs_curl(deployment: Deployment) -> bool:
+    """With a private API, eksctl's creation looks up the public address of its host."""
+    is_private = not deployment.design.control_plane.endpoint.public
+    return has_http_check(deployment) or (is_private and "eksctl" in deployment.tools)
 
 
 def render_preflight_script(deployment: Deployment) -> ExportFile:
@@ -65,11 +74,12 @@ def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
     yield 'reject_arguments "$@"'
     for tool, minimum in list_required_tools(deployment).items():
         yield format_command("check_version", tool, minimum)
-    yield "check_tools curl"
+    if needs_curl(deployment):
+        yield "check_tools curl"
     yield "check_placeholders"
     for addon in deployment.installation.addons:
         if addon.unsupported:
-            yield format_command("problem", f"kubernetes.version: {addon.unsupported}")
+            yield format_command("report_manual_addon", f"kubernetes.version: {addon.unsupported}")
     yield "stop_on_problems\n"
     yield format_command("check_kubectl_skew", get_kubernetes_minor(design))
     yield from list_account_checks(design.account)

@@ -14,6 +14,7 @@ from advisor.formats.exporting.draft import is_windows_pool
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, INSTALL
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Heading
+from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode
@@ -59,7 +60,7 @@ class AmiUpdate(StrEnum):
         "Kubernetes upgrade. Karpenter then replaces them within its disruption budgets."
     )
     KOPS = (
-        f"Run UPDATE_AMI=yes ./{CHANGE_SCRIPT}, which takes the latest AMIs and replaces all "
+        f"Run UPDATE_AMI=yes ./{APPLY_SCRIPT}, which takes the latest AMIs and replaces all "
         "instances. A Kubernetes upgrade does that too."
     )
     IMPORTED_KOPS = (

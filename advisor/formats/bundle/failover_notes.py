@@ -16,16 +16,14 @@ from advisor.formats.coverage import (
     not_expressible,
     partly_manual,
 )
+from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.folder import README, REGIONS_FOLDER
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.lines import Detail, Heading
-from advisor.formats.steps.step import (
-    Consent,
-    Notice,
-    Prose,
-)
+from advisor.formats.steps.scripts import APPLY_SCRIPT
+from advisor.formats.steps.step import Consent, Notice, Prose
 from advisor.model.design import Design
 from advisor.model.ingress_traffic import has_both_schemes, needs_layer_4_nlb
 from advisor.model.team_addons import installs_velero
@@ -73,6 +71,9 @@ def add_routing_change(plan: ChangePlan, routing: Routing | None, history: Histo
     switch = routing.failover.switch.value if routing else ""
     if not history.track_once_set(_ROUTING_FIELD, switch):
         return plan
+    if not _track_earlier_routing(switch, history):
+        text = f"No host fails over until you run {ROUTE_HOST} for it. See {README}."
+        return replace(plan, notes=[*plan.notes, Notice(Prose(text))])
     action = f"Run {ROUTE_HOST} for each host" if routing else "Remove the annotations"
     note = (
         "The routing between the Regions has changed, but routes keep their annotations and "
@@ -83,8 +84,15 @@ def add_routing_change(plan: ChangePlan, routing: Routing | None, history: Histo
     return replace(plan, notes=[*plan.notes, Notice(Prose(note, Consent.PERSON), switch)])
 
 
-def describe_additional_regions(design: Design) -> Iterator[str]:
+def _track_earlier_routing(switch: str, history: History) -> bool:
+    """Return whether any earlier export may have routed the traffic in another way."""
+    is_first = history.is_known and not history.was_exported("setting", _ROUTING_FIELD)
+    return history.track("setting", "kind of routing", switch, is_initial=is_first)
+
+
+def describe_additional_regions(deployment: Deployment) -> Iterator[str]:
     """Yield the primary's instructions for the clusters in other Regions, if there are any."""
+    design = deployment.design
     failover = plan_failover(design)
     if failover is None:
         return
@@ -97,8 +105,12 @@ def describe_additional_regions(design: Design) -> Iterator[str]:
     yield Heading("Additional Regions")
     yield (
         f"The cost estimate includes {size}. The VPC CIDRs do not overlap, but the VPCs are not "
-        "connected. Follow each README:"
+        "connected."
     )
+    if deployment.has_apply_script:
+        yield f"The last steps of {APPLY_SCRIPT} create them. First read each README:"
+    else:
+        yield "Follow each README:"
     regions = list_additional_cluster_regions(design)
     yield from (Detail(f"{REGIONS_FOLDER}{region}/{README}") for region in regions)
     if routing := plan_routing(design):

@@ -17,10 +17,7 @@ from advisor.formats.bundle.account_scripts import (
 )
 from advisor.formats.bundle.addon_files import render_addon_files
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, build_addon_stack
-from advisor.formats.bundle.backups import (
-    BACKUP_STACK_FILE,
-    build_backup_stack,
-)
+from advisor.formats.bundle.backups import BACKUP_STACK_FILE, build_backup_stack
 from advisor.formats.bundle.failover_notes import add_routing_change, describe_routed_region
 from advisor.formats.bundle.failover_script import render_failover_script
 from advisor.formats.bundle.health_checks import (
@@ -67,12 +64,7 @@ from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.script_setup import check_account, check_folder
 from advisor.formats.steps.blocks import list_step_lines
 from advisor.formats.steps.calls import Word
-from advisor.formats.steps.step import (
-    Consent,
-    Notice,
-    Prose,
-    Step,
-)
+from advisor.formats.steps.step import Consent, Notice, Prose, Step
 from advisor.model.design import Design
 from advisor.model.setup import Setup
 from advisor.model.vocabulary import Tool

@@ -68,6 +68,11 @@ def render_install_script(
     )
 
 
+def needs_helm(addons: Iterable[Addon]) -> bool:
+    """Return whether any chart is not left to a GitOps controller."""
+    return any(addon.chart and not addon.gitops for addon in addons)
+
+
 def _list_commands(
     deployment: Deployment, retired: Collection[str], dropped: DroppedProtections
 ) -> Iterator[str]:
@@ -80,7 +85,8 @@ def _list_commands(
     # A values file that an earlier export left behind must not apply.
     if plain := [each.name for each in deployment.addons if each.chart and not each.values]:
         yield f"WITHOUT_VALUES={format_command(' '.join(plain))}"
-    yield "check_tools aws kubectl helm"
+    helm = ["helm"] if retired or needs_helm(deployment.addons) else []
+    yield format_command("check_tools", "aws", "kubectl", *helm)
     yield "check_placeholders"
     yield "stop_on_problems"
     yield "connect"

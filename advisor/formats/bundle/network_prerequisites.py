@@ -35,7 +35,7 @@ _PREFERRED_ROLES: Final = {
 }
 _INTERNET_CLIENTS: Final = (Clients.INTERNET, Clients.BOTH)
 _NO_DEFAULT_ROUTE: Final = (
-    "Step 2 creates the VPC and the nodes together, but no attachment or default route to your "
+    "The VPC and the nodes are created together, but with no attachment or default route to your "
     "egress. The nodes need both to join and to pull container images."
 )
 
@@ -185,7 +185,7 @@ def _describe_subnet_tags(deployment: Deployment) -> Iterator[str]:
     if not by_tag:
         return
     if deployment.tags_existing_subnets:
-        yield f"Step 2 tags the existing subnets for load balancers ({', '.join(by_tag)})."
+        yield f"The creation tags the existing subnets for load balancers ({', '.join(by_tag)})."
         return
     yield (
         "Tag the subnets for load balancers. Otherwise, a load balancer is not created, or is "
@@ -204,7 +204,7 @@ def _list_expected_endpoints(deployment: Deployment) -> list[str]:
 
 def _describe_endpoints(deployment: Deployment) -> Iterator[str]:
     if added := deployment.added_endpoints:
-        yield f"Step 2 adds these endpoints to the VPC: {', '.join(added)}."
+        yield f"The creation adds these endpoints to the VPC: {', '.join(added)}."
     if not GATEWAY_ENDPOINTS.issuperset(added):
         yield (
             "Private DNS sends every client in the VPC to an interface endpoint, until the "

@@ -13,12 +13,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.marked_lines import adapt_notices, adapt_steps
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Heading
-from advisor.formats.steps.step import (
-    Once,
-    Phase,
-    Procedure,
-    Step,
-)
+from advisor.formats.steps.step import Once, Phase, Procedure, Step
 
 _LEFTOVER_ENIS: Final = (
     "If a subnet is still in use, delete its network interfaces that have the status available, "
@@ -38,7 +33,7 @@ def describe_network_creation(deployment: Deployment) -> Iterator[str]:
 def describe_network_deletion(deployment: Deployment) -> Iterator[str]:
     """Yield the steps after the cluster is deleted."""
     if step := deployment.network_step:
-        yield f"Once the cluster is gone, delete the resources of step 1b. {_LEFTOVER_ENIS}"
+        yield f"Once the cluster is gone, delete its network resources. {_LEFTOVER_ENIS}"
         yield from step.delete
 
 

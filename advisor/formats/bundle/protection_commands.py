@@ -13,20 +13,14 @@ from typing import Final, NamedTuple
 
 from advisor.addons.protections import ACCESS_LOG_BUCKET, LOG_KEY_ARN
 from advisor.formats.aws.writing import log_key
-from advisor.formats.aws.writing.features import (
-    get_control_plane_log_group,
-    round_up_log_retention,
-)
+from advisor.formats.aws.writing.features import get_control_plane_log_group, round_up_log_retention
 from advisor.formats.bundle import protection_stacks as stacks
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.library import Library
-from advisor.formats.steps.step import (
-    Consent,
-    Prose,
-)
+from advisor.formats.steps.step import Consent, Prose
 from advisor.model.design import Design
 from advisor.model.protections import LogGroup, list_encrypted_log_groups
 

@@ -20,25 +20,20 @@ from advisor.formats.bundle.network_prerequisites import (
 )
 from advisor.formats.bundle.network_step import describe_network_creation, describe_network_deletion
 from advisor.formats.bundle.protection_notes import describe_kept_logs, describe_protections
-from advisor.formats.bundle.smoke_script import (
-    SMOKE,
-    list_mirrored_smoke_images,
-    list_smoke_checks,
-)
+from advisor.formats.bundle.smoke_script import SMOKE, list_mirrored_smoke_images, list_smoke_checks
 from advisor.formats.bundle.teardown_script import TEARDOWN
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import get_domain, list_placeholders
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
+from advisor.formats.exporting.readme_sections import CREATE_HEADING, DETAILS_HEADING
 from advisor.formats.exporting.result import Placeholder
 from advisor.formats.steps.blocks import list_step_lines
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Detail, Heading
-from advisor.formats.steps.step import (
-    Prose,
-    Step,
-)
+from advisor.formats.steps.scripts import APPLY_SCRIPT
+from advisor.formats.steps.step import Prose, Step
 from advisor.model.team_addons import list_team_addons
 from advisor.model.vocabulary import IngressController, Tool
 
@@ -75,22 +70,12 @@ class TargetInstructions:
 
 def build_instructions(deployment: Deployment, own: TargetInstructions) -> Instructions:
     """Return what to fill in, the steps in order, and notes."""
+    describe_creation = _describe_script if deployment.has_apply_script else _describe_blocks
     readme = [
         *own.title,
         *_describe_placeholders(deployment, own),
-        Heading("Step 1: Check and prepare the account"),
-        *_describe_preparation(deployment),
-        *describe_network_prerequisites(deployment),
-        *describe_network_creation(deployment),
-        Heading("Step 2: Create the cluster"),
-        *own.create,
-        Heading("Step 3: Install the add-ons"),
-        *_describe_installation(deployment),
-        *own.after_install,
-        Heading("Step 4: Test the cluster"),
-        *_describe_smoke_test(deployment),
-        Command(f"./{SMOKE}"),
-        *describe_additional_regions(deployment.design),
+        *describe_creation(deployment, own),
+        *describe_additional_regions(deployment),
         *describe_ami_updates(deployment, own.ami_updates),
         Heading("Operating notes"),
         *_describe_istio_upgrade(deployment),
@@ -101,6 +86,71 @@ def build_instructions(deployment: Deployment, own: TargetInstructions) -> Instr
     ]
     placeholders = [*list_placeholders(deployment), *own.placeholders]
     return Instructions(own.title, readme, list(_list_file_steps(deployment, own)), placeholders)
+
+
+def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterator[str]:
+    yield from describe_network_prerequisites(deployment)
+    yield CREATE_HEADING
+    yield from _describe_needs(deployment)
+    yield from own.needs
+    yield from _describe_alerts(deployment)
+    yield Command(f"./{APPLY_SCRIPT} --create")
+    yield (
+        "The script lists its steps and asks before it starts. In a pipeline, add --yes. If a step "
+        "fails, fix the cause and run the script again. Omit --create once the cluster exists."
+    )
+    yield from _describe_follow_up(deployment)
+    yield from own.after_install
+    yield DETAILS_HEADING
+    yield from _describe_preparation(deployment)
+    yield from deployment.network_step.explanation if deployment.network_step else ()
+    yield from own.create
+    yield from _describe_addons(deployment)
+    yield _describe_smoke_test(deployment)
+    yield (
+        f"{APPLY_SCRIPT} records finished edits and deletions in the ConfigMap "
+        "kube-system/k8s-advisor-steps, so that it does not repeat them. Until a creation has "
+        f"finished, it keeps the SSM parameter {_name_mark(deployment)}. That needs "
+        f"{_join_words(_list_mark_permissions(deployment))}."
+    )
+
+
+def _name_mark(deployment: Deployment) -> str:
+    return f"/k8s-advisor/{deployment.cluster}/unfinished-creation"
+
+
+def _list_mark_permissions(deployment: Deployment) -> list[str]:
+    permissions = ["ssm:GetParameter", "ssm:PutParameter", "ssm:DeleteParameter"]
+    return (
+        [*permissions, "ssm:AddTagsToResource"] if deployment.design.account.tags else permissions
+    )
+
+
+def _describe_blocks(deployment: Deployment, own: TargetInstructions) -> Iterator[str]:
+    yield Heading("Step 1: Check and prepare the account")
+    yield from _describe_needs(deployment)
+    yield (
+        "Run all commands in one bash or zsh, in the exported folder. Each block stops at its "
+        "first failure. Continue with the next block only if it succeeded."
+    )
+    yield from _describe_preparation(deployment)
+    yield Command(f"./{account_scripts.PREFLIGHT}")
+    if account_scripts.list_lasting_resources(deployment):
+        yield Command(f"./{account_scripts.PREPARE}")
+    yield from describe_network_prerequisites(deployment)
+    yield from describe_network_creation(deployment)
+    yield Heading("Step 2: Create the cluster")
+    yield from own.create
+    yield Heading("Step 3: Install the add-ons")
+    yield from _describe_addons(deployment)
+    yield "If a step fails, fix the cause and run the script again."
+    yield from _describe_alerts(deployment)
+    yield Command(f"./{INSTALL}")
+    yield from _describe_follow_up(deployment)
+    yield from own.after_install
+    yield Heading("Step 4: Test the cluster")
+    yield _describe_smoke_test(deployment)
+    yield Command(f"./{SMOKE}")
 
 
 def _describe_etcd_maintenance(deployment: Deployment, own: TargetInstructions) -> str:
@@ -127,7 +177,7 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
         (
             "Delete the load balancers while their controller still runs. Otherwise they keep "
             "costing money and block the deletion of the VPC. Skip this script if the creation "
-            "failed before step 3."
+            "failed before the add-ons were installed."
         ),
         Command(f"./{TEARDOWN}"),
         "Once that has succeeded, delete the cluster.",
@@ -135,6 +185,10 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
         *describe_network_deletion(deployment),
     ]
     design = deployment.design
+    if deployment.has_apply_script:
+        lines.append(
+            f"If the creation never finished, also delete the SSM parameter {_name_mark(deployment)}."
+        )
     if design.security.runtime_monitoring and not design.network.vpc_id:
         lines.append(
             "If the VPC cannot be deleted, delete the VPC endpoint and the security group that "
@@ -173,7 +227,7 @@ def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> I
         yield "Replace these values in the commands below:"
         yield from (Detail(f"{each.text}: {each.advice}") for each in own.placeholders)
     if unsupported:
-        yield "Change kubernetes.version, or install these add-ons manually:"
+        yield "Change kubernetes.version, or set MANUAL_ADDONS=yes and install these add-ons manually:"
         yield from map(Detail, unsupported)
 
 
@@ -181,19 +235,22 @@ def _name_placeholder(placeholder: Placeholder) -> str:
     return f"{placeholder.field} ({placeholder.text})" if placeholder.text else placeholder.field
 
 
-def _describe_preparation(deployment: Deployment) -> Iterator[str]:
+def _describe_needs(deployment: Deployment) -> Iterator[str]:
     yield from filter(None, _MIRROR_INSTRUCTIONS[deployment.distribution](deployment.design))
-    lasting = account_scripts.list_lasting_resources(deployment)
-    creates = f" {account_scripts.PREPARE} creates {_join_words(lasting)}." if lasting else ""
+    if images := list_mirrored_smoke_images(deployment):
+        yield f"For the smoke test, copy {_join_words(images)} to your mirror."
     tools = [
         f"{_TOOL_TITLES.get(tool, tool).replace('|', ' or ')} {minimum}+"
         for tool, minimum in account_scripts.list_required_tools(deployment).items()
     ]
-    yield (
-        f"You need {_join_words([*tools, 'curl'])}. Run all commands in one bash or zsh, in the "
-        "exported folder. Each block stops at its first failure. Continue with the next block only "
-        "if it succeeded."
-    )
+    if account_scripts.needs_curl(deployment):
+        tools.append("curl")
+    yield f"You need {_join_words(tools)}."
+
+
+def _describe_preparation(deployment: Deployment) -> Iterator[str]:
+    lasting = account_scripts.list_lasting_resources(deployment)
+    creates = f" {account_scripts.PREPARE} creates {_join_words(lasting)}." if lasting else ""
     yield f"{account_scripts.PREFLIGHT} changes nothing.{creates}"
     for bucket in (each for each in deployment.buckets if each.is_public):
         files = "the cluster's OIDC keys" if bucket.holds_oidc_keys else "the checksums of files"
@@ -206,22 +263,17 @@ def _describe_preparation(deployment: Deployment) -> Iterator[str]:
             "The certificate is validated through DNS. If the account has no public hosted zone "
             "for the domain, the script prints the record to create and waits for it."
         )
-    scripts = (account_scripts.PREFLIGHT, *([account_scripts.PREPARE] if lasting else []))
-    yield Command(" && ".join(f"./{name}" for name in scripts))
 
 
-def _describe_installation(deployment: Deployment) -> Iterator[str]:
-    installed = [each for each in deployment.addons if each.chart or each.after or each.urls]
-    listed = (
-        f"This sets up {_join_words([each.title for each in installed])}. " if installed else ""
-    )
-    yield f"{listed}If a step fails, fix the cause and run the script again."
+def _describe_alerts(deployment: Deployment) -> Iterator[str]:
     if deployment.installation.get("alertmanager"):
         yield (
             f"Alerts go to the SNS topic {deployment.design.name}-alerts. Put ALERT_EMAIL=ADDRESS "
             f"before this command, or subscribe your paging service afterwards."
         )
-    yield Command(f"./{INSTALL}")
+
+
+def _describe_follow_up(deployment: Deployment) -> Iterator[str]:
     if any(addon.gitops for addon in deployment.addons):
         yield (
             f"The script writes the add-ons that GitOps manages to "
@@ -229,6 +281,13 @@ def _describe_installation(deployment: Deployment) -> Iterator[str]:
             f"your Git repository, now and after each later run."
         )
     yield from list_step_lines(Step("", list(_describe_manual_dns(deployment))))
+
+
+def _describe_addons(deployment: Deployment) -> Iterator[str]:
+    if titles := [
+        each.title for each in deployment.addons if each.chart or each.after or each.urls
+    ]:
+        yield f"{INSTALL} sets up {_join_words(titles)}."
     if charted := next((each for each in deployment.addons if _takes_overrides(each)), None):
         yield (
             f"To change an add-on's Helm values, put yours in a file such as "
@@ -286,10 +345,8 @@ def _describe_istio_upgrade(deployment: Deployment) -> Iterator[str]:
         )
 
 
-def _describe_smoke_test(deployment: Deployment) -> Iterator[str]:
-    yield f"This checks {_join_words(list_smoke_checks(deployment))}."
-    if images := list_mirrored_smoke_images(deployment):
-        yield f"First copy {_join_words(images)} to your mirror."
+def _describe_smoke_test(deployment: Deployment) -> str:
+    return f"{SMOKE} checks {_join_words(list_smoke_checks(deployment))}."
 
 
 def _join_words(words: Sequence[str]) -> str:

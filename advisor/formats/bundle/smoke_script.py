@@ -99,7 +99,9 @@ def _list_commands(deployment: Deployment) -> Iterator[str]:
     yield f"NAMESPACE={SMOKE_NAMESPACE}"
     yield f"IMAGE={format_command(_get_image(design))}"
     yield 'reject_arguments "$@"'
-    yield "check_tools aws kubectl curl"
+    yield (
+        "check_tools aws kubectl curl" if has_http_check(deployment) else "check_tools aws kubectl"
+    )
     yield "check_placeholders"
     yield "stop_on_problems"
     yield "connect"
@@ -138,6 +140,11 @@ def _has_volumes(design: Design) -> bool:
 
 def _has_mesh(deployment: Deployment) -> bool:
     return any("mesh.kind" in addon.delivers for addon in deployment.addons)
+
+
+def has_http_check(deployment: Deployment) -> bool:
+    """Return whether the script sends a request through the load balancer."""
+    return _find_ingress(deployment) is not None
 
 
 def _find_ingress(deployment: Deployment) -> Addon | None:

@@ -18,10 +18,7 @@ from advisor.formats.bundle.protection_commands import detach_web_acl
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.history import History
-from advisor.formats.steps.step import (
-    Resource,
-    Step,
-)
+from advisor.formats.steps.step import Resource, Step
 
 _STACK: Final = "stack"
 _WEB_ACL: Final = "web ACL"

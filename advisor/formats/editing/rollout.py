@@ -15,12 +15,7 @@ from advisor.formats.input_files import InputFile
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.calls import Expansion, Word, format_word
 from advisor.formats.steps.lines import Command
-from advisor.formats.steps.step import (
-    Consent,
-    Notice,
-    Procedure,
-    Prose,
-)
+from advisor.formats.steps.step import Consent, Notice, Procedure, Prose
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.formats.yaml.documents import Tree, parse_documents
 

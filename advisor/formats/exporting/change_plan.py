@@ -8,14 +8,7 @@ from typing import Any, NamedTuple
 
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, Word
-from advisor.formats.steps.step import (
-    Lifecycle,
-    Notice,
-    Procedure,
-    Prose,
-    Resource,
-    Step,
-)
+from advisor.formats.steps.step import Lifecycle, Notice, Procedure, Prose, Resource, Step
 
 
 class CreationGuard(NamedTuple):

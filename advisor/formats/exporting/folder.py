@@ -11,19 +11,16 @@ from advisor.formats.exporting import folder_scripts, standbys
 from advisor.formats.exporting.change_steps import add_first_steps
 from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment
-from advisor.formats.exporting.folder_scripts import get_folder_plan, render_folder_scripts
+from advisor.formats.exporting.folder_scripts import render_folder_scripts
 from advisor.formats.exporting.network_limits import describe_network_limits
+from advisor.formats.exporting.readme_sections import list_readme_lines
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Command, Detail, Heading
-from advisor.formats.steps.summary import ListedStep, list_notice_texts, summarize_steps
+from advisor.formats.steps.summary import ListedStep
 from advisor.model.document import write_design
 from advisor.model.folder_design import convert_to_folder_design
-from advisor.model.markdown import (
-    escape_literal,
-    format_code_block,
-    format_markdown_rows,
-)
+from advisor.model.markdown import escape_literal, format_code_block, format_markdown_rows
 from advisor.plan.address_table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
 
 README: Final = "README.md"
@@ -111,13 +108,12 @@ def find_first_step(export: Export) -> tuple[str, ...]:
 
 
 def _render_readme(export: Export, files: Sequence[ExportFile]) -> str:
-    title, *lines = export.header or (f"Export for {export.target}",)
+    title = export.header[0] if export.header else f"Export for {export.target}"
     return _join_blocks(
         f"# {escape_literal(title)}",
         f"**Warning:** {escape_literal(export.version_warning)}" if export.version_warning else "",
-        *_render_header_markdown(lines),
+        *_render_header_markdown(list_readme_lines(export)),
         *_render_manual_steps(export),
-        *_render_change_section(export),
         *_render_address_table(export),
         *_render_network_limits(export),
         "## Files",
@@ -140,20 +136,6 @@ def _render_network_limits(export: Export) -> Iterator[str]:
     if export.design and export.addresses and (limits := [*describe_network_limits(export.design)]):
         yield "## Network limits"
         yield "\n".join(f"- {limit}" for limit in limits)
-
-
-def _render_change_section(export: Export) -> Iterator[str]:
-    if not export.change_steps:
-        return
-    design = DESIGN_FILE if export.holds_design else "the design"
-    introduction = (
-        f"Edit {design} and export it to this folder again. The export prints what changes, "
-        "and adds any further steps here. They also work if you skipped an earlier export. "
-        "For a new Kubernetes version, follow k8s-advisor upgrade first."
-    )
-    procedure = get_folder_plan(export).procedure
-    steps = [*list_notice_texts(procedure), *summarize_steps(procedure, f"./{CHANGE_SCRIPT}")]
-    yield from _render_header_markdown([Heading("Change the cluster"), introduction, *steps])
 
 
 def _render_listed_step(step: ListedStep) -> str:

@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.exporting.auto_mode_switch import describe_auto_mode_switch
+from advisor.formats.exporting.cluster_steps.guards import require_erasing_consent, require_variable
 from advisor.formats.exporting.erased_volumes import list_erasing_edits
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import REPLACED, SCALED_IN, describe_erased_volumes
 from advisor.formats.exporting.node_pools import KARPENTER_NODE_CLASS, NODE_POOL
-from advisor.formats.steps.calls import Expansion, call_program
-from advisor.formats.steps.step import Consent, Notice, Once, Procedure, Prose, Step
+from advisor.formats.steps.step import Consent, Notice, Procedure, Prose, Step
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 
@@ -35,16 +35,16 @@ def add_guards(
     kinds = [SCALED_IN] if asks_before_erasing else [SCALED_IN, REPLACED]
     erased = sorted({name for kind in kinds for name in history.list_current(kind)})
     orphaned = list(_describe_orphaned_nodes(design, history))
+    undrained = [*undrained_groups, *orphaned]
     switch = describe_auto_mode_switch(design, history)
     parts = [
-        _require_variable(
-            "ERASE_LOCAL_VOLUMES",
-            "you accept that local volumes are erased",
+        _explain_guard(
+            require_erasing_consent(list_erasing_edits(erased, history)),
             describe_erased_volumes(erased),
-            list_erasing_edits(erased, history),
         ),
-        _require_variable(
-            "OLD_NODES_DRAINED", "you have drained the old nodes", [*undrained_groups, *orphaned]
+        _explain_guard(
+            require_variable("OLD_NODES_DRAINED", "you have drained the old nodes", undrained),
+            undrained,
         ),
         Procedure(notices=[] if orphaned else list(_announce_node_pool_deletion(procedure))),
         Procedure(notices=[Notice(Prose(text, Consent.PERSON)) for text in switch]),
@@ -57,18 +57,11 @@ def add_guards(
     )
 
 
-def _require_variable(
-    name: str, condition: str, warnings: Sequence[str], edits: Sequence[str] = ()
-) -> Procedure:
-    """The variable is the consent, so ``--yes`` may pass the warnings."""
-    if not warnings:
-        return Procedure()
-    test = call_program(Expansion("["), Expansion(f'"${{{name}-}}"'), "=", "yes", Expansion("]"))
-    once = Once(name, [warnings, edits], lasts_whole_run=True)
-    return Procedure(
-        [Step(f"Stop unless {condition} and set {name}=yes", [test], once=once)],
-        [Notice(Prose(text, Consent.REVIEW), once.settings) for text in warnings],
-    )
+def _explain_guard(guard: Step, warnings: Sequence[str]) -> Procedure:
+    """The guard's variable is the consent, so ``--yes`` may pass the warnings."""
+    settings = guard.once.settings if guard.once else None
+    notices = [Notice(Prose(text, Consent.REVIEW), settings) for text in warnings]
+    return Procedure([guard] if warnings else [], notices)
 
 
 def _describe_orphaned_nodes(design: Design | None, history: History) -> Iterator[str]:

@@ -88,6 +88,8 @@ class Export:
     """Whether a folder gets the design as a file. An edit of imported files has no need of one."""
     version_warning: str = field(default="", compare=False)
     """Set if the Kubernetes version is past standard support on the day of the export."""
+    estimate: str = field(default="", compare=False)
+    """What the README says about the monthly cost."""
     folder_plan: FolderPlan | None = field(default=None, compare=False, repr=False)
     """The typed steps, of which ``change_steps`` is the form for pasting."""
     render_creation: Callable[[], Sequence[str]] | None = field(

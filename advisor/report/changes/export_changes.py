@@ -17,11 +17,13 @@ from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
 from advisor.formats.exporting.folder_scripts import get_folder_plan
+from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.formats.steps.lines import Detail, Heading
-from advisor.formats.steps.summary import quote_script_path, summarize_steps
+from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.scripts import APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE
+from advisor.formats.steps.summary import list_notice_texts, quote_script_path, summarize_steps
 from advisor.model.derived_fields import is_derived
-from advisor.model.design import UNREAD_SWITCHES, Application, Design
+from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.model.ingress_traffic import list_public_defaults
 from advisor.plan.replication import list_additional_cluster_regions
@@ -37,6 +39,10 @@ if TYPE_CHECKING:
 _MAX_FIELDS: Final = 30
 _MAX_FILES: Final = 8
 _DESCRIPTION: Final = ("title", "story", "sources", "notes")
+
+
+class ApplyCommand(Command):
+    """The one command that follows an export to a folder."""
 
 
 def describe_changes(
@@ -91,7 +97,8 @@ def describe_changed_files(update: FolderUpdate) -> Iterator[str]:
 
 def _rank_file(name: str) -> tuple[bool, str]:
     """The files that are deployed come before those that only describe them."""
-    return name.endswith((".md", DESIGN_FILE, CHANGE_SCRIPT)), name
+    scripts = (CHANGE_SCRIPT, APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE)
+    return name.endswith((".md", DESIGN_FILE, *scripts)), name
 
 
 def list_changed_needs(update: FolderUpdate) -> list[FieldChange]:
@@ -129,14 +136,26 @@ def _describe_effects(changes: ExportChanges, effects: FileEffects) -> Iterator[
 
 
 def list_apply_steps(update: FolderUpdate, folder: Path = Path()) -> tuple[str, ...]:
-    """Return the numbered steps and their script; none if the cluster is unchanged."""
+    """Return the script that applies the export; nothing if the cluster is unchanged."""
     if not (update.changes_cluster and update.export.change_steps):
         return ()
+    return (*_describe_script(update.export, folder), *_iter_region_steps(update, folder))
+
+
+def format_apply_command(export: Export, folder: Path, option: str) -> Command | None:
+    """Return the command that runs the folder's ``apply.sh``, if it has one."""
+    if get_folder_plan(export).lifecycle is None:
+        return None
+    return ApplyCommand(f"{quote_script_path(folder / APPLY_SCRIPT)} {option}")
+
+
+def _describe_script(export: Export, folder: Path) -> list[str]:
+    """With receipts, only the cluster knows which steps are pending."""
+    if command := format_apply_command(export, folder, "--plan"):
+        return ["List the pending steps. To run them, omit --plan.", command]
+    procedure = get_folder_plan(export).procedure
     script = quote_script_path(folder / CHANGE_SCRIPT)
-    return (
-        *summarize_steps(get_folder_plan(update.export).procedure, script),
-        *_iter_region_steps(update, folder),
-    )
+    return [*list_notice_texts(procedure), *summarize_steps(procedure, script)]
 
 
 def _iter_region_steps(update: FolderUpdate, folder: Path) -> Iterator[str]:
@@ -147,13 +166,16 @@ def _iter_region_steps(update: FolderUpdate, folder: Path) -> Iterator[str]:
     for name, region in update.export.regions.items():
         prefix = f"{REGIONS_FOLDER}{name}/"
         is_changed = any(file.startswith(prefix) for file in update.regenerated)
-        if name not in existing:
-            yield f"To create the cluster in {name}, follow {folder / prefix / README}."
+        readme, has_apply_script = folder / prefix / README, bool(get_folder_plan(region).lifecycle)
+        if name not in existing and has_apply_script:
+            yield f"One of its steps creates the cluster in {name}. First read {readme}."
+        elif name not in existing:
+            yield f"To create the cluster in {name}, follow {readme}."
         elif is_changed and region.change_steps:
             yield Heading(f"Apply it in {name} too")
-            yield "Switch to the kubectl context of that cluster first."
-            script = quote_script_path(folder / prefix / CHANGE_SCRIPT)
-            yield from summarize_steps(get_folder_plan(region).procedure, script)
+            if not has_apply_script:
+                yield "Switch to the kubectl context of that cluster first."
+            yield from _describe_script(region, folder / prefix)
 
 
 def format_changes(
@@ -168,7 +190,12 @@ def format_changes(
 def format_apply_steps(
     update: FolderUpdate, screen: Screen, folder: Path = Path()
 ) -> Iterator[str]:
-    """Yield ``list_apply_steps`` for a terminal. Commands are not wrapped."""
+    """Yield the command that changes or creates the cluster. Commands are not wrapped."""
+    creation, design = format_apply_command(update.export, folder, "--create"), update.export.design
+    is_new = design is not None and not cluster_exists(design) and not update.new_cluster_reasons
     if steps := list_apply_steps(update, folder):
         yield from screen.wrap("To apply this to a running cluster:", Style.BOLD)
+    elif creation and is_new:
+        yield from (*screen.wrap("To create the cluster:", Style.BOLD), "")
+        steps = (creation,)
     yield from format_steps(steps, screen.wrap)

@@ -14,6 +14,7 @@ from textual.content import Content
 from advisor.formats.exporting.command_blocks import CONTINUE_ON_SUCCESS, format_steps
 from advisor.formats.exporting.steps import ListedStep
 from advisor.formats.steps.lines import Command
+from advisor.report.changes.export_changes import ApplyCommand
 from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
 from advisor.tui.screens.export_rows import join_lines
 from advisor.tui.theme import MUTED
@@ -33,6 +34,9 @@ def preview_steps(steps: Sequence[str], guide: str) -> Source:
 
 def describe_script(steps: Sequence[str]) -> str:
     """Name the script that runs ``steps``; empty if they are commands to paste."""
+    first = next((line for line in steps if isinstance(line, Command)), None)
+    if isinstance(first, ApplyCommand):
+        return f"Next, run {first}"
     listed = dropwhile(lambda line: not isinstance(line, ListedStep), steps)
     script = next((line for line in listed if isinstance(line, Command)), None)
     return f"To change the running cluster, run {script}" if script else ""

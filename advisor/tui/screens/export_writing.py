@@ -25,12 +25,14 @@ from advisor.actions.export.tool_choice import describe_target
 from advisor.actions.export_history.placeholders import had_placeholders
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
+from advisor.formats.exporting.readme_sections import CREATE_HEADING
 from advisor.formats.steps.lines import Command
 from advisor.inputs.overlap import list_input_files
 from advisor.model.design import cluster_exists
 from advisor.report.changes.export_changes import (
     describe_changed_files,
     describe_changes,
+    format_apply_command,
     list_apply_steps,
 )
 from advisor.report.changes.node_pool_counts import name_exported_setting
@@ -272,6 +274,8 @@ async def _render_page(app: App[Any], noun: str, render: Callable[[], str]) -> s
 
 def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[str, ...]:
     """Return the commands that deploy what was written to ``path``."""
+    if folder and (command := format_apply_command(export, path, "--create")):
+        return CREATE_HEADING, f"First read {README}. The script asks before it starts.", command
     if folder:
         steps = list_creation_steps(export)
         return (

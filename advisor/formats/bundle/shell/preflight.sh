@@ -460,3 +460,11 @@ report_readiness() {
     pass "No check failed. Read the warnings before you deploy."
   fi
 }
+
+report_manual_addon() {
+  if [ "${MANUAL_ADDONS:-}" = yes ]; then
+    warn "$1"
+  else
+    problem "$1" "To go on and manage it yourself, set MANUAL_ADDONS=yes."
+  fi
+}

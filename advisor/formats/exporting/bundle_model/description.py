@@ -16,9 +16,7 @@ from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.steps.calls import Call
-from advisor.formats.steps.step import (
-    Prose,
-)
+from advisor.formats.steps.step import Prose
 from advisor.model.design import Design
 from advisor.plan.layout import cache_per_design
 

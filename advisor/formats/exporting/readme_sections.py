@@ -1,0 +1,97 @@
+"""The parts of a folder's README that follow from its design and its steps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import takewhile
+from typing import Final
+
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, get_folder_plan
+from advisor.formats.exporting.result import Export
+from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.scripts import APPLY_SCRIPT
+from advisor.formats.steps.step import Phase, Procedure
+from advisor.formats.steps.summary import list_notice_texts, list_numbered_steps, summarize_steps
+from advisor.model.design import Design, is_imported
+from advisor.model.infrastructure import NodePool
+from advisor.model.vocabulary import PoolKind
+from advisor.plan.layout import control_plane_zones, zones_in_use
+
+CREATE_HEADING: Final = Heading("Create the cluster")
+DETAILS_HEADING: Final = Heading(f"What {APPLY_SCRIPT} does")
+_AUTOMATIC_KINDS: Final = {
+    PoolKind.KARPENTER: "Karpenter",
+    PoolKind.AUTO_MODE: "Auto Mode",
+    PoolKind.FARGATE: "Fargate",
+}
+
+
+def list_readme_lines(export: Export) -> list[str]:
+    """Return the instructions below the title, with the cluster first."""
+    lines = list(export.header[1:])
+    plan = get_folder_plan(export)
+    if DETAILS_HEADING in lines:
+        position = lines.index(DETAILS_HEADING)
+        lines[position : position + 1] = (
+            *_describe_change(export),
+            DETAILS_HEADING,
+            *_describe_steps(plan.procedure),
+        )
+    else:
+        lines += _describe_change(export)
+    subtitle = list(takewhile(lambda line: not isinstance(line, Heading | Command), lines))
+    return [*subtitle, *_describe_cluster(export.design), export.estimate, *lines[len(subtitle) :]]
+
+
+def _describe_cluster(design: Design | None) -> Iterator[str]:
+    if design is None or is_imported(design):  # it has stand-ins for what its files do not say
+        return
+    version, plane = design.kubernetes.version, design.control_plane
+    yield Detail(f"Kubernetes {version} in {', '.join(zones_in_use(design))}")
+    if plane.managed:
+        yield Detail("Control plane: Amazon EKS")
+    else:
+        yield Detail(f"Control plane: {len(control_plane_zones(design))} x {plane.instance_type}")
+    if groups := [f"{pool.name} ({_describe_nodes(pool)})" for pool in design.nodes.pools]:
+        yield Detail(f"Node groups: {', '.join(groups)}")
+
+
+def _describe_nodes(pool: NodePool) -> str:
+    if pool.kind in _AUTOMATIC_KINDS:
+        return _AUTOMATIC_KINDS[pool.kind]
+    count = f"{pool.min} to {pool.max}" if pool.min < pool.max else str(pool.max)
+    nodes = f"{count} x {pool.instance_types[0]}"
+    return f"{nodes} or others" if pool.instance_types[1:] else nodes
+
+
+def _describe_change(export: Export) -> Iterator[str]:
+    if not export.change_steps:
+        return
+    plan, design = get_folder_plan(export), DESIGN_FILE if export.holds_design else "the design"
+    yield Heading("Change the cluster")
+    yield (
+        f"Edit {design} and export it to this folder again. The export prints what changes. The "
+        "script also works if you skipped an earlier export. For a new Kubernetes version, follow "
+        "k8s-advisor upgrade first."
+    )
+    if export.change_warnings:
+        yield "Warning: on a cluster that runs the previous export,"
+        yield from map(Detail, export.change_warnings)
+    if plan.lifecycle:
+        yield "This lists the pending steps and changes nothing. To run them, omit --plan."
+        yield Command(f"./{APPLY_SCRIPT} --plan")
+    else:
+        yield from list_notice_texts(plan.procedure)
+        yield from summarize_steps(plan.procedure, f"./{CHANGE_SCRIPT}")
+
+
+def _describe_steps(procedure: Procedure) -> Iterator[str]:
+    """Only the cluster knows which of the edits are pending, so their steps are left out."""
+    yield "If you want only the configuration files, these are the main commands of a creation:"
+    creation = procedure.select_steps(Phase.CREATION)
+    yield from list_numbered_steps(creation)
+    change = [s for s in procedure.steps if s.phase is Phase.CHANGE and not (s.once or s.deletes)]
+    if listed := list(list_numbered_steps([step for step in change if step.command])):
+        yield "A change uses these, and any that the edit needs:"
+        yield from listed
