@@ -101,6 +101,11 @@ class WizardContext:
 
         return next((tool for tool in Tool if tool == self.export_target), None)
 
+    @property
+    def exports_to_terminal(self) -> bool:
+        """Whether no file or program waits for the export. Textual replaces ``sys.stdout``."""
+        return self.export_output is None and bool(sys.__stdout__ and sys.__stdout__.isatty())
+
     def load_listed(self, name: str) -> LoadedDesign:
         """Load a saved design or preset that was picked from a list, never a path of that name."""
         return (self.load_by_name or self.load)(name)

@@ -173,6 +173,14 @@ class AdvisorApp(StartingApp):
                 hint=f"Run `k8s-advisor --export {target} DESIGN` to export without the wizard.",
             )
         sys.stderr.writelines(f"{note}\n" for note in self._export_notes)  # the screen is gone
+        written = self.work.storage.describe_written_folder()
+        if written and self.opening.exports_to_terminal:
+            from advisor.formats.exporting.command_blocks import format_steps
+
+            sys.stderr.writelines(
+                f"{line}\n" for line in format_steps(written, lambda line: [line])
+            )
+            return result
         reference = self.work.origin if self.work.is_saved else ""
         return WizardResult(ExitCode.OK, self.work.design, reference, self.work.export_target)
 

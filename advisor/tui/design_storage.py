@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,11 +15,7 @@ from advisor.recommend.estimates import mark_default_estimates
 from advisor.session import apply_changes
 from advisor.store.designs import SavedDesignFile
 from advisor.store.files import compute_digest, is_path, read_destination, slugify_design_name
-from advisor.store.origins import (
-    find_design_folder,
-    make_relative,
-    save_original_file,
-)
+from advisor.store.origins import find_design_folder, make_relative, save_original_file
 from advisor.store.recovery import Autosave, RecoveredDesign
 
 if TYPE_CHECKING:
@@ -47,6 +44,7 @@ class DesignStorage:
         self._catalog, self._read_only = opening.catalog, opening.read_only
         self._autosave: Autosave = opening.recoveries.begin()
         self._given_up = self._is_written = False
+        self._next_steps: tuple[Design | None, tuple[str, ...]] = None, ()
         self._written_folder = ("", "")
         """The target and the folder of the last export."""
 
@@ -197,6 +195,17 @@ class DesignStorage:
             return str(file.parent)
         target, folder = self._written_folder
         return folder if target == self._work.export_target else ""
+
+    def note_next_steps(self, steps: Sequence[str]) -> None:
+        """Record what follows the folder that was just written."""
+        self._next_steps = self._work.design, tuple(steps)
+
+    def describe_written_folder(self) -> tuple[str, ...]:
+        """Return the folder and its next steps, unless the design has changed since the write."""
+        (target, folder), (design, steps) = self._written_folder, self._next_steps
+        if (target, design) != (self._work.export_target, self._work.design):
+            return ()
+        return f"The export is in {folder}.", *steps
 
     def note_folder_export(self, folder: Path, design_data: bytes | None) -> None:
         """Record that ``folder`` was written, with ``design_data`` as its design file."""

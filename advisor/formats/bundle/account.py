@@ -21,7 +21,7 @@ from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.steps.calls import Expansion, call_function
+from advisor.formats.steps.calls import Call, Expansion, call_function, call_program
 from advisor.formats.steps.library import BASICS
 from advisor.formats.steps.step import Consent, Mode, Notice, Once, Prose, Step
 from advisor.model.company import Account
@@ -70,14 +70,14 @@ def list_bucket_tag_commands(name: str, region: str, account: Account) -> list[s
     return [format_command("tag_bucket", name, region)] if account.tags else []
 
 
-def list_completion_commands(deployment: Deployment) -> Iterator[str]:
+def list_completion_commands(deployment: Deployment) -> Iterator[str | Call]:
     """Yield the commands for the resources that EKS or the target creates without the settings."""
     account = deployment.design.account
     if account.tags and deployment.distribution == Distribution.EKS:
         yield "tag_cluster_security_group"
     if account.permissions_boundary:
         for role in deployment.roles_without_boundary:
-            yield format_command("set_boundary", role, account.permissions_boundary)
+            yield call_program("set_boundary", role, account.permissions_boundary)
 
 
 def add_tag_change(plan: ChangePlan, design: Design, history: History) -> ChangePlan:

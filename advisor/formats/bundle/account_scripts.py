@@ -26,6 +26,7 @@ from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.calls import Call, call_program
 from advisor.model.company import Account
 from advisor.plan.control_plane import NONCURRENT_VERSION_DAYS
 from advisor.plan.replication import backup_regions
@@ -69,44 +70,44 @@ def render_preflight_script(deployment: Deployment) -> ExportFile:
     )
 
 
-def _list_preflight_commands(deployment: Deployment) -> Iterator[str]:
+def _list_preflight_commands(deployment: Deployment) -> Iterator[str | Call]:
     design = deployment.design
     yield 'reject_arguments "$@"'
+    yield from _list_offline_checks(deployment)
+    yield "stop_on_problems\n"
+    yield call_program("check_kubectl_skew", get_kubernetes_minor(design))
+    yield from list_account_checks(design.account)
+    yield 'check_account "${EXPECTED_ACCOUNT_ID:-}"'
+    for region in filter(needs_opt_in, _list_regions_with_copies(deployment)):
+        yield call_program("check_backup_region", region)
+    yield from list_capacity_checks(deployment)
+    for field, name in dict.fromkeys(_list_bucket_names(deployment)):
+        yield call_program("check_bucket", field, name)
+    yield from _check_public_buckets(deployment)
+    plane = design.control_plane
+    if not plane.managed and has_dns_zone(design) and plane.dns_zone:
+        zone = plane.dns_zone.rstrip(".")
+        yield call_program("check_hosted_zone", "control_plane.dns_zone", zone)
+    if deployment.installation.get("external-dns"):
+        yield call_program("check_hosted_zone", "load_balancing.domain", get_domain(design))
+    if deployment.routing and deployment.routing.checks_hosts:  # the checkers use public DNS
+        yield call_program("check_hosted_zone", "regions.dns_routing", get_domain(design), "public")
+    issuer = deployment.installation.get("cert-manager")
+    if issuer and issuer.credentials:  # Let's Encrypt reads the challenge from public DNS.
+        yield call_program("check_hosted_zone", "load_balancing.tls", get_domain(design), "public")
+    yield "stop_on_problems"
+    yield "report_readiness"
+
+
+def _list_offline_checks(deployment: Deployment) -> Iterator[str | Call]:
     for tool, minimum in list_required_tools(deployment).items():
-        yield format_command("check_version", tool, minimum)
+        yield call_program("check_version", tool, minimum)
     if needs_curl(deployment):
         yield "check_tools curl"
     yield "check_placeholders"
     for addon in deployment.installation.addons:
         if addon.unsupported:
-            yield format_command("report_manual_addon", f"kubernetes.version: {addon.unsupported}")
-    yield "stop_on_problems\n"
-    yield format_command("check_kubectl_skew", get_kubernetes_minor(design))
-    yield from list_account_checks(design.account)
-    yield 'check_account "${EXPECTED_ACCOUNT_ID:-}"'
-    for region in filter(needs_opt_in, _list_regions_with_copies(deployment)):
-        yield format_command("check_backup_region", region)
-    yield from list_capacity_checks(deployment)
-    for field, name in dict.fromkeys(_list_bucket_names(deployment)):
-        yield format_command("check_bucket", field, name)
-    yield from _check_public_buckets(deployment)
-    plane = design.control_plane
-    if not plane.managed and has_dns_zone(design) and plane.dns_zone:
-        zone = plane.dns_zone.rstrip(".")
-        yield format_command("check_hosted_zone", "control_plane.dns_zone", zone)
-    if deployment.installation.get("external-dns"):
-        yield format_command("check_hosted_zone", "load_balancing.domain", get_domain(design))
-    if deployment.routing and deployment.routing.checks_hosts:  # the checkers use public DNS
-        yield format_command(
-            "check_hosted_zone", "regions.dns_routing", get_domain(design), "public"
-        )
-    issuer = deployment.installation.get("cert-manager")
-    if issuer and issuer.credentials:  # Let's Encrypt reads the challenge from public DNS.
-        yield format_command(
-            "check_hosted_zone", "load_balancing.tls", get_domain(design), "public"
-        )
-    yield "stop_on_problems"
-    yield "report_readiness"
+            yield call_program("report_manual_addon", f"kubernetes.version: {addon.unsupported}")
 
 
 def _check_public_buckets(deployment: Deployment) -> list[str]:
@@ -180,7 +181,7 @@ def list_lasting_resources(deployment: Deployment) -> list[str]:
     return [name for name, is_created in resources.items() if is_created]
 
 
-def _list_bucket_commands(deployment: Deployment) -> Iterator[str]:
+def _list_bucket_commands(deployment: Deployment) -> Iterator[str | Call]:
     design, region = deployment.design, deployment.design.placement.region
     account = design.account
     replicated = backups.list_replicated_buckets(deployment)
@@ -191,10 +192,10 @@ def _list_bucket_commands(deployment: Deployment) -> Iterator[str]:
         yield from _create_bucket(bucket.name, region, versioned, bucket.expiration_days, account)
         if bucket.holds_oidc_keys:
             policy = _build_oidc_bucket_policy(bucket, region)
-            yield format_command("publish_bucket", bucket.name, _to_json(policy))
+            yield call_program("publish_bucket", bucket.name, _to_json(policy))
         if bucket.holds_kops_assets:
             policy = _build_asset_bucket_policy(bucket, region)
-            yield format_command("publish_bucket", bucket.name, _to_json(policy))
+            yield call_program("publish_bucket", bucket.name, _to_json(policy))
     for bucket in replicated:
         for other in backup_regions(design):
             name = get_replica_name(bucket.name, other)
@@ -203,14 +204,14 @@ def _list_bucket_commands(deployment: Deployment) -> Iterator[str]:
         yield from _create_bucket(name, location, True, 0, account)
 
 
-def _list_prepare_commands(deployment: Deployment) -> Iterator[str]:
+def _list_prepare_commands(deployment: Deployment) -> Iterator[str | Call]:
     if checks := _check_public_buckets(deployment):
         yield from (*checks, "stop_on_problems")
     yield from _list_bucket_commands(deployment)
     yield from _list_backup_commands(deployment)
     if deployment.secrets_key_alias:
         yield "\nstep 'KMS key for Secrets'"
-        yield format_command("deploy_stack", get_key_stack_name(deployment), KEY_STACK_FILE)
+        yield call_program("deploy_stack", get_key_stack_name(deployment), KEY_STACK_FILE)
     yield from list_preparation_commands(deployment)
     if _needs_spot_role(deployment):
         yield "\nstep 'Service-linked role for EC2 Spot'"
@@ -223,7 +224,7 @@ def _list_prepare_commands(deployment: Deployment) -> Iterator[str]:
         yield "create_prometheus_workspace"
     if "CERTIFICATE_ARN" in deployment.installation.placeholders:
         yield "\nstep 'ACM certificate'"
-        yield format_command("request_certificate", get_domain(deployment.design))
+        yield call_program("request_certificate", get_domain(deployment.design))
 
 
 def _needs_spot_role(deployment: Deployment) -> bool:
@@ -234,16 +235,16 @@ def _needs_spot_role(deployment: Deployment) -> bool:
 
 def _create_bucket(
     name: str, region: str, versioned: bool, expiration_days: int, account: Account
-) -> Iterator[str]:
-    yield format_command("create_bucket", name, region)
+) -> Iterator[str | Call]:
+    yield call_program("create_bucket", name, region)
     yield from list_bucket_tag_commands(name, region, account)
     actions: dict[str, Any] = {"Expiration": {"Days": expiration_days}} if expiration_days else {}
     if versioned:
-        yield format_command("enable_versioning", name, region)
+        yield call_program("enable_versioning", name, region)
         actions["NoncurrentVersionExpiration"] = {"NoncurrentDays": NONCURRENT_VERSION_DAYS}
     if actions:
         rule = {"ID": "expire", "Status": "Enabled", "Filter": {"Prefix": ""}, **actions}
-        yield format_command("set_lifecycle", name, region, _to_json({"Rules": [rule]}))
+        yield call_program("set_lifecycle", name, region, _to_json({"Rules": [rule]}))
 
 
 def _build_oidc_bucket_policy(bucket: Bucket, region: str) -> dict[str, Any]:
@@ -270,21 +271,21 @@ def _build_asset_bucket_policy(bucket: Bucket, region: str) -> dict[str, Any]:
     )
 
 
-def _list_backup_commands(deployment: Deployment) -> Iterator[str]:
+def _list_backup_commands(deployment: Deployment) -> Iterator[str | Call]:
     design, region = deployment.design, deployment.design.placement.region
     if backups.build_backup_stack(deployment) is None:
         return
     yield "\nstep 'Backups'"
     if backups.needs_backup_plan(design, deployment.installation):
         for each in (region, *backup_regions(design)):
-            yield format_command("create_vault", backups.get_vault_name(design), each)
+            yield call_program("create_vault", backups.get_vault_name(design), each)
     stack = backups.get_backup_stack_name(design)
-    yield format_command("deploy_stack", stack, backups.BACKUP_STACK_FILE)
+    yield call_program("deploy_stack", stack, backups.BACKUP_STACK_FILE)
     for bucket in backups.list_replicated_buckets(deployment):
         rules = backups.build_replication_rules(bucket, design, get_aws_partition(region))
         output = backups.REPLICATION_ROLE_OUTPUT
-        yield format_command("look_up", "REPLICATION_ROLE", "stack_output", stack, output)
-        yield format_command("replicate_bucket", bucket.name, _to_json(rules))
+        yield call_program("look_up", "REPLICATION_ROLE", "stack_output", stack, output)
+        yield call_program("replicate_bucket", bucket.name, _to_json(rules))
 
 
 def _to_json(value: Any) -> str:

@@ -15,8 +15,9 @@ from advisor.formats.bundle.script import format_assignments, render_script
 from advisor.formats.exporting.bundle_model.description import SMOKE_NAMESPACE, Deployment
 from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.result import ExportFile
-from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.storage_class import WITH_IOPS, WITH_THROUGHPUT
+from advisor.formats.steps.calls import Call, call_program
+from advisor.formats.steps.definitions import format_assignment
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode
 from advisor.plan.failover import copies_snapshots
@@ -39,7 +40,9 @@ def render_failover_script(deployment: Deployment, routing: Routing) -> ExportFi
     )
 
 
-def _list_commands(deployment: Deployment, routing: Routing, restores: bool) -> Iterator[str]:
+def _list_commands(
+    deployment: Deployment, routing: Routing, restores: bool
+) -> Iterator[str | Call]:
     yield from format_assignments(
         SWITCH=get_switch_name(routing.primary),
         SWITCH_NAMESPACE=SWITCH_NAMESPACE,
@@ -55,7 +58,7 @@ def _list_commands(deployment: Deployment, routing: Routing, restores: bool) -> 
     yield "\nstep 'Check the standby'"
     yield from ("check_switch", "find_hosts", "find_workloads")
     if restores:
-        yield format_command("plan_restore", get_vault_name(routing.primary))
+        yield call_program("plan_restore", get_vault_name(routing.primary))
     yield from ("stop_on_problems", "confirm")
     if restores:
         yield "\nstep 'Restore the volumes'"
@@ -87,8 +90,8 @@ def _list_volume_settings(deployment: Deployment) -> Iterator[str]:
         SKIPPED_NAMESPACES=" ".join(skipped),
     )
     zones = deduplicate([zone for pool in design.nodes.pools for zone in pool_zones(pool, design)])
-    yield f"ZONES=({format_command(*zones)})"
-    yield f"VOLUME_OPTIONS=({format_command(*list_volume_options(design))})"
+    yield format_assignment("ZONES", tuple(zones))
+    yield format_assignment("VOLUME_OPTIONS", tuple(list_volume_options(design)))
     yield "VOLUME_TAGS=("  # a cluster name has no quote
     yield from (f"  'Key={key},Value={value}'" for key, value in tags.items())
     yield ")"

@@ -13,7 +13,12 @@ from advisor.formats.bundle import addon_files, addon_stack, protection_commands
 from advisor.formats.bundle.account import list_completion_commands
 from advisor.formats.bundle.protection_commands import NONE_DROPPED, DroppedProtections
 from advisor.formats.bundle.protection_stacks import list_protection_lookups
-from advisor.formats.bundle.script import format_command_with_lookups, render_script
+from advisor.formats.bundle.script import (
+    call_lookup,
+    call_with_lookups,
+    format_lines,
+    render_script,
+)
 from advisor.formats.exporting.bundle_model.description import (
     ACCESS_STEP,
     CONTROL_PLANE_ROLES,
@@ -25,6 +30,7 @@ from advisor.formats.exporting.bundle_model.placeholders import get_domain
 from advisor.formats.exporting.folder import INSTALL, MANIFESTS
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.calls import Call, call_program
 from advisor.model.company import list_role_namespaces
 from advisor.plan.layout import zones_in_use
 from advisor.plan.namespaces import (
@@ -75,9 +81,9 @@ def needs_helm(addons: Iterable[Addon]) -> bool:
 
 def _list_commands(
     deployment: Deployment, retired: Collection[str], dropped: DroppedProtections
-) -> Iterator[str]:
+) -> Iterator[str | Call]:
     steps = [each for each in _list_steps(deployment, retired, dropped) if each[2]]
-    yield format_command("define_steps", *(name for name, _, _ in steps))
+    yield call_program("define_steps", *(name for name, _, _ in steps))
     yield 'select_steps "$@"'
     if any(addon.gitops for addon in deployment.addons):
         folder = addon_files.get_committed_folder(deployment.design)
@@ -86,20 +92,20 @@ def _list_commands(
     if plain := [each.name for each in deployment.addons if each.chart and not each.values]:
         yield f"WITHOUT_VALUES={format_command(' '.join(plain))}"
     helm = ["helm"] if retired or needs_helm(deployment.addons) else []
-    yield format_command("check_tools", "aws", "kubectl", *helm)
+    yield call_program("check_tools", "aws", "kubectl", *helm)
     yield "check_placeholders"
     yield "stop_on_problems"
     yield "connect"
     for name, title, commands in steps:
         yield f"\nif {format_command('begin_step', name, title)}; then"
-        yield from (f"  {command}" for command in commands)
+        yield from format_lines(commands, "  ")
         yield "fi"
     yield '\npass "The installation is complete."'
 
 
 def _list_steps(
     deployment: Deployment, retired: Collection[str], dropped: DroppedProtections
-) -> Iterator[tuple[str, str, list[str]]]:
+) -> Iterator[tuple[str, str, list[str | Call]]]:
     if _removes_retired_addons(deployment):
         removal = list(_list_removal_commands(deployment, retired, dropped))
         title = "Add-ons that the design no longer has" if retired else "List of the add-ons"
@@ -109,7 +115,7 @@ def _list_steps(
         yield ACCESS_STEP, "RBAC permissions of the users", list(_list_access_commands(deployment))
     yield "aws", "IAM permissions and other AWS resources", list(_list_aws_commands(deployment))
     storage = deployment.draft.file("storage")
-    commands = list(format_lookups(deployment, deployment.lookups.keys() & {NODE_CLASS_ROLE}))
+    commands = list(call_lookups(deployment, deployment.lookups.keys() & {NODE_CLASS_ROLE}))
     commands += (
         format_command("apply_storage_class" if file == storage else "apply", file)
         for file in deployment.manifests
@@ -121,16 +127,18 @@ def _list_steps(
     yield "attributes", "Load balancer attributes that the design no longer has", resets
 
 
-def _list_namespace_commands(deployment: Deployment) -> Iterator[str]:
+def _list_namespace_commands(deployment: Deployment) -> Iterator[str | Call]:
     names = list_application_namespaces(deployment.design)
     yield from _create_missing_namespaces(deployment, names)
     level = get_enforced_level(deployment.design)
     levels = list_namespace_levels(deployment.design, deployment.addons)
     if level and (checked := [name for name in names if levels[name] == level]):
-        yield format_command("check_namespace_levels", level, *checked)
+        yield call_program("check_namespace_levels", level, *checked)
 
 
-def _create_missing_namespaces(deployment: Deployment, names: Iterable[str]) -> Iterator[str]:
+def _create_missing_namespaces(
+    deployment: Deployment, names: Iterable[str]
+) -> Iterator[str | Call]:
     """Each step that needs a namespace creates it, because any step may run alone or first."""
     levels = list_namespace_levels(deployment.design, deployment.addons)
     by_level: dict[str, list[str]] = {}
@@ -139,18 +147,18 @@ def _create_missing_namespaces(deployment: Deployment, names: Iterable[str]) -> 
             level = levels.get(name, get_enforced_level(deployment.design))
             by_level.setdefault(level or "none", []).append(name)
     for level, same in by_level.items():
-        yield format_command("create_missing_namespaces", level, *same)
+        yield call_program("create_missing_namespaces", level, *same)
 
 
-def _list_access_commands(deployment: Deployment) -> Iterator[str]:
+def _list_access_commands(deployment: Deployment) -> Iterator[str | Call]:
     names = list_role_namespaces(deployment.design.identity.roles)
     yield from _create_missing_namespaces(deployment, names)
-    yield format_command("apply", MANIFESTS, ACCESS_STEP)
+    yield call_program("apply", MANIFESTS, ACCESS_STEP)
 
 
 def _list_removal_commands(
     deployment: Deployment, retired: Collection[str], dropped: DroppedProtections
-) -> Iterator[str]:
+) -> Iterator[str | Call]:
     yield "find_retired"
     if not retired:
         yield from ("warn_of_retired", "save_inventory")
@@ -166,7 +174,7 @@ def _list_removal_commands(
         yield "warn_of_gitops_files"
     new = [addon.name for addon in deployment.addons if addon.address]
     if new and (old := sorted(_INGRESS_ADDONS.intersection(retired))):
-        yield format_command("keep_old_ingress", new[0], *old)
+        yield call_program("keep_old_ingress", new[0], *old)
     if lifts_protection:
         yield "unprotect_retired"
     yield "remove_retired"
@@ -177,35 +185,35 @@ def _removes_retired_addons(deployment: Deployment) -> bool:
     return not any(addon.unsupported for addon in deployment.addons)
 
 
-def _list_aws_commands(deployment: Deployment) -> Iterator[str]:
+def _list_aws_commands(deployment: Deployment) -> Iterator[str | Call]:
     stack = addon_stack.build_addon_stack(deployment)
     known = addon_stack.list_parameters(deployment.design)
     parameters = {name: known[name].lookup for name in (stack.asked() if stack else ())}
     yield from list_completion_commands(deployment)
     if deployment.oidc_location:
-        yield format_command("upload_oidc_documents", deployment.oidc_location)
+        yield call_program("upload_oidc_documents", deployment.oidc_location)
     if deployment.oidc_location or "OidcIssuer" in parameters:
-        yield from format_lookups(deployment, ["OIDC_ISSUER"])
+        yield from call_lookups(deployment, ["OIDC_ISSUER"])
         yield "register_oidc_issuer"
     attachments = addon_stack.list_policy_attachments(deployment)
     needed = dict.fromkeys((*parameters.values(), *(roles for roles, _ in attachments)))
-    yield from format_lookups(deployment, (name for name in needed if name != "OIDC_ISSUER"))
+    yield from call_lookups(deployment, (name for name in needed if name != "OIDC_ISSUER"))
     if stack:
-        yield format_command_with_lookups(
+        yield call_with_lookups(
             "deploy_stack",
             addon_stack.get_addon_stack_name(deployment),
             addon_stack.ADDON_STACK_FILE,
             *(f"{name}=${{{lookup}}}" for name, lookup in parameters.items()),
         )
     for roles, arn in attachments:
-        yield format_command_with_lookups("attach_policy", f"${{{roles}}}", arn)
+        yield call_with_lookups("attach_policy", f"${{{roles}}}", arn)
     yield from protection_commands.list_installation_commands(deployment)
     if deployment.installation.get("alertmanager"):
-        yield from format_lookups(deployment, ["ALERT_TOPIC"])
+        yield from call_lookups(deployment, ["ALERT_TOPIC"])
         yield "subscribe_to_alerts"
 
 
-def format_lookups(deployment: Deployment, names: Iterable[str]) -> Iterator[str]:
+def call_lookups(deployment: Deployment, names: Iterable[str]) -> Iterator[str | Call]:
     """Yield the commands that set the named values, which are known only after creation."""
     stack = addon_stack.get_addon_stack_name(deployment)
     lookups = {
@@ -237,32 +245,32 @@ def format_lookups(deployment: Deployment, names: Iterable[str]) -> Iterator[str
         },
     }
     for name in names:
-        yield f"look_up {name} {lookups[name]}"
+        yield call_lookup(name, lookups[name])
 
 
 def _list_addon_commands(
     deployment: Deployment, addon: Addon, retired: Collection[str]
-) -> Iterator[str]:
+) -> Iterator[str | Call]:
     names = addon.placeholders - ANSWER_FIELDS.keys()
-    yield from format_lookups(deployment, sorted(names))
+    yield from call_lookups(deployment, sorted(names))
     if addon.unsupported:
-        yield format_command("warn", f"{addon.unsupported} Install it manually.")
+        yield call_program("warn", f"{addon.unsupported} Install it manually.")
     if addon_files.list_prerequisites(deployment, addon):
-        yield format_command("apply", MANIFESTS, addon_files.get_prerequisites_part(addon))
+        yield call_program("apply", MANIFESTS, addon_files.get_prerequisites_part(addon))
     for secret in addon.secrets:
         prefix, _, suffix = secret.template.partition("${RANDOM}")
-        yield format_command(
+        yield call_program(
             *("create_secret", addon.namespace, secret.name, secret.key),
             *(prefix, str(secret.random_bytes), suffix),
         )
-    yield from (format_command("apply_url", url) for url in addon.urls)
+    yield from (call_program("apply_url", url) for url in addon.urls)
     yield from _run_kubectl(deployment, addon, addon.prepare)
     if addon.gitops:
         values_path = _VALUES_PATHS[addon.gitops[-1]["kind"]]
-        yield format_command("apply_gitops", addon_files.get_gitops_file(addon), values_path)
+        yield call_program("apply_gitops", addon_files.get_gitops_file(addon), values_path)
     elif addon.chart:
         install = "take_over_chart" if _ARGO_CD in retired else "install_chart"
-        yield format_command(
+        yield call_program(
             "apply_chart" if addon.chart.server_side else install,
             *(addon.name, addon.namespace, *addon_files.list_chart_arguments(addon.chart)),
         )
@@ -277,20 +285,20 @@ def _list_addon_commands(
     ):
         yield "remove_old_ingress"
     if addon.after:
-        yield format_command("apply", MANIFESTS, addon.name)
+        yield call_program("apply", MANIFESTS, addon.name)
     if file := deployment.manifests_after.get(addon.name):
-        yield from format_lookups(deployment, deployment.ami_lookups)
-        yield format_command("apply", file)
+        yield from call_lookups(deployment, deployment.ami_lookups)
+        yield call_program("apply", file)
     yield from _run_kubectl(deployment, addon, addon.finish)
 
 
-def _provide_credentials(deployment: Deployment, addon: Addon) -> Iterator[str]:
+def _provide_credentials(deployment: Deployment, addon: Addon) -> Iterator[str | Call]:
     """Restart an add-on that started before its role existed: pods get credentials at admission."""
     if addon.credentials == Credentials.NODE:
         return
     if addon.credentials == Credentials.IRSA:
         role = get_role_placeholder(addon.name)
-        yield from format_lookups(deployment, [role])
+        yield from call_lookups(deployment, [role])
         annotation = f"eks.amazonaws.com/role-arn=${{{role}}}"
         command = ("annotate", "--overwrite", f"serviceaccount/{addon.service_account}", annotation)
         yield from _run_kubectl(deployment, addon, [command])
@@ -300,13 +308,13 @@ def _provide_credentials(deployment: Deployment, addon: Addon) -> Iterator[str]:
 
 def _run_kubectl(
     deployment: Deployment, addon: Addon, commands: Iterable[Sequence[str]]
-) -> Iterator[str]:
+) -> Iterator[str | Call]:
     for arguments in commands:
         if arguments[0] == "label_namespace":
             yield from _create_missing_namespaces(deployment, [arguments[1]])
         if arguments[0] in _SCRIPT_FUNCTIONS:
-            yield format_command(*arguments)
+            yield call_program(*arguments)
             continue
         waits = arguments[0] == "wait" or tuple(arguments[:2]) == ("rollout", "status")
         function = "wait_for" if waits else "run_kubectl"
-        yield format_command_with_lookups(function, addon.namespace, *arguments)
+        yield call_with_lookups(function, addon.namespace, *arguments)

@@ -17,8 +17,7 @@ from advisor.formats.aws.writing.features import get_control_plane_log_group, ro
 from advisor.formats.bundle import protection_stacks as stacks
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import format_command
-from advisor.formats.steps.calls import Call, call_function
+from advisor.formats.steps.calls import Call, call_function, call_program
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Consent, Prose
 from advisor.model.design import Design
@@ -58,20 +57,20 @@ def may_be_deletion_protected(deployment: Deployment, dropped: DroppedProtection
     return deployment.installation.protections.deletion_protection or dropped.deletion_protection
 
 
-def list_preparation_commands(deployment: Deployment) -> Iterator[str]:
+def list_preparation_commands(deployment: Deployment) -> Iterator[str | Call]:
     """Yield the commands that create the key and the bucket, which outlive the cluster."""
     design = deployment.design
     if stacks.needs_log_key_stack(deployment):
         yield "\nstep 'KMS key for logs'"
         name = stacks.get_log_key_stack_name(design)
-        yield format_command("deploy_stack", name, stacks.LOG_KEY_STACK_FILE)
+        yield call_program("deploy_stack", name, stacks.LOG_KEY_STACK_FILE)
         # EKS writes to a group that exists, and would otherwise create one without the key.
         if LogGroup.CONTROL_PLANE in list_encrypted_log_groups(design):
             yield from _encrypt_log_groups(design, [get_control_plane_log_group(design)])
     if deployment.installation.protections.access_logs:
         yield "\nstep 'S3 bucket for access logs'"
         name = stacks.get_access_log_stack_name(design)
-        yield format_command("deploy_stack", name, stacks.ACCESS_LOG_STACK_FILE)
+        yield call_program("deploy_stack", name, stacks.ACCESS_LOG_STACK_FILE)
 
 
 def list_addon_log_groups(deployment: Deployment) -> list[str]:
@@ -84,31 +83,31 @@ def list_addon_log_groups(deployment: Deployment) -> list[str]:
     return [get(deployment.design) for name, get in groups.items() if installation.get(name)]
 
 
-def list_installation_commands(deployment: Deployment) -> Iterator[str]:
+def list_installation_commands(deployment: Deployment) -> Iterator[str | Call]:
     """Yield the commands that prepare the log groups and the web ACL for the add-ons."""
     design, applied = deployment.design, deployment.installation.protections
     if applied.log_key and (groups := list_addon_log_groups(deployment)):
         yield from _encrypt_log_groups(design, groups)
     if applied.web_acl:
         name = stacks.get_web_acl_stack_name(design)
-        yield format_command("deploy_stack", name, stacks.WEB_ACL_STACK_FILE)
+        yield call_program("deploy_stack", name, stacks.WEB_ACL_STACK_FILE)
 
 
-def _encrypt_log_groups(design: Design, groups: list[str]) -> Iterator[str]:
+def _encrypt_log_groups(design: Design, groups: list[str]) -> Iterator[str | Call]:
     days = round_up_log_retention(design)
     yield _format_lookup(design, LOG_KEY_ARN)
     for group in groups:
-        yield format_command("encrypt_log_group", group, *([str(days)] if days else []))
+        yield call_program("encrypt_log_group", group, *([str(days)] if days else []))
 
 
-def list_reset_commands(dropped: DroppedProtections) -> Iterator[str]:
+def list_reset_commands(dropped: DroppedProtections) -> Iterator[str | Call]:
     """Yield the command that turns off the attributes that the manifests no longer name."""
     attributes = {
         "access_logs.s3.enabled": dropped.access_logs,
         "deletion_protection.enabled": dropped.deletion_protection,
     }
     if keys := [key for key, is_dropped in attributes.items() if is_dropped]:
-        yield format_command("turn_off_attributes", "ingress", *keys)
+        yield call_program("turn_off_attributes", "ingress", *keys)
 
 
 def detach_web_acl(design: Design) -> tuple[Call | Prose, ...]:
@@ -125,14 +124,14 @@ def announce_lifting(design: Design) -> Iterator[str]:
         yield "echo 'The README then disables the deletion protection of the cluster itself.'"
 
 
-def list_teardown_commands(deployment: Deployment) -> Iterator[str]:
+def list_teardown_commands(deployment: Deployment) -> Iterator[str | Call]:
     """Yield the commands that follow the deletion of the load balancers."""
     design, applied = deployment.design, deployment.installation.protections
     if applied.web_acl:
         yield "\nstep 'Delete the web ACL'"
         # AWS WAF can take minutes to notice that a load balancer is gone.
         stack = stacks.get_web_acl_stack_name(design)
-        yield format_command("retry", "60", "delete_stack", stack)
+        yield call_program("retry", "60", "delete_stack", stack)
     if applied.access_logs:
         lookup = stacks.list_protection_lookups(design)[ACCESS_LOG_BUCKET]
         yield f"\nname_kept_bucket {lookup}"

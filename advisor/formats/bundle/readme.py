@@ -187,7 +187,8 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
     design = deployment.design
     if deployment.has_apply_script:
         lines.append(
-            f"If the creation never finished, also delete the SSM parameter {_name_mark(deployment)}."
+            "If the creation never finished, also delete the SSM parameter "
+            f"{_name_mark(deployment)}."
         )
     if design.security.runtime_monitoring and not design.network.vpc_id:
         lines.append(
@@ -227,7 +228,7 @@ def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> I
         yield "Replace these values in the commands below:"
         yield from (Detail(f"{each.text}: {each.advice}") for each in own.placeholders)
     if unsupported:
-        yield "Change kubernetes.version, or set MANUAL_ADDONS=yes and install these add-ons manually:"
+        yield "Change kubernetes.version, or set MANUAL_ADDONS=yes and install these add-ons:"
         yield from map(Detail, unsupported)
 
 

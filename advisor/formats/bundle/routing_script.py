@@ -18,7 +18,7 @@ from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import get_domain
 from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.result import ExportFile
-from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.calls import Call, call_program
 from advisor.model.design import Design
 from advisor.model.vocabulary import IngressController, Tls, TrafficProtocol
 from advisor.plan.failover import TrafficSwitch
@@ -73,7 +73,7 @@ def _choose_policy(routing: Routing) -> str:
     return "aws-failover=PRIMARY" if routing.is_primary else "aws-failover=SECONDARY"
 
 
-def _list_commands(deployment: Deployment, routing: Routing) -> Iterator[str]:
+def _list_commands(deployment: Deployment, routing: Routing) -> Iterator[str | Call]:
     design = deployment.design
     yield from format_assignments(
         USAGE=format_routing_usage(routing),
@@ -92,17 +92,17 @@ def _list_commands(deployment: Deployment, routing: Routing) -> Iterator[str]:
     yield 'look_up HOSTED_ZONE find_hosted_zone "$HOST" "$ZONE_FILTER"'
     yield "find_routes"
     if not routing.is_primary:
-        yield format_command("require_primary_record", routing.primary.name)
+        yield call_program("require_primary_record", routing.primary.name)
     yield from _list_health_check_commands(design, routing)
     yield "\nstep 'DNS record'"
     yield from ("annotate_routes", "print_for_git", "wait_for_record")
 
 
-def _list_health_check_commands(design: Design, routing: Routing) -> Iterator[str]:
+def _list_health_check_commands(design: Design, routing: Routing) -> Iterator[str | Call]:
     if routing.creates_switch:
         name, file = health_checks.get_switch_name(design), health_checks.SWITCH_STACK_FILE
         yield "\nstep 'Failover switch'"
-        yield format_command("create_switch", name, file, routing.failover.region)
+        yield call_program("create_switch", name, file, routing.failover.region)
     if not routing.checks_hosts:
         return
     yield "require_one_host"
@@ -113,6 +113,6 @@ def _list_health_check_commands(design: Design, routing: Routing) -> Iterator[st
     else:
         # Route 53 accepts a redirect as healthy, so a check of port 80 would never fail.
         listener = ("HTTP", "80") if ingress.tls == Tls.NONE else ("HTTPS", "443")
-        yield format_command("check_through_route", *listener)
+        yield call_program("check_through_route", *listener)
     prefix = to_stack_name(f"{design.name}-check")
-    yield format_command("create_health_check", prefix, health_checks.HOST_CHECK_STACK_FILE)
+    yield call_program("create_health_check", prefix, health_checks.HOST_CHECK_STACK_FILE)

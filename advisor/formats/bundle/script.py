@@ -18,26 +18,31 @@ from advisor.formats.exporting.bundle_model.placeholders import (
     mark_missing_answers,
 )
 from advisor.formats.exporting.result import ExportFile
-from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.shell_layout import WIDTH, wrap_command
-from advisor.formats.steps.library import COMMENT_LINE, drop_unused_functions
+from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.steps.calls import WIDTH, Call, Expansion, call_program
+from advisor.formats.steps.library import drop_unused_functions
 
 COMMON_FILE: Final = "common.sh"
 
 
-def format_command_with_lookups(*words: str) -> str:
-    """Like ``format_command``, but placeholders such as ``${VPC_ID}`` are expanded."""
+def call_with_lookups(*words: str) -> Call:
+    """Like ``call_program``, but placeholders such as ``${VPC_ID}`` are expanded."""
 
-    def quote(word: str) -> str:
+    def expand(word: str) -> Expansion:
         parts = PLACEHOLDER.split(mark_missing_answers(word))
         quoted = (
             f'"${part}"' if i % 2 else quote_shell_word(part)
             for i, part in enumerate(parts)
             if part
         )
-        return "".join(quoted) or "''"
+        return Expansion("".join(quoted) or "''")
 
-    return " ".join(map(quote, words))
+    return call_program(*map(expand, words))
+
+
+def call_lookup(name: str, command: str) -> Call:
+    """Return the call that sets the variable ``name`` to the output of a shell command."""
+    return call_program("look_up", name, Expansion(command))
 
 
 def format_assignments(**values: str) -> list[str]:
@@ -46,13 +51,13 @@ def format_assignments(**values: str) -> list[str]:
 
 
 def render_script(
-    name: str, about: str, usage: str, lines: Iterable[str], *, cleans_up: bool = False
+    name: str, about: str, usage: str, lines: Iterable[str | Call], *, cleans_up: bool = False
 ) -> ExportFile:
     """Render a script that runs in the export's folder, with the functions that it calls.
 
     With ``cleans_up``, it keeps its ``clean_up`` function, which only the exit trap calls.
     """
-    path, body = PurePosixPath(name), "\n".join(_wrap_commands(lines))
+    path, body = PurePosixPath(name), "\n".join(format_lines(lines))
     usage = fill(f"# Usage: {usage}", WIDTH, subsequent_indent="#   ")
     root = "/.." * (len(path.parts) - 1)
     callers = f"{body}\nclean_up" if cleans_up else body
@@ -88,33 +93,34 @@ def render_common_file(deployment: Deployment, scripts: Iterable[ExportFile]) ->
     return ExportFile(COMMON_FILE, "\n".join((*settings, functions)), about)
 
 
-def _define_function(name: str, commands: Iterable[str]) -> list[str]:
-    return [f"{name}() {{", *_wrap_commands(f"  {each}" for each in list(commands) or [":"]), "}"]
+def _define_function(name: str, commands: Iterable[str | Call]) -> list[str]:
+    return [f"{name}() {{", *format_lines(list(commands) or [":"], "  "), "}"]
 
 
-def _wrap_commands(commands: Iterable[str]) -> Iterator[str]:
-    for line in "\n".join(commands).split("\n"):
-        yield from [line] if COMMENT_LINE.match(line) else wrap_command(line)
+def format_lines(lines: Iterable[str | Call], indent: str = "") -> Iterator[str]:
+    """Yield shell text as it is, and calls as continued lines."""
+    for line in lines:
+        yield from line.wrap(indent) if isinstance(line, Call) else [indent + line]
 
 
-def _list_placeholder_checks(deployment: Deployment) -> Iterator[str]:
+def _list_placeholder_checks(deployment: Deployment) -> Iterator[str | Call]:
     for each in list_placeholders(deployment):
         if not each.text:
-            yield format_command("problem", f"{each.field}:", each.advice, "Then export again.")
+            yield call_program("problem", f"{each.field}:", each.advice, "Then export again.")
             continue
         # The brackets keep a search and replace of the placeholder from changing this pattern.
         pattern = f"[{each.text[0]}]" + each.text[1:].replace(".", "[.]")
-        yield format_command("check_placeholder", pattern, f"{each.field}:", each.advice)
+        yield call_program("check_placeholder", pattern, f"{each.field}:", each.advice)
 
 
-def _list_guard_commands(deployment: Deployment) -> Iterator[str]:
+def _list_guard_commands(deployment: Deployment) -> Iterator[str | Call]:
     guard = deployment.guard
     yield from list_account_checks(deployment.design.account)
     if guard.kubeconfig:
         yield f'export KUBECONFIG="$PWD"/{quote_shell_word(guard.kubeconfig)}'
     for name in re.findall(r"\$(\w+)", guard.expected):
         if name in deployment.lookups:
-            yield f"look_up {name} {deployment.lookups[name]}"
+            yield call_lookup(name, deployment.lookups[name])
     yield f"require_cluster {guard.key} {guard.expected}"
 
 

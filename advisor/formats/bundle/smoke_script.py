@@ -18,6 +18,7 @@ from advisor.formats.exporting.draft import drop_none_values
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.storage_class import needs_storage_class
+from advisor.formats.steps.calls import Call, call_program
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode
@@ -94,7 +95,7 @@ def list_mirrored_smoke_images(deployment: Deployment) -> list[str]:
     return [_IMAGE, *example_images]
 
 
-def _list_commands(deployment: Deployment) -> Iterator[str]:
+def _list_commands(deployment: Deployment) -> Iterator[str | Call]:
     design = deployment.design
     yield f"NAMESPACE={SMOKE_NAMESPACE}"
     yield f"IMAGE={format_command(_get_image(design))}"
@@ -107,7 +108,7 @@ def _list_commands(deployment: Deployment) -> Iterator[str]:
     yield "connect"
     if not capacity.is_fargate_only(design):
         yield "\nstep 'Nodes'"
-        yield _format_node_check(design, deployment.draft.catalog)
+        yield _call_node_check(design, deployment.draft.catalog)
     yield "\nstep 'Cluster DNS'"
     yield "create_namespace"
     yield "apply_objects dns"
@@ -151,14 +152,14 @@ def _find_ingress(deployment: Deployment) -> Addon | None:
     return next((each for each in deployment.addons if each.address and each.examples), None)
 
 
-def _format_node_check(design: Design, catalog: Catalog) -> str:
+def _call_node_check(design: Design, catalog: Catalog) -> Call:
     pools = [pool for pool in design.nodes.pools if pool.kind != PoolKind.FARGATE]
     placed = [each for pool in pools for each in place_desired_nodes(pool, design)]
     on_demand, spot = sum(each[1] for each in placed), sum(each[2] for each in placed)
     # Karpenter and Auto Mode launch nodes only for pending pods.
     fixed = [pool for pool in pools if pool.kind not in (PoolKind.KARPENTER, PoolKind.AUTO_MODE)]
     types = dict.fromkeys(each for pool in pools for each in _list_types(pool, design, catalog))
-    return format_command(
+    return call_program(
         "check_nodes",
         *map(str, (sum(pool.min for pool in fixed), on_demand + spot, spot)),
         "" if uses_auto_mode(design) else " ".join(types),
@@ -178,18 +179,18 @@ def _list_types(pool: NodePool, design: Design, catalog: Catalog) -> Iterator[st
         yield f"{category}[1-9][0-9]*"
 
 
-def _list_http_commands(design: Design, ingress: Addon) -> Iterator[str]:
+def _list_http_commands(design: Design, ingress: Addon) -> Iterator[str | Call]:
     yield "\nstep 'Load balancer'"
     yield "apply_objects http"
     for each in ingress.examples:
         if each["kind"] == "Deployment":
-            yield format_command("wait_for_deployment", each["metadata"]["name"])
+            yield call_program("wait_for_deployment", each["metadata"]["name"])
     plain = design.load_balancing.tls == Tls.NONE
     domain = design.load_balancing.domain or ("invalid" if plain else get_domain(design))
     url = f"{'http' if plain else 'https'}://smoke-test.{domain}/"
     namespaces = {each["metadata"].get("namespace") for each in ingress.examples}
     address = (SMOKE_NAMESPACE if word in namespaces else word for word in ingress.address)
-    yield format_command("check_http", url, "--namespace", ingress.namespace, *address)
+    yield call_program("check_http", url, "--namespace", ingress.namespace, *address)
 
 
 def _move_to_test(example: Manifest) -> Manifest:

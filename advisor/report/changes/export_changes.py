@@ -23,7 +23,7 @@ from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE
 from advisor.formats.steps.summary import list_notice_texts, quote_script_path, summarize_steps
 from advisor.model.derived_fields import is_derived
-from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists
+from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists, is_imported
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.model.ingress_traffic import list_public_defaults
 from advisor.plan.replication import list_additional_cluster_regions
@@ -192,10 +192,11 @@ def format_apply_steps(
 ) -> Iterator[str]:
     """Yield the command that changes or creates the cluster. Commands are not wrapped."""
     creation, design = format_apply_command(update.export, folder, "--create"), update.export.design
-    is_new = design is not None and not cluster_exists(design) and not update.new_cluster_reasons
+    # The design in a folder always counts as running.
+    is_new = design and not (is_imported(design) if update.is_first else cluster_exists(design))
     if steps := list_apply_steps(update, folder):
         yield from screen.wrap("To apply this to a running cluster:", Style.BOLD)
-    elif creation and is_new:
+    elif creation and is_new and not update.new_cluster_reasons:
         yield from (*screen.wrap("To create the cluster:", Style.BOLD), "")
         steps = (creation,)
     yield from format_steps(steps, screen.wrap)

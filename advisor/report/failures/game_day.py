@@ -16,10 +16,7 @@ from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.formats.exporting.command_blocks import format_block
-from advisor.formats.exporting.shell_layout import wrap_command
-from advisor.model.markdown import (
-    escape_markdown,
-)
+from advisor.model.markdown import escape_markdown
 from advisor.model.vocabulary import ApplicationVolume
 from advisor.report.wording.gaps import describe_design_gaps
 from advisor.scenarios import Outcome
@@ -34,7 +31,7 @@ after which Cluster Autoscaler irreversibly terminates unresponsive nodes.
 
 
 _LIST_ACLS: Final = (
-    'aws ec2 describe-network-acls --filters "Name=vpc-id,Values=$VPC" --output text '
+    'aws ec2 describe-network-acls --filters "Name=vpc-id,Values=$VPC" --output text \\\n  '
     "--query 'sort_by(NetworkAcls[].Associations[], &SubnetId)[].[SubnetId,NetworkAclId]'"
 )
 
@@ -128,8 +125,7 @@ def _format_step(number: int, step: RunbookStep) -> Iterator[str]:
 
 
 def _format_commands(commands: tuple[str, ...]) -> list[str]:
-    lines = (part for line in format_block(commands) for part in wrap_command(line))
-    return ["```sh", *lines, "```"]
+    return ["```sh", *format_block(commands), "```"]
 
 
 def _build_steps(
@@ -145,7 +141,7 @@ def _build_steps(
     workers = f"-l 'topology.kubernetes.io/zone={part.zone},!node-role.kubernetes.io/control-plane'"
     if part.kind == "node":
         choose = (
-            f"NODE=$(kubectl get nodes {workers} -o 'jsonpath={{.items[0].metadata.name}}')",
+            f"NODE=$(kubectl get nodes {workers} \\\n  -o 'jsonpath={{.items[0].metadata.name}}')",
             'echo "$NODE"',
         )
         yield from _build_drain_steps('"$NODE"', choose, found, evaluation)
@@ -210,8 +206,8 @@ def _build_drain_steps(
         "Drain the nodes",
         "every pod on these nodes. Each is evicted once, subject to its PodDisruptionBudget.",
         (
-            f"kubectl drain {nodes} --ignore-daemonsets --timeout=10m --dry-run=server",
-            f"kubectl drain {nodes} --ignore-daemonsets --timeout=10m",
+            f"kubectl drain {nodes} \\\n  --ignore-daemonsets --timeout=10m --dry-run=server",
+            f"kubectl drain {nodes} \\\n  --ignore-daemonsets --timeout=10m",
             "kubectl get pods -A --field-selector=status.phase=Pending",
         ),
         tuple(see),
@@ -237,24 +233,24 @@ def _build_zone_isolation_steps(
             "ROLE=arn:aws:iam::ACCOUNT:role/NAME",
             f"ALARM=arn:aws:cloudwatch:{region}:ACCOUNT:alarm:NAME",
             (
-                f"NODE=$(kubectl get nodes -l topology.kubernetes.io/zone={zone} "
+                f"NODE=$(kubectl get nodes -l topology.kubernetes.io/zone={zone} \\\n  "
                 "-o jsonpath='{.items[0].spec.providerID}')"
             ),
             (
-                'VPC=$(aws ec2 describe-instances --instance-ids "${NODE##*/}" '
+                'VPC=$(aws ec2 describe-instances --instance-ids "${NODE##*/}" \\\n  '
                 "--query 'Reservations[0].Instances[0].VpcId' --output text)"
             ),
             (
-                'SUBNETS=$(aws ec2 describe-subnets --filters "Name=vpc-id,Values=$VPC" '
+                'SUBNETS=$(aws ec2 describe-subnets --filters "Name=vpc-id,Values=$VPC" \\\n  '
                 f"Name=availability-zone,Values={zone} --query 'Subnets[].SubnetArn' --output json)"
             ),
-            f"{_LIST_ACLS} > network-before.txt",
+            f"{_LIST_ACLS} \\\n  > network-before.txt",
             (
-                "TEMPLATE=$(aws fis create-experiment-template "
-                f"--description 'Rehearsal: {part.zone} is lost' --role-arn \"$ROLE\" "
-                '--stop-conditions "source=aws:cloudwatch:alarm,value=$ALARM" '
-                f'--targets "{_TARGETS}" --actions '
-                f"{quote(json.dumps(build_fis_isolation_action(), separators=(',', ':')))} "
+                "TEMPLATE=$(aws fis create-experiment-template \\\n  "
+                f"--description 'Rehearsal: {part.zone} is lost' --role-arn \"$ROLE\" \\\n  "
+                '--stop-conditions "source=aws:cloudwatch:alarm,value=$ALARM" \\\n  '
+                f'--targets "{_TARGETS}" --actions \\\n  '
+                f"{quote(json.dumps(build_fis_isolation_action(), separators=(',', ':')))} \\\n  "
                 "--query experimentTemplate.id --output text)"
             ),
             'echo "$VPC" "$SUBNETS" "$TEMPLATE"',
@@ -280,7 +276,7 @@ def _build_zone_isolation_steps(
         f"restores the network automatically. A rollback restores it within two minutes.",
         (
             (
-                'RUN=$(aws fis start-experiment --experiment-template-id "$TEMPLATE" '
+                'RUN=$(aws fis start-experiment --experiment-template-id "$TEMPLATE" \\\n  '
                 "--query experiment.id --output text)"
             ),
             "kubectl get nodes -L topology.kubernetes.io/zone --watch",
@@ -298,8 +294,9 @@ def _build_zone_isolation_steps(
         "Verify recovery and clean up",
         "only the FIS template, which is deleted.",
         (
-            f"{_LIST_ACLS} > network-after.txt",
-            "diff network-before.txt network-after.txt && echo 'the network is as it was'",
+            f"{_LIST_ACLS} \\\n  > network-after.txt",
+            "diff network-before.txt network-after.txt",
+            "echo 'the network is as it was'",
             "kubectl get nodes -L topology.kubernetes.io/zone",
             "kubectl get pods -A --field-selector=status.phase!=Running,status.phase!=Succeeded",
             'aws fis delete-experiment-template --id "$TEMPLATE"',
@@ -315,8 +312,8 @@ def _build_zone_isolation_steps(
         "commands below, using SUBNET and ACL from network-before.txt.",
         (
             (
-                "OLD=$(aws ec2 describe-network-acls --filters "
-                "Name=association.subnet-id,Values=SUBNET --output text --query "
+                "OLD=$(aws ec2 describe-network-acls --filters \\\n  "
+                "Name=association.subnet-id,Values=SUBNET --output text --query \\\n  "
                 "\"NetworkAcls[0].Associations[?SubnetId=='SUBNET'].NetworkAclAssociationId\")"
             ),
             'aws ec2 replace-network-acl-association --association-id "$OLD" --network-acl-id ACL',

@@ -13,10 +13,7 @@ from textual.binding import Binding, BindingType
 from textual.content import Content
 
 from advisor.actions.export import tool_choice
-from advisor.actions.export.addon_checklist import (
-    AddonChecklist,
-    build_addon_checklist,
-)
+from advisor.actions.export.addon_checklist import AddonChecklist, build_addon_checklist
 from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption
 from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import is_option_possible
@@ -384,7 +381,11 @@ class ExportView(RowPage):
         review, output = self._review, self._opening.export_output
         if self._opening.export_target is None or review.export.ready is None:
             return None
-        if output is None:
+        written = self._work.storage.describe_written_folder()
+        verb = "quit and export"
+        if written and self._opening.exports_to_terminal:
+            label, result, verb = "Quit and show the next command", written[0], "quit"
+        elif output is None:
             label, result = "Quit and print the main file", "The main file goes to stdout."
         else:
             label, result = f"Quit and export to {output}", f"The export goes to {output}."
@@ -394,7 +395,7 @@ class ExportView(RowPage):
             value=Content(),
             title=label,
             about=rows.join_lines(result, write_row.about),
-            action=("quit and export", self._finish),
+            action=(verb, self._finish),
         )
 
     def _iter_tool_rows(self) -> Iterator[PageRow]:

@@ -148,6 +148,8 @@ async def write_export_to(
     if cases:
         name, steps = cases[0]
         commands = (f"For {name}:", *steps)
+    if update:
+        work.storage.note_next_steps(commands)
     guide = str(path / README) if folder else path.name
     return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide, cases=cases)
 
