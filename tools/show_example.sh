@@ -27,4 +27,6 @@ cat "$folder/messages.txt"
 manifest=$(grep -l '^kind: Cluster$' "$folder"/kops/*.yaml)
 printf '\n%s:\n' "$manifest"
 awk '/^apiVersion:/ { found = 1 } found && ++count <= 12' "$manifest"
-printf '...\n\nIn a terminal, "make run" opens the wizard.\n'
+printf '...\n\n$ %s --create --list\n' "$folder/kops/apply.sh"
+"$folder/kops/apply.sh" --create --list
+printf '\nIn a terminal, "make run" opens the wizard.\n'

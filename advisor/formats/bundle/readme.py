@@ -219,14 +219,15 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
 def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> Iterator[str]:
     in_files = list_placeholders(deployment)
     unsupported = [each.unsupported for each in deployment.installation.addons if each.unsupported]
-    if in_files or own.placeholders or unsupported:
+    in_commands = () if deployment.has_apply_script else own.placeholders
+    if in_files or in_commands or unsupported:
         yield Heading("Fill in before you start")
     if in_files:
         yield "Set these fields in the design and export again:"
         yield from (Detail(f"{_name_placeholder(each)}: {each.advice}") for each in in_files)
-    if own.placeholders:
+    if in_commands:
         yield "Replace these values in the commands below:"
-        yield from (Detail(f"{each.text}: {each.advice}") for each in own.placeholders)
+        yield from (Detail(f"{each.text}: {each.advice}") for each in in_commands)
     if unsupported:
         yield "Change kubernetes.version, or set MANUAL_ADDONS=yes and install these add-ons:"
         yield from map(Detail, unsupported)

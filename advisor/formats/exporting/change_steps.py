@@ -34,7 +34,8 @@ from advisor.formats.steps.step import (
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.model.design import Design
 
-_NEVER_DELETED: Final = frozenset({"setting", "field", "record", "successor", STANDBY})
+_NEVER_DELETED: Final = frozenset({"setting", "field", "record", "successor", "installed", STANDBY})
+"""The kinds of history entries that no step deletes. They would only lengthen the script."""
 _INGRESS_DOWNTIME: Final = (
     "Plan for downtime if the cluster has another ingress controller, or another type or scheme of "
     "load balancer. Its applications are unreachable from when the old load balancer is deleted "
