@@ -95,6 +95,19 @@ def _list_cluster_stacks(target: str, name: str, main_file: str) -> dict[str, St
     }
 
 
+def describe_fake_cluster(target: str, design: Design) -> dict[str, str]:
+    """Return the variables from which the fake kubectl answers."""
+    host = f"api.{design.name}.internal" if target == "kubeadm" else "api.test"
+    pools = design.nodes.pools
+    return {
+        "FAKE_CLUSTER": design.name,
+        "FAKE_SERVER": f"https://{host}{'' if design.control_plane.managed else ':6443'}",
+        "FAKE_NODES": "\n".join(
+            f"True {pool.instance_types[0]}" for pool in pools for _ in range(pool.desired)
+        ),
+    }
+
+
 class ExportedFolder:
     """An export on disk with a fake account and cluster, whose state persists between runs."""
 
@@ -105,15 +118,7 @@ class ExportedFolder:
         self.toolbox.aws.stacks |= _list_cluster_stacks(target, design.name, exported.text)
         if target == "kops":
             self.toolbox.kubectl.updated_on_delete |= _KOPS_UPDATED_ON_DELETE
-        host = f"api.{design.name}.internal" if target == "kubeadm" else "api.test"
-        pools = design.nodes.pools
-        self._settings = {
-            "FAKE_CLUSTER": design.name,
-            "FAKE_SERVER": f"https://{host}{'' if design.control_plane.managed else ':6443'}",
-            "FAKE_NODES": "\n".join(
-                f"True {pool.instance_types[0]}" for pool in pools for _ in range(pool.desired)
-            ),
-        }
+        self._settings = describe_fake_cluster(target, design)
 
     def run(self, script: str, *arguments: str, typed: str = "", **variables: str) -> ScriptRun:
         """Run a script from another directory."""

@@ -99,6 +99,8 @@ def render_apply_scripts(
     )
     library = _join_blocks(*select_functions(available, script + functions).values())
     deleted = [step.deletes for step in procedure.steps if step.deletes]
+    if len(set(map(format_resource_key, deleted))) < len(deleted):
+        raise ValueError(f"Two deletions would share a receipt: {deleted}")
     variables = [
         *assign_variables(procedure, functions + library),
         format_assignment("REVISION", compute_digest([writer.keys, deleted, new_cluster])),

@@ -107,6 +107,8 @@ class Step:
     @property
     def label(self) -> str:
         """The title, with what the step needs of the user."""
+        if not self.title:
+            return ""
         if self.mode is not Mode.AUTOMATIC:
             return f"{self.title} ({self.mode.value})"
         return self.title if self.consent is Consent.NONE else f"{self.title} (asks you)"

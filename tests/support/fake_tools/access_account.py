@@ -37,7 +37,7 @@ Entry = tuple[str, Policies, list[str], Any]
 """The role, the policies, the groups and the tags of an entry in a stack."""
 
 
-class FakeAccessAccount(FakeAws):
+class FakeAccessEntries(FakeAws):
     """``caller`` is the role that runs the commands."""
 
     def __init__(self, caller: str) -> None:
@@ -47,13 +47,8 @@ class FakeAccessAccount(FakeAws):
         self.groups: dict[str, list[str]] = {}
         self.usernames: dict[str, str] = {}
         self.providers: list[str] = []
-        self.parameters: dict[str, str] | None = None
-        """Those of the cluster's stack, once it exists."""
-        self.has_failed_change_set = False
         self._owned: dict[str, Entry] = {}
         self._provider = ""
-        self._entry_stacks: dict[str, str] = {}
-        self._change_set: tuple[Any, dict[str, str]] = ({}, {})
 
     def sts_get_caller_identity(self, command: AwsCommand, call: Call) -> Response:
         account, name = self.caller.split(":")[4], self.caller.rpartition("/")[2]
@@ -71,7 +66,7 @@ class FakeAccessAccount(FakeAws):
         """Return the groups of each entry that has any."""
         return {role: self.groups[role] for role in self.entries if self.groups[role]}
 
-    def _add_provider(self, name: str) -> None:
+    def add_provider(self, name: str) -> None:
         if self.providers:
             raise ToolError("ResourceInUseException: the cluster has an identity provider", 254)
         self.providers.append(name)
@@ -120,6 +115,36 @@ class FakeAccessAccount(FakeAws):
     def eks_disassociate_identity_provider_config(self, command: AwsCommand, call: Call) -> None:
         self.providers.remove(command.get("identity-provider-config").partition("name=")[2])
 
+    def deploy_entries(self, template: Any, values: dict[str, str]) -> None:
+        """Create and update a stack's resources first, and delete the others last."""
+        wanted = select_entries(template, values)
+        for name, (role, policies, groups, _) in wanted.items():
+            if name not in self._owned:
+                self.create_entry(role, policies, groups)
+            elif wanted[name] != self._owned[name]:
+                self.entries[role], self.groups[role] = dict(policies), list(groups)
+        for name in self._owned.keys() - wanted.keys():
+            del self.entries[self._owned[name][0]]
+        provider = template["Resources"].get("IdentityProvider", {}).get("Properties", {})
+        name = provider.get("IdentityProviderConfigName", "")
+        if name and name != self._provider:
+            self.add_provider(name)
+        elif not name:
+            self.providers.clear()
+        self._owned, self._provider = wanted, name
+
+
+class FakeAccessAccount(FakeAccessEntries):
+    """Has only the access entries of CloudFormation and eksctl."""
+
+    def __init__(self, caller: str) -> None:
+        super().__init__(caller)
+        self.parameters: dict[str, str] | None = None
+        """Those of the cluster's stack, once it exists."""
+        self.has_failed_change_set = False
+        self._entry_stacks: dict[str, str] = {}
+        self._change_set: tuple[Any, dict[str, str]] = ({}, {})
+
     # CloudFormation
 
     def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
@@ -159,25 +184,11 @@ class FakeAccessAccount(FakeAws):
         return ""
 
     def cloudformation_execute_change_set(self, command: AwsCommand, call: Call) -> None:
-        """Create and update resources first, and delete the others last."""
         template, values = self._change_set
         if self.parameters is None:
             self.create_entry(self.caller, {CLUSTER_ADMIN: []})
-        wanted = select_entries(template, values)
-        for name, (role, policies, groups, _) in wanted.items():
-            if name not in self._owned:
-                self.create_entry(role, policies, groups)
-            elif wanted[name] != self._owned[name]:
-                self.entries[role], self.groups[role] = dict(policies), list(groups)
-        for name in self._owned.keys() - wanted.keys():
-            del self.entries[self._owned[name][0]]
-        provider = template["Resources"].get("IdentityProvider", {}).get("Properties", {})
-        name = provider.get("IdentityProviderConfigName", "")
-        if name and name != self._provider:
-            self._add_provider(name)
-        elif not name:
-            self.providers.clear()
-        self._owned, self.parameters, self._provider = wanted, values, name
+        self.deploy_entries(template, values)
+        self.parameters = values
 
     # eksctl
 
@@ -190,7 +201,7 @@ class FakeAccessAccount(FakeAws):
         files, roles = flags.get("--config-file"), flags.get("--principal-arn")
         config = yaml.load(call.read_file(files[0]), yaml.CSafeLoader) if files else {}
         for provider in config.get("identityProviders", ()):
-            self._add_provider(provider["name"])
+            self.add_provider(provider["name"])
         if verb == "create cluster":
             self._create_eksctl_cluster(config)
         elif verb == "create accessentry" and config:
@@ -211,19 +222,27 @@ class FakeAccessAccount(FakeAws):
 
     def _create_entry_stacks(self, config: dict[str, Any]) -> None:
         for entry in config["accessConfig"].get("accessEntries") or ():
-            policies = {
-                each["policyARN"].removeprefix(_POLICY_PREFIX): each["accessScope"].get(
-                    "namespaces", []
-                )
-                for each in entry.get("accessPolicies", ())
-            }
+            policies = read_eksctl_policies(entry)
             self._create_entry_stack(config["metadata"]["name"], entry["principalARN"], policies)
             self.groups[entry["principalARN"]] = entry.get("kubernetesGroups", [])
 
     def _create_entry_stack(self, cluster: str, role: str, policies: Policies) -> None:
         self.create_entry(role, policies)
-        digest = base64.b32encode(hashlib.sha1(role.encode(), usedforsecurity=False).digest())
-        self._entry_stacks[role] = f"eksctl-{cluster}-accessentry-{digest.decode()}"
+        self._entry_stacks[role] = name_entry_stack(cluster, role)
+
+
+def name_entry_stack(cluster: str, role: str) -> str:
+    """Return the name of the stack in which eksctl creates an entry."""
+    digest = base64.b32encode(hashlib.sha1(role.encode(), usedforsecurity=False).digest())
+    return f"eksctl-{cluster}-accessentry-{digest.decode()}"
+
+
+def read_eksctl_policies(entry: dict[str, Any]) -> Policies:
+    """Return the policies of an item of ``accessEntries``."""
+    return {
+        each["policyARN"].removeprefix(_POLICY_PREFIX): each["accessScope"].get("namespaces", [])
+        for each in entry.get("accessPolicies", ())
+    }
 
 
 def select_entries(template: Any, values: dict[str, str]) -> dict[str, Entry]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any, NoReturn
 
 import yaml
@@ -42,6 +43,8 @@ class Stack:
     template: dict[str, Any]
     is_protected: bool = False
     change_set: dict[str, Any] | None = None
+    status: str = "CREATE_COMPLETE"
+    parameters: dict[str, str] = field(default_factory=dict)
 
 
 class FakeAws:
@@ -54,6 +57,7 @@ class FakeAws:
     def __init__(self) -> None:
         self.buckets: dict[str, set[str]] = {}
         self.stacks: dict[str, Stack] = {}
+        self.parameters_in_ssm: dict[str, str] = {}
         self.quotas: dict[str, int] = {}
         self.zone_numbers = {"a": 1, "b": 2, "c": 4}
         self.enabled_regions: set[str] = set()
@@ -122,11 +126,27 @@ class FakeAws:
 
     def ssm_get_parameter(self, command: AwsCommand, call: Call) -> Response:
         name, release = command.get("name"), call.settings.get("FAKE_AMI_RELEASE", "v20260101")
+        if name.startswith("/k8s-advisor/"):
+            if name not in self.parameters_in_ssm:
+                fail(command, "ParameterNotFound", "")
+            return {"Parameter": {"Value": self.parameters_in_ssm[name]}}
         values = {
             "recommended/image_name": f"amazon-eks-node-al2023-x86_64-standard-1.36-{release}",
             "latest/image_version": "1.55.0-d93bb1b1",
         }
         return {"Parameter": {"Value": values.get("/".join(name.split("/")[-2:]), "looked-up")}}
+
+    def ssm_put_parameter(self, command: AwsCommand, call: Call) -> Response:
+        if {"overwrite", "tags"} <= command.options.keys():
+            fail(command, "ValidationException", "Tags and overwrite can't be used together.")
+        if command.get("name") in self.parameters_in_ssm and "overwrite" not in command.options:
+            fail(command, "ParameterAlreadyExists", "The parameter already exists.")
+        self.parameters_in_ssm[command.get("name")] = command.get("value")
+        return {"Version": 1}
+
+    def ssm_delete_parameter(self, command: AwsCommand, call: Call) -> None:
+        if self.parameters_in_ssm.pop(command.get("name"), None) is None:
+            fail(command, "ParameterNotFound", "")
 
     def route53_list_hosted_zones_by_name(self, command: AwsCommand, call: Call) -> Response:
         zone = {"Id": "/hostedzone/Z0TEST", "Name": command.get("dns-name")}
@@ -225,7 +245,7 @@ class FakeAws:
         text = call.read_file(command.get("template-file"))
         if len(text.encode()) > _MAX_INLINE_TEMPLATE_BYTES and not command.get("s3-bucket"):
             raise ToolError("Templates with a size greater than 51,200 bytes need --s3-bucket", 255)
-        template = yaml.load(text, _LOADER)
+        template = load_documents(text)[0]
         given = {pair.partition("=")[0] for pair in command.options.get("parameter-overrides", ())}
         if deployed := self.stacks.get(command.get("stack-name")):
             given |= set(deployed.template.get("Parameters", ()))
@@ -283,6 +303,12 @@ class FakeAws:
         if name not in self.stacks:
             fail(command, "ValidationError", f"Stack with id {name} does not exist")
         return self.stacks[name]
+
+
+@lru_cache(maxsize=32)
+def load_documents(text: str) -> list[Any]:
+    """Parse YAML. Scripts pass the same files many times, so do not modify the result."""
+    return [document for document in yaml.load_all(text, _LOADER) if document]
 
 
 def fail(command: AwsCommand, code: str, message: str) -> NoReturn:

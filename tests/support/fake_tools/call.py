@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 
 
@@ -25,6 +25,8 @@ class Call:
     input: str
     settings: Mapping[str, str]
     """The ``FAKE_*`` variables with which a test describes the account and the cluster."""
+    environment: Mapping[str, str] = field(default_factory=dict)
+    """The variables that kubectl, kops and Terraform read."""
 
     def read_file(self, name: str) -> str:
         """Return the text of a file argument, where ``-`` is stdin, or of a directory's files."""

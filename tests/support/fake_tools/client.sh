@@ -5,7 +5,9 @@ input=''
 case " $* " in
   *' - '* | *=/dev/stdin*) IFS= read -r -d '' input ;;
 esac
-printf '%s\0' "$PWD" "${AWS_REGION:-}" "$input" $(($# + 1)) "${0##*/}" "$@" >&3
+environment=''
+for name in ${!KUBECONFIG*} ${!KOPS_*} ${!TF_VAR_*}; do environment+="$name=${!name}"$'\n'; done
+printf '%s\0' "$PWD" "${AWS_REGION:-}" "$environment" "$input" $(($# + 1)) "${0##*/}" "$@" >&3
 {
   IFS= read -r -d '' code
   IFS= read -r -d '' output

@@ -1,143 +1,133 @@
 """A fake account in which CloudFormation and eksctl create and delete one EKS cluster.
 
-It models what decides whether a README works: who can reach the API, what protects the cluster,
+It models what decides whether a folder's steps work: who can reach the API, what protects the cluster,
 and what keeps a stack from being deleted.
 """
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
-from ipaddress import ip_address, ip_network
+from dataclasses import replace
 from typing import Any
 
 from tests.support.cloudformation_templates import Template, resolve_network_outputs
-from tests.support.fake_tools.aws import FakeAws, Response, fail
+from tests.support.fake_tools.aws import Response, fail
 from tests.support.fake_tools.aws_cli import AwsCommand
 from tests.support.fake_tools.call import Call, ToolError
+from tests.support.fake_tools.eks import Cluster, FakeEks
+from tests.support.fake_tools.node_groups import NodeGroup
+
+_IN_REVIEW = "REVIEW_IN_PROGRESS"
+_COMPLETE = ("CREATE_COMPLETE", "UPDATE_COMPLETE", "UPDATE_ROLLBACK_COMPLETE")
 
 
-@dataclass
-class Cluster:
-    """``stack`` also has the VPC. ``admitted`` has the CIDRs with a rule for port 443."""
-
-    name: str
-    stack: str
-    is_public: bool
-    admitted: list[str]
-    is_protected: bool = False
-    is_updating: bool = False
-    has_nodes: bool = True
-    endpoints: set[str] = field(default_factory=set)
-    """The gateway endpoints that no stack owns."""
-
-
-class FakeEksAccount(FakeAws):
-    """``operator`` is the address of the user's host, once ``is_connected`` to the VPC."""
+class FakeEksAccount(FakeEks):
+    """Adds CloudFormation to the EKS API."""
 
     def __init__(self, operator: str) -> None:
-        super().__init__()
-        self.operator, self.is_connected = operator, False
-        self.cluster: Cluster | None = None
-        self.has_kubeconfig = False
-        self.roles: set[str] = set()
+        super().__init__(operator)
         self.failed_stacks: dict[str, str] = {}
         """The reason why each stack was rolled back or could not be deleted."""
-
-    def require_api(self) -> Cluster:
-        """Fail as a Kubernetes client does if the operator cannot reach the API."""
-        if self.cluster is None:
-            raise ToolError("Unable to connect to the server: no such host")
-        rules = map(ip_network, self.cluster.admitted)
-        is_admitted = self.is_connected and any(ip_address(self.operator) in r for r in rules)
-        if not (self.cluster.is_public or is_admitted):
-            raise ToolError("Unable to connect to the server: i/o timeout")
-        return self.cluster
+        self._pending_parameters: dict[str, dict[str, str]] = {}
 
     def list_resources(self, kind: str) -> list[dict[str, Any]]:
         """Return the properties of all deployed resources of a type, such as ``KMS::Alias``."""
         templates = (Template(stack.template) for stack in self.stacks.values())
         return [resource for template in templates for resource in template.of(kind).values()]
 
-    # EKS
-
-    def _get_cluster(self, command: AwsCommand) -> Cluster:
-        name = command.get("name") or command.get("cluster-name")
-        if self.cluster is None or self.cluster.name != name:
-            fail(command, "ResourceNotFoundException", f"No cluster found for name: {name}.")
-        return self.cluster
-
-    def eks_describe_cluster(self, command: AwsCommand, call: Call) -> Response:
-        protection = {"deletionProtection": self._get_cluster(command).is_protected}
-        return {"cluster": super().eks_describe_cluster(command, call)["cluster"] | protection}
-
-    def eks_update_kubeconfig(self, command: AwsCommand, call: Call) -> None:
-        self._get_cluster(command)
-        self.has_kubeconfig = True
-
-    def eks_wait_cluster_active(self, command: AwsCommand, call: Call) -> None:
-        self._get_cluster(command).is_updating = False
-
-    def eks_update_cluster_config(self, command: AwsCommand, call: Call) -> None:
-        cluster = self._get_cluster(command)
-        if cluster.is_updating:
-            fail(command, "ResourceInUseException", "Cluster has an update in progress")
-        cluster.is_updating = True
-        if command.options.keys() & {"deletion-protection", "no-deletion-protection"}:
-            cluster.is_protected = "deletion-protection" in command.options
-        cluster.is_public |= "endpointPublicAccess=true" in command.get("resources-vpc-config")
-
-    def eks_create_access_entry(self, command: AwsCommand, call: Call) -> None:
-        self._get_cluster(command)
-        if command.get("principal-arn").rpartition("/")[2] not in self.roles:
-            fail(command, "InvalidParameterException", "The specified principalArn is invalid")
-
     def kms_describe_key(self, command: AwsCommand, call: Call) -> Response:
         if all(a["AliasName"] != command.get("key-id") for a in self.list_resources("KMS::Alias")):
             fail(command, "NotFoundException", f"Alias {command.get('key-id')} is not found.")
         return {"KeyMetadata": {"Arn": "arn:aws:kms:eu-central-1:111122223333:key/1"}}
 
-    # VPC endpoints outside a stack
-
-    def ec2_create_vpc_endpoint(self, command: AwsCommand, call: Call) -> None:
-        assert self.cluster is not None
-        self.cluster.endpoints.add(command.get("service-name"))
-
-    def ec2_describe_vpc_endpoints(self, command: AwsCommand, call: Call) -> Response:
-        names = self.cluster.endpoints if self.cluster else ()
-        wanted = [n for n in names if f"Name=service-name,Values={n}" in command.options["filters"]]
-        return {"VpcEndpoints": [{"VpcEndpointId": name} for name in wanted]}
-
-    def ec2_delete_vpc_endpoints(self, command: AwsCommand, call: Call) -> None:
-        assert self.cluster is not None
-        self.cluster.endpoints -= set(command.options["vpc-endpoint-ids"])
-
-    # CloudFormation
-
     def cloudformation_deploy(self, command: AwsCommand, call: Call) -> str | None:
-        """Create a stack. With ``FAKE_QUOTA``, its node groups fail and it is rolled back."""
+        """With ``FAKE_QUOTA``, the node groups of a new stack fail, and it is rolled back."""
         name = command.get("stack-name")
-        if name in self.failed_stacks:
-            fail(command, "ValidationError", f"Stack {name} is rolled back and can not be updated.")
-        is_new = name not in self.stacks
-        output = super().cloudformation_deploy(command, call)
-        template = Template(self.stacks[name].template)
+        status = self.stacks[name].status if name in self.stacks else _IN_REVIEW
+        if status not in (_IN_REVIEW, *_COMPLETE):
+            fail(command, "ValidationError", f"Stack is in {status} state and can not be updated.")
+        preview = replace(command, options=command.options | {"no-execute-changeset": []})
+        output = super().cloudformation_deploy(preview, call)
+        stack = self.stacks[name]
+        stack.status = status
+        pairs = command.options.get("parameter-overrides", ())
+        given = stack.parameters | dict(pair.split("=", 1) for pair in pairs)
+        declared = stack.change_set.get("Parameters", {})
+        values = {key: given.get(key, str(each.get("Default"))) for key, each in declared.items()}
+        if status in _COMPLETE and (stack.change_set, values) == (stack.template, stack.parameters):
+            stack.change_set = None
+            return f"No changes to deploy. Stack {name} is up to date\n"
+        self._pending_parameters[name] = values
+        if "no-execute-changeset" in command.options:
+            return output
+        if reason := self._execute(name, call):
+            raise ToolError(f"Failed to create/update the stack. {reason}", 255)
+        return None
+
+    def cloudformation_execute_change_set(self, command: AwsCommand, call: Call) -> None:
+        self.cloudformation_describe_change_set(command, call)
+        self._execute(command.get("stack-name"), call)
+
+    def _execute(self, name: str, call: Call) -> str:
+        stack, values = self.stacks[name], self._pending_parameters.pop(name)
+        tree, stack.change_set, is_new = stack.change_set, None, stack.status == _IN_REVIEW
+        parameters = {key: {"Default": value} for key, value in values.items()}
+        template = Template(tree | {"Parameters": parameters})
         reason = self._find_missing_dependency(template)
         if is_new and not reason and template.of("EKS::Cluster"):
             reason = self._create_cluster(name, template) or call.settings.get("FAKE_QUOTA", "")
-        if reason:
-            self._delete_resources(name)
+        if reason and is_new:
+            is_stuck = self._delete_resources(name)
+            stack.status = "ROLLBACK_FAILED" if is_stuck else "ROLLBACK_COMPLETE"
             self.failed_stacks[name] = reason
-            raise ToolError(f"Failed to create/update the stack. {reason}", 255)
-        return output
+        elif reason:
+            stack.status = "UPDATE_ROLLBACK_COMPLETE"
+        else:
+            stack.template, stack.parameters = tree, values
+            stack.status = "CREATE_COMPLETE" if is_new else "UPDATE_COMPLETE"
+            if template.of("EKS::Cluster"):
+                self._update_cluster(name, template)
+                self.deploy_entries(tree, values)
+        return reason
+
+    def cloudformation_wait_stack_create_complete(self, command: AwsCommand, call: Call) -> None:
+        if self._get_stack(command).status not in _COMPLETE:
+            raise ToolError("Waiter StackCreateComplete failed: terminal failure state", 255)
+
+    def cloudformation_wait_stack_update_complete(self, command: AwsCommand, call: Call) -> None:
+        if self._get_stack(command).status != "UPDATE_COMPLETE":
+            raise ToolError("Waiter StackUpdateComplete failed: terminal failure state", 255)
 
     def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
-        response = super().cloudformation_describe_stacks(command, call)
-        if command.get("stack-name"):
-            values = resolve_network_outputs(self._get_stack(command).template)
-            for output in response["Stacks"][0]["Outputs"]:
+        if not command.get("stack-name"):
+            stacks = self.stacks.items()
+            return {"Stacks": [{"StackName": n, "StackStatus": s.status} for n, s in stacks]}
+        stack = self._get_stack(command)
+        (found,) = super().cloudformation_describe_stacks(command, call)["Stacks"]
+        if "Outputs" in command.get("query"):
+            values = resolve_network_outputs(stack.template)
+            for output in found["Outputs"]:
                 output["OutputValue"] = values.get(output["OutputKey"], output["OutputValue"])
-        return response
+        pairs = stack.parameters.items()
+        found |= {
+            "StackName": command.get("stack-name"),
+            "StackStatus": stack.status,
+            "EnableTerminationProtection": stack.is_protected,
+            "Parameters": [{"ParameterKey": k, "ParameterValue": v} for k, v in pairs],
+        }
+        return {"Stacks": [found]}
+
+    def cloudformation_list_stack_resources(self, command: AwsCommand, call: Call) -> Response:
+        stack = self._get_stack(command)
+        resources = stack.template.get("Resources", {}) if stack.status in _COMPLETE else {}
+        summaries = []
+        for name, each in resources.items():
+            if each["Type"] == "AWS::EKS::AccessEntry" and name not in self._owned:
+                continue
+            prefix = f"{self.cluster.name}/" if each["Type"] == "AWS::EKS::Nodegroup" else ""
+            ids = {"LogicalResourceId": name, "PhysicalResourceId": prefix + name}
+            summaries.append(ids | {"ResourceType": each["Type"]})
+        return {"StackResourceSummaries": summaries}
 
     def _find_missing_dependency(self, template: Template) -> str:
         exports = {name for stack in self.stacks.values() for name in _list_exports(stack.template)}
@@ -153,15 +143,28 @@ class FakeEksAccount(FakeAws):
         properties = template.one("EKS::Cluster")
         if self.cluster is not None:
             return f"Cluster already exists with name: {self.cluster.name}"
-        rules = template.of("EC2::SecurityGroupIngress").values()
-        self.cluster = Cluster(
-            properties["Name"],
-            stack,
-            is_public=properties["ResourcesVpcConfig"]["EndpointPublicAccess"],
-            admitted=[r["CidrIp"] for r in rules if "ClusterSecurityGroupId" in str(r["GroupId"])],
-            is_protected=properties["DeletionProtection"],
-        )
+        is_public = properties["ResourcesVpcConfig"]["EndpointPublicAccess"]
+        cluster = Cluster(properties["Name"], stack, is_public, [])
+        cluster.is_protected = properties["DeletionProtection"]
+        admin = properties["AccessConfig"].get("BootstrapClusterCreatorAdminPermissions", True)
+        self.add_cluster(cluster, is_creator_admin=admin)
         return ""
+
+    def _update_cluster(self, stack: str, template: Template) -> None:
+        cluster, vpc = self.cluster, template.one("EKS::Cluster")["ResourcesVpcConfig"]
+        cluster.is_public, cluster.is_private = (
+            vpc["EndpointPublicAccess"],
+            vpc["EndpointPrivateAccess"],
+        )
+        rules = template.of("EC2::SecurityGroupIngress").values()
+        own_rules = [rule for rule in rules if "ClusterSecurityGroupId" in str(rule["GroupId"])]
+        cluster.admitted = [rule["CidrIp"] for rule in own_rules if "CidrIp" in rule]
+        cluster.has_nodes = True
+        groups = {}
+        for name, group in template.of("EKS::Nodegroup").items():
+            sizes = (group["ScalingConfig"][f"{key}Size"] for key in ("Min", "Desired", "Max"))
+            groups[name] = NodeGroup(*map(int, sizes), group["InstanceTypes"][0], stack)
+        self.replace_node_groups(stack, groups)
 
     def cloudformation_delete_stack(self, command: AwsCommand, call: Call) -> None:
         name = command.get("stack-name")
@@ -174,7 +177,7 @@ class FakeEksAccount(FakeAws):
         if name not in self.stacks:
             return
         if reason := self._delete_resources(name):
-            self.failed_stacks[name] = reason
+            self.failed_stacks[name], self.stacks[name].status = reason, "DELETE_FAILED"
         else:
             del self.stacks[name]
             self.failed_stacks.pop(name, None)
@@ -195,7 +198,7 @@ class FakeEksAccount(FakeAws):
             return "The cluster has deletion protection enabled"
         if self.is_connected or self.cluster.endpoints:
             return "The VPC has dependencies and cannot be deleted"
-        self.cluster = None
+        self.remove_cluster()
         return ""
 
     def cloudformation_wait_stack_delete_complete(self, command: AwsCommand, call: Call) -> None:

@@ -5,103 +5,290 @@ The Go oracle checks the config itself, and that the real cluster stack has ``ST
 
 from __future__ import annotations
 
-from ipaddress import ip_address, ip_network
+from fnmatch import fnmatchcase
 from typing import Any
 
-import yaml
-
-from tests.support.fake_tools.aws import Stack
+from tests.support.fake_tools.access_account import name_entry_stack, read_eksctl_policies
+from tests.support.fake_tools.aws import Stack, load_documents
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
-from tests.support.fake_tools.eks_account import Cluster, FakeEksAccount
-from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS
+from tests.support.fake_tools.eks import Cluster
+from tests.support.fake_tools.eks_account import FakeEksAccount
+from tests.support.fake_tools.node_groups import NodeGroup
 
 STACK_EXPORTS = ("VPC", "SubnetsPrivate", "SharedNodeSecurityGroup")
+STAGES = (
+    "cluster stack", "access entries", "network add-ons", "node groups", "node group stack",
+    "add-ons", "pod roles", "pod association", "karpenter",
+)  # fmt: skip
+"""Where ``FAKE_STAGE`` makes a creation fail. A stack is rolled back."""
 
-_FILE = "-f,--config-file="
+_COMMON_FLAGS = "-f,--config-file= -c,--cluster= -r,--region= --timeout="
+_POD = "--namespace= --service-account-name="
 _COMMAND_FLAGS = {
-    "version": "",
-    "create cluster": f"{_FILE} --without-nodegroup",
-    "create nodegroup": _FILE,
-    "utils enable-secrets-encryption": "-c,--cluster= -r,--region= --key-arn=",
+    "create cluster": "--without-nodegroup",
+    "create nodegroup": "--include=",
+    "scale nodegroup": "-n,--name= -N,--nodes= -m,--nodes-min= -M,--nodes-max= -w,--wait",
+    "delete nodegroup": "-n,--name= -w,--wait --parallel=",
+    "create addon": "--force --wait",
+    "update addon": "--force --wait",
+    "delete addon": "--name= --preserve",
+    "create accessentry": "--principal-arn=",
+    "delete accessentry": "--principal-arn=",
+    "create podidentityassociation": f"{_POD} --well-known-policies= --permission-policy-arns=",
+    "delete podidentityassociation": _POD,
+    "create iamserviceaccount": "--approve --override-existing-serviceaccounts --include=",
+    "create fargateprofile": "",
+    "delete fargateprofile": "--name= -w,--wait",
+    "associate identityprovider": "-w,--wait",
+    "utils enable-secrets-encryption": "--key-arn=",
     "utils update-cluster-vpc-config": (
-        "-c,--cluster= -r,--region= --private-access= --public-access= --public-access-cidrs= "
-        "--approve"
+        "--private-access= --public-access= --public-access-cidrs= --approve"
     ),
-    "delete cluster": f"{_FILE} --disable-nodegroup-eviction -w,--wait",
+    "delete cluster": "--disable-nodegroup-eviction -w,--wait",
 }
+_WITHOUT_STATE = {
+    "drain nodegroup": "-n,--name= --parallel=",
+    "upgrade nodegroup": "--name= --wait --kubernetes-version= --release-version=",
+    "update auto-mode-config": "--drain-all-nodegroups",
+    "update podidentityassociation": "",
+    "utils associate-iam-oidc-provider": "--approve",
+    "utils update-cluster-logging": "--enable-types= --disable-types= --approve",
+}
+_NETWORK_ADDONS = ("vpc-cni", "kube-proxy", "eks-pod-identity-agent")
 
 Flags = dict[str, list[str]]
+Config = dict[str, Any]
 
 
 class FakeEksctl:
     """Answers each command with the method of that name."""
 
     def __init__(self, account: FakeEksAccount) -> None:
-        self._account = account
+        self._account, self._failing_stage = account, ""
 
     def __call__(self, call: Call) -> str:
-        command = " ".join(call.arguments[:2])
-        if command not in _COMMAND_FLAGS:
-            raise ToolError(f'Error: unknown command "{command}" for "eksctl"')
+        command, known = " ".join(call.arguments[:2]), _COMMAND_FLAGS | _WITHOUT_STATE
         if command == "version":
             return "0.230.0\n"
-        _, flags = parse_flags(call.arguments[2:], _COMMAND_FLAGS[command])
+        if command not in known:
+            raise ToolError(f'Error: unknown command "{command}" for "eksctl"')
+        _, flags = parse_flags(call.arguments[2:], f"{_COMMON_FLAGS} {known[command]}")
         files = flags.get("--config-file")
-        config = yaml.safe_load(call.read_file(files[0])) if files else {}
+        if files and flags.keys() & {"--cluster", "--region", "--name"}:
+            raise ToolError("Error: cannot use that flag when --config-file/-f is set")
+        config = load_documents(call.read_file(files[0]))[0] if files else {}
         if "${" in config.get("vpc", {}).get("cidr", ""):
             raise ToolError("Error: loading config file: invalid CIDR address")
-        getattr(self, command.replace(" ", "_").replace("-", "_"))(config, flags)
+        name = config["metadata"]["name"] if files else flags["--cluster"][0]
+        if not command.endswith(" cluster") and not (self._cluster and self._cluster.name == name):
+            raise ToolError(f"Error: ResourceNotFoundException: No cluster found for name: {name}")
+        self._failing_stage = call.settings.get("FAKE_STAGE", "")
+        if command in _COMMAND_FLAGS:
+            getattr(self, command.replace(" ", "_").replace("-", "_"))(config, flags)
+        if command == "create cluster":
+            self._account.log_in(call)
         return ""
 
-    def create_cluster(self, config: dict[str, Any], flags: Flags) -> None:
-        account, name, vpc = self._account, config["metadata"]["name"], config["vpc"]
-        stack = f"eksctl-{name}-cluster"
-        outputs = {key: {"Export": {"Name": f"{stack}::{key}"}} for key in STACK_EXPORTS}
-        account.stacks[stack] = Stack({"Resources": {}, "Outputs": outputs})
-        # A fully private cluster has a public endpoint until the end of this command.
-        is_public = vpc.get("clusterEndpoints", {}).get("publicAccess", True)
-        cluster = Cluster(name, stack, is_public, vpc.get("extraCIDRs", []), has_nodes=False)
-        account.cluster, account.has_kubeconfig = cluster, True
-        allowed = map(ip_network, vpc.get("publicAccessCIDRs", ["0.0.0.0/0"]))
-        if is_public and not any(ip_address(PUBLIC_ADDRESS) in cidr for cidr in allowed):
-            raise ToolError("Error: timed out waiting for the control plane")
-        if "autoModeConfig" in config:
-            cluster.has_nodes = True
-        elif "--without-nodegroup" not in flags:
+    @property
+    def _cluster(self) -> Cluster:
+        return self._account.cluster
+
+    def _reach(self, stage: str, stack: Stack | None = None) -> None:
+        assert stage in STAGES
+        if stage == self._failing_stage:
+            if stack:
+                stack.status = "ROLLBACK_COMPLETE"
+            raise ToolError(f"Error: failed to create the {stage}")
+
+    def _name_stack(self, *parts: str) -> str:
+        return "-".join(("eksctl", self._cluster.name, *parts))
+
+    def _create_stack(self, name: str, outputs: Any = ()) -> Stack:
+        if name in self._account.stacks:
+            raise ToolError(f"Error: AlreadyExistsException: Stack [{name}] already exists")
+        self._account.stacks[name] = Stack({"Resources": {}, "Outputs": dict(outputs)})
+        return self._account.stacks[name]
+
+    def create_cluster(self, config: Config, flags: Flags) -> None:
+        self._create_control_plane(config)
+        self._reach("access entries")
+        self.create_accessentry(config, flags)
+        try:
+            cluster = self._account.require_api()
+        except ToolError:
+            raise ToolError("Error: timed out waiting for the control plane") from None
+        self._reach("network add-ons")
+        logging = config.get("cloudWatch", {}).get("clusterLogging", {})
+        cluster.log_retention = logging.get("logRetentionInDays")
+        addons = {each["name"]: each for each in config.get("addons", ())}
+        cluster.addons |= {name: addons[name] for name in _NETWORK_ADDONS if name in addons}
+        self.associate_identityprovider(config, flags)
+        self.create_fargateprofile(config, flags)
+        self.create_iamserviceaccount(config, {"--approve": []})
+        self._reach("node groups")
+        if "--without-nodegroup" not in flags:
             self.create_nodegroup(config, flags)
+        self._reach("add-ons")
+        cluster.addons |= addons
+        self._reach("pod roles")
+        self.create_podidentityassociation(config, flags)
+        self._reach("karpenter")
         if "karpenter" in config:
-            account.require_api()
-            account.roles |= {f"eksctl-{name}-iamservice-role", f"eksctl-KarpenterNodeRole-{name}"}
+            name = cluster.name
+            self._create_stack(self._name_stack("karpenter"))
+            self._account.roles |= {
+                f"eksctl-{name}-iamservice-role",
+                f"eksctl-KarpenterNodeRole-{name}",
+            }
         cluster.is_public &= "privateCluster" not in config
 
-    def create_nodegroup(self, config: dict[str, Any], flags: Flags) -> None:
-        cluster = self._account.require_api()
+    def _create_control_plane(self, config: Config) -> None:
+        name, vpc = config["metadata"]["name"], config["vpc"]
+        stack = f"eksctl-{name}-cluster"
+        outputs = {key: {"Export": {"Name": f"{stack}::{key}"}} for key in STACK_EXPORTS}
+        self._reach("cluster stack", self._create_stack(stack, outputs))
+        # A fully private cluster has a public endpoint until the end of this command.
+        access = vpc.get("clusterEndpoints", {})
+        cluster = Cluster(
+            name, stack, access.get("publicAccess", True), [*vpc.get("extraCIDRs", ())]
+        )
+        cluster.is_private = access.get("privateAccess", "privateCluster" in config)
+        cluster.allowlist = vpc.get("publicAccessCIDRs", cluster.allowlist)
+        cluster.has_nodes = "autoModeConfig" in config
+        cluster.key = config.get("secretsEncryption", {}).get("keyARN", "")
+        admin = config.get("accessConfig", {}).get("bootstrapClusterCreatorAdminPermissions", True)
+        self._account.add_cluster(cluster, is_creator_admin=admin)
+
+    def create_nodegroup(self, config: Config, flags: Flags) -> None:
+        """It skips a group that has a stack, even one that was rolled back."""
+        cluster, patterns = self._account.require_api(), ",".join(flags.get("--include", "*"))
+        for group in (*config.get("managedNodeGroups", ()), *config.get("nodeGroups", ())):
+            name, stack = group["name"], self._name_stack("nodegroup", group["name"])
+            is_included = any(fnmatchcase(name, pattern) for pattern in patterns.split(","))
+            if not is_included or stack in self._account.stacks:
+                continue
+            self._reach("node group stack", self._create_stack(stack))
+            if not self._can_nodes_join(config):
+                self._account.stacks[stack].status = "ROLLBACK_COMPLETE"
+                raise ToolError("Error: NodeCreationFailure: Unhealthy nodes in the cluster")
+            sizes = (group[key] for key in ("minSize", "desiredCapacity", "maxSize"))
+            types = group.get("instancesDistribution", group).get("instanceTypes")
+            instance_type = types[0] if types else group["instanceType"]
+            self._account.node_groups[name] = NodeGroup(*sizes, instance_type)
+            cluster.has_nodes = True
+
+    def _can_nodes_join(self, config: Config) -> bool:
+        needed = {each["name"] for each in config.get("addons", ())} & {"vpc-cni", "kube-proxy"}
         uses_pod_identity = config.get("addonsConfig", {}).get("autoApplyPodIdentityAssociations")
         services = (e["ServiceName"] for e in self._account.list_resources("EC2::VPCEndpoint"))
-        has_credentials = any(".eks-auth" in str(service) for service in services)
-        if "privateCluster" in config and uses_pod_identity and not has_credentials:
-            raise ToolError("Error: NodeCreationFailure: Unhealthy nodes in the kubernetes cluster")
-        cluster.has_nodes = True
+        if "privateCluster" in config and uses_pod_identity and ".eks-auth" not in str([*services]):
+            return False
+        return needed <= self._cluster.addons.keys()
 
-    def utils_enable_secrets_encryption(self, config: dict[str, Any], flags: Flags) -> None:
+    def scale_nodegroup(self, config: Config, flags: Flags) -> None:
+        if not (group := self._account.node_groups.get(flags["--name"][0])):
+            raise ToolError("Error: ResourceNotFoundException: No node group found")
+        group.resize(*(flags.get(f"--nodes{end}", [None])[0] for end in ("-min", "", "-max")))
+
+    def delete_nodegroup(self, config: Config, flags: Flags) -> None:
+        self._account.require_api()  # it drains the nodes
+        name = flags["--name"][0]
+        stack = self._account.stacks.pop(self._name_stack("nodegroup", name), None)
+        if not (self._account.node_groups.pop(name, None) or stack):
+            raise ToolError(f"Error: nodegroup with name {name} not found")
+
+    def create_addon(self, config: Config, flags: Flags) -> None:
+        for addon in config["addons"]:
+            self._cluster.addons.setdefault(addon["name"], addon)
+            if addon["name"] == "coredns" and not self._cluster.has_nodes:
+                raise ToolError('Error: timed out waiting for addon "coredns" to become active')
+
+    def update_addon(self, config: Config, flags: Flags) -> None:
+        for addon in config["addons"]:
+            self.delete_addon(config, {"--name": [addon["name"]]})
+            self._cluster.addons[addon["name"]] = addon
+
+    def delete_addon(self, config: Config, flags: Flags) -> None:
+        if not self._cluster.addons.pop(flags["--name"][0], None):
+            raise ToolError("Error: ResourceNotFoundException: No addon found")
+
+    def create_accessentry(self, config: Config, flags: Flags) -> None:
+        entries = [{"principalARN": role} for role in flags.get("--principal-arn", ())]
+        for entry in entries or config.get("accessConfig", {}).get("accessEntries") or ():
+            role, groups = entry["principalARN"], entry.get("kubernetesGroups", ())
+            stack = self._create_stack(name_entry_stack(self._cluster.name, role))
+            if role in self._account.entries:
+                stack.status = "ROLLBACK_COMPLETE"
+            self._account.create_entry(role, read_eksctl_policies(entry), groups)
+
+    def delete_accessentry(self, config: Config, flags: Flags) -> None:
+        role = flags["--principal-arn"][0]
+        stack = self._account.stacks.pop(name_entry_stack(self._cluster.name, role), None)
+        if self._account.entries.pop(role, stack) is None:
+            raise ToolError("Error: ResourceNotFoundException: The principalArn was not found")
+
+    def create_podidentityassociation(self, config: Config, flags: Flags) -> None:
+        listed = config.get("iam", {}).get("podIdentityAssociations", ())
+        pods = [(each["namespace"], each["serviceAccountName"]) for each in listed]
+        for pod in pods if config else [_read_pod(flags)]:
+            if "eks-pod-identity-agent" not in self._cluster.addons and not self._cluster.has_nodes:
+                raise ToolError("Error: the eks-pod-identity-agent addon must be installed")
+            self._create_stack(self._name_stack("podidentityrole", *pod))
+            self._reach("pod association")
+            self._cluster.associations.add(pod)
+
+    def delete_podidentityassociation(self, config: Config, flags: Flags) -> None:
+        self._account.stacks.pop(self._name_stack("podidentityrole", *_read_pod(flags)), None)
+        self._cluster.associations.discard(_read_pod(flags))
+
+    def create_iamserviceaccount(self, config: Config, flags: Flags) -> None:
+        for each in config.get("iam", {}).get("serviceAccounts", ()):
+            parts = each["metadata"]["namespace"], each["metadata"]["name"]
+            stack = self._name_stack("addon-iamserviceaccount", *parts)
+            if "--approve" in flags and stack not in self._account.stacks:
+                self._create_stack(stack, {"Role1": {}})
+
+    def create_fargateprofile(self, config: Config, flags: Flags) -> None:
+        for profile in config.get("fargateProfiles", ()):
+            self._cluster.fargate_profiles.add(profile["name"])
+            self._cluster.has_nodes = True
+
+    def delete_fargateprofile(self, config: Config, flags: Flags) -> None:
+        if flags["--name"][0] not in self._cluster.fargate_profiles:
+            raise ToolError("Error: ResourceNotFoundException: No Fargate Profile found")
+        self._cluster.fargate_profiles.remove(flags["--name"][0])
+
+    def associate_identityprovider(self, config: Config, flags: Flags) -> None:
+        for provider in config.get("identityProviders", ()):
+            self._account.add_provider(provider["name"])
+
+    def utils_enable_secrets_encryption(self, config: Config, flags: Flags) -> None:
         cluster = self._account.require_api()  # it rewrites the existing Secrets
         if cluster.is_updating:
             raise ToolError("Error: ResourceInUseException: Cluster has an update in progress")
         if not flags["--key-arn"][0].startswith("arn:"):
             raise ToolError("Error: invalid ARN in secretsEncryption.keyARN")
+        cluster.key = flags["--key-arn"][0]
 
-    def utils_update_cluster_vpc_config(self, config: dict[str, Any], flags: Flags) -> None:
-        is_public = flags["--public-access"] == ["true"]
-        if not is_public and flags["--private-access"] != ["true"]:
-            raise ToolError("Error: Kubernetes API access must have one of public or private")
-        if "--approve" in flags:
-            self._account.cluster.is_public = is_public
+    def utils_update_cluster_vpc_config(self, config: Config, flags: Flags) -> None:
+        if "--approve" not in flags:
+            return
+        values = (flags.get(f"--{kind}-access", [None])[0] for kind in ("public", "private"))
+        self._account.set_endpoints(*values)
+        for cidrs in flags.get("--public-access-cidrs", ()):
+            self._cluster.allowlist = cidrs.split(",")
 
-    def delete_cluster(self, config: dict[str, Any], flags: Flags) -> None:
-        account = self._account
-        stack = account.require_api().stack  # it looks for load balancers first
+    def delete_cluster(self, config: Config, flags: Flags) -> None:
+        account, prefix = self._account, f"eksctl-{config['metadata']['name']}-"
+        if self._cluster:
+            account.require_api()  # it looks for load balancers first
         if blocked := account.list_roles_with_stack_policies():
             raise ToolError(f"Error: Cannot delete {min(blocked)}, must delete policies first")
-        account.delete_stack(stack)
-        if "--wait" in flags and stack in account.stacks:
-            raise ToolError(f"Error: failed to delete cluster: {account.failed_stacks[stack]}")
+        for name in [name for name in reversed(account.stacks) if name.startswith(prefix)]:
+            account.delete_stack(name)
+            if "--wait" in flags and name in account.stacks:
+                raise ToolError(f"Error: failed to delete cluster: {account.failed_stacks[name]}")
+
+
+def _read_pod(flags: Flags) -> tuple[str, str]:
+    return flags["--namespace"][0], flags["--service-account-name"][0]

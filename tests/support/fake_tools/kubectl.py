@@ -7,6 +7,7 @@ import os
 import re
 import subprocess
 from fnmatch import fnmatchcase
+from functools import cache
 from typing import Any
 
 import yaml
@@ -45,6 +46,7 @@ _REQUIRED_FLAGS = {
 }
 _WITHOUT_RESOURCE = ("apply", "config", "create", "version")
 _POD_SECURITY = "pod-security.kubernetes.io/enforce"
+_RECEIPTS = "k8s-advisor-steps"
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
@@ -58,6 +60,8 @@ class FakeKubectl:
         self.namespaces = {"default", "kube-system"}
         self.pod_security: dict[str, str] = {}
         """The level that each namespace was created with."""
+        self.receipts: list[str] = []
+        """The finished steps of apply.sh."""
         self._secrets: set[str] = set()
 
     def __call__(self, call: Call) -> str:
@@ -73,7 +77,7 @@ class FakeKubectl:
                 "error: rollout status is only available for RollingUpdate strategy type"
             )
         if "--local" in flags:
-            return _run_offline(call)
+            return _run_offline(call, flags)
         for file in flags.get("--filename", ()):
             if not file.startswith("https://"):
                 self._keep(command, _read_objects(file, call.read_file(file), flags), call)
@@ -83,6 +87,8 @@ class FakeKubectl:
             if names[0] in self._secrets:
                 raise ToolError(f'error: failed to create secret "{names[0]}" already exists')
             self._secrets.add(names[0])
+        if command == "get" and names == ["configmap", _RECEIPTS]:
+            return " ".join(self.receipts)
         if command == "get" and names[:1] == ["secret"]:
             return f"secret/{names[1]}\n" if names[1] in self._secrets else ""
         return _answer(" ".join(call.arguments), call)
@@ -90,6 +96,8 @@ class FakeKubectl:
     def _keep(self, command: str, objects: list[dict[str, Any]], call: Call) -> None:
         self.objects += objects
         for each in objects:
+            if each["metadata"]["name"] == _RECEIPTS:
+                self.receipts = each["data"]["done"].split()
             if command == "create" and each["kind"] == "Namespace":
                 name, labels = each["metadata"]["name"], each["metadata"].get("labels", {})
                 self._run_on_namespace("create namespace", name, call)
@@ -114,13 +122,19 @@ class FakeKubectl:
         return _answer(" ".join(call.arguments), call)
 
 
-def _run_offline(call: Call) -> str:
+def _run_offline(call: Call, flags: dict[str, list[str]]) -> str:
     """Pass a call that needs no cluster to the real kubectl, without its context."""
-    arguments = [word for word in call.arguments if word not in ("--context", "test")]
+    names = ("--patch", "--type", "--output")
+    options = tuple(f"{name}={flags[name][-1]}" for name in names if name in flags)
+    return _patch_locally(options, call.read_file(flags["--filename"][0]))
+
+
+@cache
+def _patch_locally(options: tuple[str, ...], text: str) -> str:
     done = subprocess.run(
-        [require_program("kubectl"), *arguments],
+        [require_program("kubectl"), "patch", "--local", "--filename=-", *options],
         env={"KUBECONFIG": os.devnull},
-        input=call.input,
+        input=text,
         capture_output=True,
         text=True,
         check=False,

@@ -65,6 +65,7 @@ class Toolbox:
             "aws": self.aws,
             "curl": _answer_curl,
             "helm": self.helm,
+            "k8s-advisor": lambda call: "",
             "kubectl": self.kubectl,
             "session-manager-plugin": lambda call: (
                 "1.2.707.0\n" * (call.arguments == ["--version"])
@@ -88,7 +89,8 @@ class Toolbox:
     ) -> ScriptRun:
         """Run a command with only the fake tools and the base system.
 
-        A call that contains the variable ``FAKE_FAILURE`` fails.
+        A call that contains the variable ``FAKE_FAILURE`` fails, and so does the one at position
+        ``FAKE_FAILING_CALL``. With ``FAKE_LOST_REPLY``, it takes effect first.
         """
         with _Server(self.tools, variables) as server:
             threading.Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
@@ -148,8 +150,14 @@ class _Server(socketserver.ThreadingTCPServer):
         line = " ".join((tool, *call.arguments)).replace("\n", " ")
         self.calls.append(line)
         self.input += call.input
-        if (failure := self.settings.get("FAKE_FAILURE")) and failure in line:
+        failure, position = map(self.settings.get, ("FAKE_FAILURE", "FAKE_FAILING_CALL"))
+        if (failure and failure in line) or position == str(len(self.calls) - 1):
+            if self.settings.get("FAKE_LOST_REPLY"):
+                self._call_tool(tool, call)
             return 1, "", "Error: injected failure\n"
+        return self._call_tool(tool, call)
+
+    def _call_tool(self, tool: str, call: Call) -> tuple[int, str, str]:
         try:
             return 0, self.tools[tool](call), ""
         except ToolError as error:
@@ -164,9 +172,10 @@ class _Handler(socketserver.StreamRequestHandler):
 
     def handle(self) -> None:
         fields = _read_fields(self.rfile)
-        directory, region, piped, count = (next(fields) for _ in range(4))
+        directory, region, exported, piped, count = (next(fields) for _ in range(5))
+        environment = dict(line.partition("=")[::2] for line in exported.splitlines())
         tool, *arguments = (next(fields) for _ in range(int(count)))
-        call = Call(arguments, Path(directory), region, piped, self.server.settings)
+        call = Call(arguments, Path(directory), region, piped, self.server.settings, environment)
         self.wfile.write("".join(f"{part}\0" for part in self.server.answer(tool, call)).encode())
 
 

@@ -48,12 +48,11 @@ read_receipts() {
 has_receipt() { [[ " $RECEIPTS " == *" $1 "* ]]; }
 add_receipt() { has_receipt "$1" || RECEIPTS+=${RECEIPTS:+ }$1; }
 
-save_receipts() {
+write_receipts() {
   [ -n "$HAS_RECEIPTS" ] && [ "$RECEIPTS" != "$STORED" ] || return 0
   say 'apiVersion: v1' 'kind: ConfigMap' "data: {done: \"$RECEIPTS\"}" \
     'metadata: {name: k8s-advisor-steps, namespace: kube-system}' |
-    call_receipts apply --server-side --force-conflicts -f - >/dev/null || abort_step
-  STORED=$RECEIPTS
+    call_receipts apply --server-side --force-conflicts -f - >/dev/null && STORED=$RECEIPTS
 }
 
 # The steps before this can restore access, so they do not depend on the Kubernetes API.
@@ -62,13 +61,13 @@ open_receipts() {
   read_receipts || abort "Cannot reach the Kubernetes API of $CLUSTER. Check your credentials," \
     "the allowlist and your route, then run $AGAIN."
   IS_CONNECTED=yes
-  save_receipts
+  write_receipts || abort_step
 }
 
 record_step() {
-  [ "$MODE" = run ] || return 0
+  [ "$MODE" = run ] && [ -z "$SKIPPED" ] || return 0
   add_receipt "$1"
-  [ -z "$IS_CONNECTED" ] || save_receipts
+  [ -z "$IS_CONNECTED" ] || write_receipts || abort_step
 }
 
 # A cluster that this revision creates has all of its edits already.
@@ -78,17 +77,19 @@ is_applied() { has_receipt "$1" || [ "$MARK" = "$REVISION" ]; }
 once() {
   KEYS+=" $1" SKIPPED=''
   is_applied "$1" || "${@:2}"
-  [ -n "$SKIPPED" ] || record_step "$1"
+  record_step "$1"
 }
 
 # until_finished KEY STEP...: for what guards the later steps, and so repeats after a failure.
 until_finished() {
-  KEYS+=" $1" LAST_KEYS+=" $1"
+  KEYS+=" $1"
+  [ "$MODE" != run ] || LAST_KEYS+=" $1"
   is_applied "$1" || "${@:2}"
 }
 
 # retire KEY TITLE CHECK COMMAND ARGUMENT...: deletes once. A later one of that name is the team's.
 retire() {
+  SKIPPED=''
   if ! is_applied "$1"; then
     [ -n "$HAS_RECEIPTS" ] || open_receipts
     has_receipt "$1" && return
@@ -125,7 +126,7 @@ read_cluster() {
   local exists
   ACCOUNT=$(aws sts get-caller-identity --region "$REGION" --query Account --output text) ||
     abort_step
-  exists=$(cluster_exists) || abort_step
+  exists=$(cluster_exists) && [[ $exists == yes || $exists == no ]] || abort_step
   if [ "$exists" = no ]; then
     [ -n "$CREATE" ] ||
       abort "Account $ACCOUNT has no cluster $CLUSTER. To create it, run ./apply.sh --create."
@@ -157,18 +158,30 @@ show_plan() {
 ask_to_start() {
   if [ "$OPENING" = person ]; then
     ask_person 'Read the notes above the steps. Start?'
-  elif [ -n "$OPENING" ] || [ -z "${AS_CHANGE_SCRIPT:-}" ]; then
+  elif [ -n "$OPENING$CREATE" ] || [ -z "${AS_CHANGE_SCRIPT:-}" ]; then
     [ -t 0 ] || [ -n "$YES" ] || abort 'Nothing was changed. Run this in a terminal, or add --yes.'
     ask_review 'Start?'
+  fi
+}
+
+# If this run fails halfway, an export with the earlier settings must apply them again.
+start_run() {
+  # A caller who can only read the receipts may be about to get access back.
+  is_found Forbidden write_receipts >/dev/null || abort_step
+  if [ "$MARK" = "$REVISION" ]; then
+    LAST_KEYS=${KEYS#finished}
+  elif is_creating; then
+    call_mark put --type String --value edited --overwrite >/dev/null || abort_step
   fi
 }
 
 # The receipt "finished" comes last, because later runs then ignore the mark.
 finish_run() {
   local key
-  STEP='the end'
-  for key in $LAST_KEYS; do add_receipt "$key"; done
-  save_receipts
+  STEP='the end' SKIPPED=''
+  # The next run offers a skipped step again, so its guards stay.
+  [ -n "$HAS_SKIPPED" ] || for key in $LAST_KEYS; do add_receipt "$key"; done
+  write_receipts || abort_step
   is_changing || call_mark delete || abort_step
   [ -n "$IS_MARK_UNKNOWN" ] || record_step finished
   say '' 'All steps are done.'
@@ -189,8 +202,7 @@ apply_steps() {
   show_plan
   [ "$GOAL" = run ] || exit 0
   ask_to_start
-  save_receipts
-  [ "$MARK" != "$REVISION" ] || LAST_KEYS=${KEYS#finished}
+  start_run
   walk_steps run
   finish_run
 }

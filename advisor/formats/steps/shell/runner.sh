@@ -11,7 +11,7 @@ abort() {
 abort_step() { abort "Stopped at $STEP. Fix the cause, then run $AGAIN."; }
 
 reset_state() {
-  STEP='the start' AGAIN='this script again' YES='' OPENING='' MAY_BE_UNREADABLE=''
+  STEP='the start' AGAIN='this script again' YES='' OPENING='' MAY_BE_UNREADABLE='' HAS_SKIPPED=''
   export AWS_PAGER=''
 }
 
@@ -35,7 +35,7 @@ offer_step() {
   while read_answer 'Run this step? [yes/skip/no, or done if it is not needed any more]'; do
     case $REPLY in
       yes) return 0 ;;
-      skip) SKIPPED=yes && return 1 ;;
+      skip) SKIPPED=yes HAS_SKIPPED=yes && return 1 ;;
       'done') return 1 ;;
     esac
   done
@@ -73,7 +73,8 @@ perform() {
 
 # look_for TITLE CHECK ARGUMENT...: sets FOUND. A failed read never counts as "no".
 look_for() {
-  FOUND=unknown STEP="\"$1\""
+  FOUND=unknown
+  [ -z "$1" ] || STEP="\"$1\""
   [ "$MODE" != list ] || return 0
   if [ "$MODE" = plan ] && [ -n "$MAY_BE_UNREADABLE" ]; then
     FOUND=$("${@:2}" 2>/dev/null) || FOUND=unknown

@@ -1,0 +1,195 @@
+"""A fake of kops 1.36 (cmd/kops), with its state store and the account that it changes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from ipaddress import ip_address, ip_network
+from typing import Any
+
+import yaml
+
+from tests.support.fake_tools.aws import load_documents
+from tests.support.fake_tools.call import Call, ToolError, parse_flags
+from tests.support.fake_tools.node_groups import FakeNodeGroups, NodeGroup
+from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS
+
+_GLOBAL_FLAGS = "--name= --state="
+_COMMAND_FLAGS = {
+    "version": "--short",
+    "replace": "-f,--filename= --force",
+    "get cluster": "-o,--output=",
+    "get instancegroup": "-o,--output=",
+    "get secret": "",
+    "get keypair": "",
+    "get sshpublickey": "",
+    "create secret": "-f,--filename= --force",
+    "create sshpublickey": "-i,--ssh-public-key=",
+    "export kubeconfig": "--admin --kubeconfig=",
+    "update cluster": "-y,--yes --admin --phase= --prune --create-kube-config",
+    "reconcile cluster": "-y,--yes --admin",
+    "rolling-update cluster": "-y,--yes --force --instance-group= --instance-group-roles=",
+    "validate cluster": "--wait= --count= --kubeconfig=",
+    "delete instancegroup": "-y,--yes",
+}
+
+Flags = dict[str, list[str]]
+
+
+@dataclass
+class KopsCluster:
+    """The state store, and the specs that AWS and the instances have."""
+
+    name: str
+    spec: dict[str, Any]
+    groups: dict[str, Any] = field(default_factory=dict)
+    secrets: set[str] = field(default_factory=set)
+    deployed: dict[str, Any] | None = None
+    running_groups: dict[str, Any] = field(default_factory=dict)
+
+    @property
+    def is_public(self) -> bool:
+        return self.deployed["api"].get("loadBalancer", {}).get("type") != "Internal"
+
+
+class FakeKopsAccount(FakeNodeGroups):
+    """The user's host reaches an internal load balancer once it ``is_connected`` to the VPC."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.cluster: KopsCluster | None = None
+        self.is_connected = False
+
+    def has_private_route(self) -> bool:
+        return self.is_connected and not self.cluster.is_public
+
+    def require_api(self) -> KopsCluster:
+        if not (self.cluster and self.cluster.running_groups):
+            raise ToolError("Unable to connect to the server: no such host")
+        cidrs = self.cluster.deployed["kubernetesApiAccess"] if self.cluster.is_public else ()
+        is_allowed = any(ip_address(PUBLIC_ADDRESS) in ip_network(cidr) for cidr in cidrs)
+        if not (is_allowed or self.has_private_route()):
+            raise ToolError("Unable to connect to the server: i/o timeout")
+        return self.cluster
+
+
+class FakeKops:
+    """Answers each command with the method of that name.
+
+    With ``FAKE_QUOTA``, an update creates the CA and the network, but no instances.
+    """
+
+    def __init__(self, account: FakeKopsAccount) -> None:
+        self._account = account
+
+    def __call__(self, call: Call) -> str:
+        words, _ = parse_flags(call.arguments, " ".join((_GLOBAL_FLAGS, *_COMMAND_FLAGS.values())))
+        command = " ".join(words[:2]).removesuffix("s")
+        if command not in _COMMAND_FLAGS:
+            raise ToolError(f'Error: unknown command "{command}" for "kops"')
+        _, flags = parse_flags(call.arguments, f"{_GLOBAL_FLAGS} {_COMMAND_FLAGS[command]}")
+        if command == "version":
+            return "1.36.2\n"
+        store = flags.get("--state", [call.environment.get("KOPS_STATE_STORE", "")])[0]
+        if not store:
+            raise ToolError("Error: State Store: Required value: Please set the --state flag")
+        if (bucket := store.split("/")[2]) not in self._account.buckets:
+            raise ToolError(f"Error: Could not retrieve location for AWS bucket {bucket}")
+        if command != "replace":
+            name, cluster = (flags.get("--name") or words[2:])[0], self._account.cluster
+            if cluster is None or cluster.name != name:
+                raise ToolError(f'Error: cluster not found "{name}"')
+        handler = getattr(self, command.replace(" ", "_").replace("-", "_"))
+        return handler(words[2:], flags, call) or ""
+
+    @property
+    def _cluster(self) -> KopsCluster:
+        return self._account.cluster
+
+    def replace(self, names: list[str], flags: Flags, call: Call) -> None:
+        for document in load_documents(call.read_file(flags["--filename"][0])):
+            kind, name, spec = document["kind"], document["metadata"]["name"], document["spec"]
+            exists = self._cluster and (kind == "Cluster" or name in self._cluster.groups)
+            if not exists and "--force" not in flags:
+                raise ToolError(f"Error: {kind} {name} does not exist (try adding --force flag)")
+            if kind == "Cluster":
+                self._account.cluster = self._cluster or KopsCluster(name, spec)
+                self._cluster.spec = spec
+            elif kind == "InstanceGroup":
+                self._cluster.groups[name] = spec
+
+    def get_cluster(self, names: list[str], flags: Flags, call: Call) -> str:
+        is_full = "--output" in flags
+        return yaml.safe_dump({"spec": self._cluster.spec}) if is_full else self._cluster.name
+
+    def get_instancegroup(self, names: list[str], flags: Flags, call: Call) -> str:
+        if missing := set(names) - self._cluster.groups.keys():
+            raise ToolError(f'Error: instancegroup not found "{min(missing)}"')
+        return "\n".join(names or self._cluster.groups)
+
+    def get_secret(self, names: list[str], flags: Flags, call: Call) -> str:
+        if names[0] not in self._cluster.secrets:
+            raise ToolError("Error: no secrets found")
+        return names[0]
+
+    def get_keypair(self, names: list[str], flags: Flags, call: Call) -> str:
+        if not self._cluster.deployed:
+            raise ToolError("Error: no keypairs found")
+        return "kubernetes-ca"
+
+    def get_sshpublickey(self, names: list[str], flags: Flags, call: Call) -> str:
+        if "ssh" not in self._cluster.secrets:
+            raise ToolError("Error: no SSH public key found")
+        return "admin"
+
+    def create_secret(self, names: list[str], flags: Flags, call: Call) -> None:
+        assert "--force" not in flags, "A second key makes all Secrets unreadable."
+        if names[0] in self._cluster.secrets:
+            raise ToolError(f"Error: failed to create the {names[0]} secret as it already exists.")
+        self._cluster.secrets.add(names[0])
+
+    def create_sshpublickey(self, names: list[str], flags: Flags, call: Call) -> None:
+        self._cluster.secrets.add("ssh")
+
+    def export_kubeconfig(self, names: list[str], flags: Flags, call: Call) -> None:
+        if not self._cluster.deployed:
+            raise ToolError("Error: cannot find CA certificate")
+        if "--admin" in flags:
+            self._account.log_in(call, *flags.get("--kubeconfig", ()))
+
+    def update_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
+        cluster, live = self._cluster, self._account.node_groups
+        if cluster.spec.get("encryptionConfig") and "encryptionconfig" not in cluster.secrets:
+            raise ToolError("Error: could not find encryptionconfig secret")
+        if "--yes" not in flags or "--phase" in flags:
+            return
+        cluster.deployed = cluster.spec
+        if reason := call.settings.get("FAKE_QUOTA"):
+            raise ToolError(f"Error: error running tasks: {reason}")
+        for name, spec in cluster.groups.items():
+            low, high = spec.get("minSize", 0), spec.get("maxSize", 0)
+            desired = min(max(live[name].desired, low), high) if name in live else low
+            live[name] = NodeGroup(low, desired, high, spec.get("machineType", "m7i.large"))
+            cluster.running_groups.setdefault(name, spec)
+        self.export_kubeconfig(names, flags, call)
+
+    def reconcile_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
+        self.update_cluster(names, flags, call)
+        if "--yes" in flags:
+            self.rolling_update_cluster(names, flags, call)
+
+    def rolling_update_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
+        self.validate_cluster(names, flags, call)
+        chosen = ",".join(flags.get("--instance-group", self._cluster.groups)).split(",")
+        self.get_instancegroup(chosen, flags, call)
+        if "--yes" in flags:
+            self._cluster.running_groups |= {name: self._cluster.groups[name] for name in chosen}
+
+    def validate_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
+        self._account.require_login(call, *flags.get("--kubeconfig", ()))
+        self._account.require_api()
+
+    def delete_instancegroup(self, names: list[str], flags: Flags, call: Call) -> None:
+        self.get_instancegroup(names, flags, call)
+        assert "--yes" in flags, "kops would ask."
+        for each in (self._cluster.groups, self._cluster.running_groups, self._account.node_groups):
+            each.pop(names[0], None)
