@@ -155,6 +155,9 @@ class AppliedFolder:
         answer = self.kubectl(call)
         if words[:2] == ["get", "nodes"] and "jsonpath" not in str(flags.get("--output")):
             return self.account.list_nodes(words[2:], flags, call)
+        if words == ["get", "deployment", "karpenter"]:
+            is_installed = f"eksctl-{self.design.name}-karpenter" in self.account.stacks
+            return "deployment.apps/karpenter\n" if is_installed else ""
         return answer
 
     def _answer_curl(self, call: Call) -> str:

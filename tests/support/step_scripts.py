@@ -55,8 +55,13 @@ def shellcheck(scripts: Iterable[str], folder: Path) -> str:
     for number, text in enumerate(scripts):
         paths.append(folder / f"checked-{number}.sh")
         paths[-1].write_text(text)
+    return shellcheck_files(paths, folder)
+
+
+def shellcheck_files(paths: Iterable[Path | str], folder: Path) -> str:
+    """Return what shellcheck reports for files of ``folder``, which can source each other."""
     command = [require_program("shellcheck"), "--format", "gcc", *paths]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     return done.stdout + done.stderr
 
 

@@ -6,23 +6,26 @@ They need no file of ours and keep no receipts. The first commands define what t
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby
 
 from advisor.formats.steps.calls import Call
 from advisor.formats.steps.definitions import assign_variables, list_libraries
 from advisor.formats.steps.library import COMMENT_LINE, merge_functions, select_functions
 from advisor.formats.steps.lines import Command
-from advisor.formats.steps.step import Phase, Procedure, Prose, Step, list_calls
+from advisor.formats.steps.step import Mode, Phase, Procedure, Step, list_calls, split_parts
 
 
 def list_pasted_lines(procedure: Procedure, phase: Phase = Phase.CHANGE) -> list[str]:
     """Return the steps of ``phase`` as lines of prose and ``Command``, without the notices."""
     steps = procedure.select_steps(phase)
-    lines = [line for step in steps for line in list_step_lines(step)]
-    for position, line in enumerate(lines):
-        if isinstance(line, Command):
-            definitions = list_definitions(procedure, list(list_calls(steps)))
-            return [*lines[:position], *definitions, *lines[position:]]
+    local_steps = [step for step in steps if step.mode is not Mode.MANUAL]
+    definitions = list_definitions(procedure, list(list_calls(local_steps)))
+    lines: list[str] = []
+    for step in steps:
+        for line in list_step_lines(step):
+            if isinstance(line, Command) and step.mode is not Mode.MANUAL:
+                lines += definitions
+                definitions = []
+            lines.append(line)
     return lines
 
 
@@ -38,17 +41,23 @@ def list_definitions(procedure: Procedure, calls: Sequence[Call]) -> list[Comman
 
 def list_step_lines(step: Step) -> Iterator[str]:
     """Yield the prose and the commands of one step."""
-    if step.check is None:
-        for part in step.parts:
-            yield part.text if isinstance(part, Prose) else Command(part.format())
+    if step.check:
+        yield from _list_checked_lines(step, step.check)
         return
+    for prose, calls in split_parts(step.parts):
+        yield from (each.text for each in prose)
+        if step.mode is Mode.MANUAL:  # each block can be for another host
+            yield from list_definitions(Procedure(), calls)
+        yield from (Command(call.format()) for call in calls)
+
+
+def _list_checked_lines(step: Step, check: Call) -> Iterator[str]:
     # Prose ends a block. The later blocks go by the answer that the first one got.
-    lookup = f"is_present=$({step.check.format()}) && "
+    lookup = f"is_present=$({check.format()}) && "
     pending = "yes" if step.deletes else "no"
-    for _, group in groupby(step.parts, type):
-        parts = list(group)
-        yield from (part.text for part in parts if isinstance(part, Prose))
-        if body := " &&\n  ".join(part.format() for part in parts if isinstance(part, Call)):
+    for prose, calls in split_parts(step.parts):
+        yield from (each.text for each in prose)
+        if body := " &&\n  ".join(call.format() for call in calls):
             yield Command(f'{lookup}if [ "$is_present" = {pending} ]; then\n  {body}\nfi')
             lookup = ""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Any, NamedTuple
@@ -158,6 +158,20 @@ class Lifecycle:
 def find_consent(prose: Sequence[Prose]) -> Consent:
     """Return the most that any of ``prose`` needs."""
     return max((each.consent for each in prose), key=lambda c: c.value, default=Consent.NONE)
+
+
+def split_parts(parts: Iterable[Call | Prose]) -> list[tuple[list[Prose], list[Call]]]:
+    """Return each run of calls with the prose before it. Either can be empty."""
+    blocks: list[tuple[list[Prose], list[Call]]] = [([], [])]
+    for part in parts:
+        prose, calls = blocks[-1]
+        if isinstance(part, Call):
+            calls.append(part)
+        elif calls:
+            blocks.append(([part], []))
+        else:
+            prose.append(part)
+    return blocks
 
 
 def list_calls(steps: Sequence[Step]) -> Iterator[Call]:

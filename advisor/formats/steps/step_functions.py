@@ -6,12 +6,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from itertools import groupby, takewhile
 from textwrap import wrap
 from typing import Final
 
+from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.calls import Call, call_program
-from advisor.formats.steps.step import Consent, Mode, Prose, Step, find_consent
+from advisor.formats.steps.step import (
+    Consent,
+    Mode,
+    Procedure,
+    Prose,
+    Step,
+    find_consent,
+    split_parts,
+)
 from advisor.model.text import printable
 
 MAX_PROSE_LENGTH: Final = 4000
@@ -33,21 +41,19 @@ def render_step_body(step: Step) -> list[str]:
     if step.mode is Mode.AUTOMATIC:
         return render_parts(step.parts)
     if step.mode is Mode.MANUAL:
-        return [*_show_parts(step.parts), "ask_person 'Have you done that?'"]
+        return [*_show_manual_step(step), "ask_person 'Have you done that?'"]
     # The step's own question follows the prose that introduces it.
-    introduction = list(takewhile(lambda part: isinstance(part, Prose), step.parts))
+    introduction = split_parts(step.parts)[0][0]
     body = render_parts(step.parts[len(introduction) :])
-    return [*_show_parts(introduction), *_add_question(step, body)]
+    return [*_show_prose(introduction), *_add_question(step, body)]
 
 
 def render_parts(parts: Iterable[Call | Prose]) -> list[str]:
     """Return the lines that run the calls, and that show and ask about the prose between them."""
     lines: list[str] = []
-    for _, group in groupby(parts, type):
-        run = list(group)
-        prose = [part for part in run if isinstance(part, Prose)]
-        lines += [*_show_parts(prose), *_QUESTIONS[find_consent(prose)]]
-        for call in (part for part in run if isinstance(part, Call)):
+    for prose, calls in split_parts(parts):
+        lines += [*_show_prose(prose), *_QUESTIONS[find_consent(prose)]]
+        for call in calls:
             lines += call.wrap(suffix=" || return")
     return lines
 
@@ -73,11 +79,19 @@ def _add_question(step: Step, body: list[str]) -> list[str]:
     return [f"while {questions}; do", *indent_lines(body), "done"]
 
 
-def _show_parts(parts: Sequence[Call | Prose]) -> list[str]:
-    shown: list[str] = []
-    for part, following in zip(parts, (*parts[1:], None), strict=False):
-        if isinstance(part, Prose):
-            shown += wrap_prose(part)
-        else:
-            shown += part.wrap("  ", " &&" if isinstance(following, Call) else "")
-    return [call_program("say", line).format() for line in shown]
+def _show_manual_step(step: Step) -> list[str]:
+    """The other host lacks our library, so each block defines the functions that it calls."""
+    lines: list[str] = []
+    for prose, calls in split_parts(step.parts):
+        commands = [*list_definitions(Procedure(), calls), *("\n".join(c.wrap()) for c in calls)]
+        lines += _show_prose(prose)
+        lines += _show_lines(indent_lines(" &&\n".join(commands).splitlines()))
+    return lines
+
+
+def _show_prose(prose: Sequence[Prose]) -> list[str]:
+    return _show_lines(line for each in prose for line in wrap_prose(each))
+
+
+def _show_lines(lines: Iterable[str]) -> list[str]:
+    return [call_program("say", line).format() for line in lines]

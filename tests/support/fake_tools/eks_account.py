@@ -1,6 +1,6 @@
 """A fake account in which CloudFormation and eksctl create and delete one EKS cluster.
 
-It models what decides whether a folder's steps work: who can reach the API, what protects the cluster,
+It models what decides whether a folder works: who can reach the API, what protects the cluster,
 and what keeps a stack from being deleted.
 """
 
@@ -71,7 +71,9 @@ class FakeEksAccount(FakeEks):
     def _execute(self, name: str, call: Call) -> str:
         stack, values = self.stacks[name], self._pending_parameters.pop(name)
         tree, stack.change_set, is_new = stack.change_set, None, stack.status == _IN_REVIEW
-        parameters = {key: {"Default": value} for key, value in values.items()}
+        parameters = {
+            key: tree["Parameters"][key] | {"Default": value} for key, value in values.items()
+        }
         template = Template(tree | {"Parameters": parameters})
         reason = self._find_missing_dependency(template)
         if is_new and not reason and template.of("EKS::Cluster"):

@@ -21,6 +21,7 @@ COMMAND_FLAGS = {
     "annotate": "--overwrite",
     "apply": "-f,--filename= --server-side --force-conflicts",
     "config current-context": "",
+    "config use-context": "",
     "config view": "--minify -o,--output=",
     "create secret generic": "--from-file= --from-literal=",
     "create namespace": "--save-config",
@@ -83,6 +84,9 @@ class FakeKubectl:
                 self._keep(command, _read_objects(file, call.read_file(file), flags), call)
         if command == "create namespace" or names[:1] == ["namespace"]:
             return self._run_on_namespace(command, names[-1] if len(names) == 1 else names[1], call)
+        return self._run_on_object(command, names, call)
+
+    def _run_on_object(self, command: str, names: list[str], call: Call) -> str:
         if command == "create secret generic":
             if names[0] in self._secrets:
                 raise ToolError(f'error: failed to create secret "{names[0]}" already exists')
