@@ -129,7 +129,6 @@ def test_an_upgrade_warns_before_it_resets_self_managed_addons(run: Run, tmp_pat
         ("cloudformation", TEMPLATE, TEMPLATE + "      LaunchTemplate: {Id: lt-1}\n", "cannot add"),
         ("eksctl", CONFIG, CONFIG.replace("m6i", "m7i"), '"web" cannot be updated in place'),
         ("kops", KOPS, KOPS + QUOTA % 2**30, "new quota of 1 GiB"),
-        ("kops", KOPS, KOPS + "  encryptionConfig: true\n", "kops create secret encryptionconfig"),
     ],
     ids=lambda value: value if "\n" not in value else "",
 )

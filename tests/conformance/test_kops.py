@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -21,8 +22,10 @@ from advisor.actions.export.design import is_rejected_by_tool
 from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.formats.exporting.bundle_model.description import Deployment
+from advisor.formats.exporting.history import History
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.formats.kops.instructions import build_header, describe_deployment
+from advisor.formats.kops.instructions import describe_deployment
+from advisor.formats.kops.planner.folder import plan_change
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.plan.resources import ResourceKind, ResourceRole
@@ -244,8 +247,9 @@ def test_kops_has_the_crds_for_its_own_objects_and_for_ours(clusters) -> None:
             if manifest["apiVersion"].partition("/")[0] in groups
         }
         own = {(o.api_version, o.kind) for o in objects if o.kind}
-        header = "\n".join(build_header(deployment.draft, deployment).readme)
-        if "install.sh gateway-api-crds" in header.partition("kops validate cluster")[0]:
+        plan = plan_change(deployment.draft, {}, History())
+        early = takewhile(lambda step: not step.connects, plan.apply)
+        if any("gateway-api-crds" in call.words for step in early for call in step.calls):
             served.add(("gateway.networking.k8s.io/v1", "GatewayClass"))
         missing |= {
             (name, *kind)

@@ -214,8 +214,6 @@ CASES = {
     ],
     "kops": [
         Case(LossKind.DATA, replaces_or_upgrades("nodes"), "nodes erases 474 GB", "whatif,upgrade"),
-        Case(LossKind.PREREQUISITE, has_value("security.secrets_encryption", bool),
-             "encryptionconfig secret", "advise,fix"),
         Case(LossKind.API_DOWNTIME, changes("control_plane.instance_type"),
              "API is down|needs a new cluster", "savings"),
         Case(LossKind.CAPACITY, changes("control_plane.instance_type"),

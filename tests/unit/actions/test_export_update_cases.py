@@ -33,7 +33,6 @@ from advisor.formats import writing
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.steps import get_step
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.formats.kops.commands import KopsCluster
 from advisor.formats.steps.lines import Command
 from advisor.inputs import InputOptions
 from advisor.model import paths
@@ -323,9 +322,3 @@ def test_without_a_record_any_leftover_may_have_been_edited(tmp_path, has_record
     written = preview_export_directory(fewer, tmp_path, bundled(), overwrite=True).written
     assert written.leftovers
     assert written.edited_leftovers == (() if has_record else written.leftovers)
-
-
-@pytest.mark.parametrize(("release", "main"), [((1, 30), "rolling-update"), ((1, 31), "reconcile")])
-def test_the_main_command_follows_the_kops_release(release, main):
-    (step,) = {get_step(command) for command in KopsCluster("shop").apply(release)}
-    assert step.command == f"kops {main} cluster --yes"

@@ -9,12 +9,10 @@ from collections.abc import Sequence
 import pytest
 
 from advisor.catalog import bundled
-from advisor.formats.exporting.node_capacity import (
-    NEEDED_NODES,
-    Successor,
-    define_capacity_functions,
-    wait_for_capacity,
-)
+from advisor.formats.exporting.cluster_steps.capacity import CAPACITY, Successor, wait_for_capacity
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import call_function, call_program
+from advisor.formats.steps.step import Procedure, Step
 
 XLARGE, MEMORY_XLARGE = "4   16069020Ki", "4   31600Mi"
 TOOLS = """
@@ -33,7 +31,7 @@ def shell(request: pytest.FixtureRequest) -> str:
 
 
 def group(instance_type: str, max_size: int = 50) -> Successor:
-    return Successor("new", max_size, [instance_type], f"echo scale {NEEDED_NODES}")
+    return Successor("new", max_size, [instance_type], call_program("echo", "scale"))
 
 
 def run(
@@ -42,12 +40,11 @@ def run(
     successors: Sequence[Successor],
     statuses: Sequence[str],
     failing: str = "",
+    kube: tuple[str, ...] = ("--context", "shop"),
     **environment: str,
 ) -> subprocess.CompletedProcess[str]:
-    commands = [
-        *define_capacity_functions("kubectl --context shop"),
-        *wait_for_capacity("old", successors, bundled(), others="others"),
-    ]
+    wait = Step("", list(wait_for_capacity("old", successors, bundled(), others="others")))
+    commands = list_pasted_lines(Procedure([wait], variables={"KUBE": kube}))
     new = "\n".join(f"node {status} <none> 1m v1.36.0" for status in statuses)
     variables = {"OLD": "\n".join(old), "NEW": new, "FAILING": failing, "PATH": "/usr/bin:/bin"}
     script = TOOLS + " &&\n".join(commands)
@@ -111,6 +108,18 @@ def test_a_failed_lookup_is_a_failure(shell, failing):
     assert run(shell, [XLARGE], [group("m7a.xlarge")], ["Ready"], failing).returncode == 1
 
 
-def test_the_current_context_is_not_trusted():
-    with pytest.raises(ValueError, match="current context"):
-        define_capacity_functions("kubectl")
+def test_the_current_context_is_not_trusted(shell):
+    done = run(shell, [], [], [], kube=())
+    assert done.returncode != 0
+    assert "KUBE" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("sizes", "expected"),
+    [("1,2,", "2"), ("9,2,", "9"), ("9,,5", "5"), ("3,2,5", "3"), ("None,2,5", ""), (",2,5", "")],
+)
+def test_only_a_size_that_was_read_is_kept_within_its_limits(shell, sizes, expected):
+    step = Step("", [call_function(CAPACITY, "clamp_size", *sizes.split(","))])
+    script = " &&\n".join(list_pasted_lines(Procedure([step])))
+    done = subprocess.run([shell, "-c", script], capture_output=True, text=True, check=False)
+    assert (done.stdout.strip(), done.returncode) == (expected, 0 if expected else 1)

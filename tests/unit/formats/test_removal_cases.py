@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from advisor.formats.kops.group_removal import remove_instance_groups
 
 from advisor.catalog import bundled
 from advisor.formats.capa.changes import remove_replaced_groups
@@ -11,7 +10,6 @@ from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import add_steps, get_own_files
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Export
-from advisor.formats.kops.commands import KopsCluster
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.writing import export
@@ -40,30 +38,6 @@ def plan_after(target, changes, *retired):
 
 
 # Node groups
-
-FIXED_SIZE = {"role": "Node", "machineType": "m6i.large", "minSize": 3, "maxSize": 3}
-
-
-@named_cases(
-    "groups, successors, awaited",
-    {
-        "its successor": ({"new": FIXED_SIZE, "other": FIXED_SIZE}, ["new"], ["new"]),
-        "any other worker": ({"other": FIXED_SIZE, "api": {"role": "ControlPlane"}}, [], ["other"]),
-        "not for Karpenter": ({"new": FIXED_SIZE | {"manager": "Karpenter"}}, ["new"], []),
-    },
-)
-def test_kops_waits_and_drains_before_it_deletes_a_group(groups, successors, awaited):
-    steps = remove_instance_groups(
-        KopsCluster("shop"), ["old"], groups, successors=successors, region="", catalog=bundled()
-    )
-    *waits, drain, delete = list_commands(steps)
-    assert re.findall(r"wait_for_nodes (\S+)", "\n".join(waits)) == awaited
-    assert drain == "drain_nodes old"
-    assert delete == if_found(
-        "kops get instancegroup old --name shop",
-        "kops delete instancegroup old --name shop --yes",
-        "'instancegroup not found'",
-    )
 
 
 @named_cases(

@@ -19,7 +19,6 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.user_access import assess_oidc, get_oidc_login
 from advisor.formats.kops.role_mappings import (
     build_identity_mappings,
-    plan_mapping_edit,
 )
 from advisor.formats.terraform.writing.access import plan_access_update
 from advisor.formats.writing import coverage_of, export
@@ -154,31 +153,6 @@ def test_a_shorter_list_deletes_the_last_mappings(tmp_path: Path) -> None:
         write_export_directory(export("kops", build_design("kops", roles), bundled()), tmp_path)
     script = (tmp_path / "change.sh").read_text()
     assert [f"iam-identity-mapping-{n}" in script for n in range(3)] == [False, True, True]
-
-
-def test_an_edit_of_kops_manifests_creates_bindings_and_deletes_mappings() -> None:
-    def plan(before: Any, after: Any) -> str:
-        designs = build_design("kops", before), build_design("kops", after)
-        documents = (
-            [
-                {
-                    "spec": {
-                        "authentication": {"aws": {"identityMappings": build_identity_mappings(d)}}
-                    }
-                }
-            ]
-            for d in designs
-        )
-        return "\n".join(plan_mapping_edit(*documents, designs, "it"))
-
-    assert plan(ROLES, ROLES) == ""
-    assert "iam-identity-mapping-1 iam-identity-mapping-2 --" in plan(ROLES, ROLES[:1])
-    added = plan([], ROLES[3:])
-    assert "k8s-advisor:view" in added
-    assert "kubectl --context it delete" not in added
-    assert '"Namespace"' not in added
-    limited = plan([], ROLES[1:2])
-    assert limited.index("get namespace sandbox") < limited.index("RoleBinding")
 
 
 def test_each_kops_cluster_has_its_own_kubeconfig_user() -> None:

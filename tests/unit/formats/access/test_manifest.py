@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-import shlex
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from advisor.formats.exporting.access_manifest import build_access_objects, plan_manifest_edit
+from advisor.formats.exporting.access_manifest import build_access_objects
+from advisor.formats.exporting.cluster_steps.rbac import plan_manifest_edit
 from advisor.model import paths
 from tests.support.access_designs import AUDITORS, DEVELOPERS, OIDC, ROLES, build_design, grant
 from tests.support.exported_folders import ExportedFolder
@@ -68,8 +68,8 @@ def test_without_a_binding_only_oidc_users_need_the_manifest(
 def list_edited_objects(before: Any, after: Any, changes: Any) -> list[Any]:
     old = build_design("eksctl", before, changes)
     new = paths.replace(old, {"identity.roles": list(after)})
-    words = shlex.split(" ".join(plan_manifest_edit(old, new, "kubectl", is_eks=True)))
-    return [json.loads(word) for word in words if word.startswith('{"')]
+    words = [c.words[-1] for s in plan_manifest_edit(old, new, is_eks=True) for c in s.calls]
+    return [json.loads(word) for word in words]
 
 
 def test_an_edit_binds_all_groups_of_the_roles_that_it_changes() -> None:

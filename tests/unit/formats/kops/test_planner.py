@@ -1,0 +1,158 @@
+"""The steps of kops, for a folder and for the user's manifests."""
+
+from __future__ import annotations
+
+import pytest
+
+from advisor.catalog import bundled
+from advisor.changes.transition import Transition
+from advisor.formats.editing.rollout import EditedFiles
+from advisor.formats.exporting.history import NODE_GROUP, History
+from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.planner.access import delete_retired_mappings
+from advisor.formats.kops.planner.commands import KopsCluster
+from advisor.formats.kops.planner.folder import plan_change
+from advisor.formats.kops.planner.group_removal import remove_instance_groups
+from advisor.formats.kops.planner.own_files import plan_rollout
+from advisor.formats.steps.step import Consent, Mode, Phase, Procedure, Resource
+from tests.support.access_designs import AUDITORS, grant
+from tests.support.protected_designs import PRIVATE_API
+from tests.support.tables import build_design, named_cases
+
+CLUSTER = KopsCluster("shop")
+MANIFEST = "kind: Cluster\nmetadata: {name: shop}\nspec: {%s}\n"
+FIXED_SIZE = {"role": "Node", "machineType": "m6i.large", "minSize": 3, "maxSize": 3}
+BASE = {"network.cni": "cilium", "security.secrets_encryption": False}
+ENCRYPTION = {"security.secrets_encryption": True}
+GATEWAY = {"load_balancing.ingress": "gateway-api-cilium"}
+SSH = {"security.ssh_cidrs": ["10.1.0.0/24"]}
+QUOTA = {"etcd.quota_gib": 7}
+
+
+def plan_folder(*changes, phase=Phase.CHANGE):
+    history = History()
+    for each in changes:
+        draft = KopsExportContext(build_design(BASE | each), bundled(), "1.36")
+        plan = plan_change(draft, {}, history)
+        history = History(history.entries, draft.design)
+    return Procedure([*plan.apply, *plan.clean_up]).select_steps(phase)
+
+
+def plan_edit(before, after, spec=""):
+    designs = build_design(BASE | before), build_design(BASE | after)
+    texts = {"c.yaml": MANIFEST % spec}, {"c.yaml": MANIFEST % spec + "# edited\n"}
+    edit = EditedFiles(Transition(*designs, bundled(), is_running=True), *texts, None)
+    return plan_rollout(edit).procedure.steps
+
+
+def list_edits(steps):
+    return [step.title for step in steps if step.once]
+
+
+@pytest.mark.parametrize("plan", [plan_folder, plan_edit])
+@named_cases(
+    "change, title",
+    {
+        "Secrets": (ENCRYPTION, "Create the key for Secrets"),
+        "IPsec": ({"network.encryption": "ipsec"}, "Create the key for IPsec"),
+        "SSH": (SSH, "Store the SSH key in the file that SSH_PUBLIC_KEY names"),
+        "Cilium's gateway": (GATEWAY, "Install the Gateway API CRDs"),
+        "a private API": (PRIVATE_API, "Check that this host reaches the API on a private address"),
+    },
+)
+def test_only_the_edit_that_needs_a_prerequisite_gets_it_before_the_update(plan, change, title):
+    steps = plan({}, change)
+    preview = [step.command for step in steps].index("kops update cluster")
+    assert list_edits(steps[:preview]) == [title]
+    assert list_edits(plan(change, change)) == []
+
+
+@pytest.mark.parametrize("name", ["ops", '""'])
+def test_manifests_that_choose_a_key_pair_need_no_ssh_key(name):
+    assert list_edits(plan_edit({}, SSH, f"sshKeyName: {name}")) == []
+
+
+def test_an_edit_binds_a_new_role_after_the_update():
+    roles = {"identity.authentication": "iam", "identity.roles": [grant(AUDITORS, "view", "shop")]}
+    commands = [step.command for step in plan_edit({}, roles)]
+    assert commands[-4:-1] == ["kops reconcile cluster --yes", "kubectl create", "kubectl apply"]
+
+
+@pytest.mark.parametrize(
+    ("change", "phase", "command"),
+    [
+        ({}, Phase.CREATION, "kops validate cluster"),
+        ({}, Phase.CHANGE, "kops reconcile cluster --yes"),
+        (GATEWAY, Phase.CREATION, "kops validate cluster"),
+        (GATEWAY, Phase.CHANGE, "kops update cluster --phase security"),
+    ],
+)
+def test_the_api_is_needed_only_once_the_allowlist_is_applied(change, phase, command):
+    steps = plan_folder({}, change, phase=phase)
+    assert [step.command for step in steps if step.connects] == [command]
+
+
+@pytest.mark.parametrize(("exports", "consent"), [(1, Consent.REVIEW), (2, Consent.PERSON)])
+def test_only_a_person_repeats_the_forced_roll_of_an_earlier_export(exports, consent):
+    (roll,) = (step for step in plan_folder({}, *[QUOTA] * exports) if step.once)
+    assert (roll.mode, roll.consent) == (Mode.OPTIONAL, consent)
+    assert roll.calls[0].words[-4:] == ("--instance-group-roles", "master", "--force", "--yes")
+    assert roll.once not in [step.once for step in plan_folder({}, QUOTA, {"etcd.quota_gib": 6})]
+
+
+def plan_removal(retired, groups, successors=(), **options):
+    steps = remove_instance_groups(
+        CLUSTER, retired, groups, successors=successors, catalog=bundled(), **options
+    )
+    return list(steps)
+
+
+def list_arguments(step, function):
+    return [call.words[1:] for call in step.calls if call.words[0] == function]
+
+
+@named_cases(
+    "groups, successors, awaited",
+    {
+        "its successor": ({"new": FIXED_SIZE, "other": FIXED_SIZE}, ["new"], ["new"]),
+        "any other worker": ({"other": FIXED_SIZE, "api": {"role": "ControlPlane"}}, [], ["other"]),
+        "not for Karpenter": ({"new": FIXED_SIZE | {"manager": "Karpenter"}}, ["new"], []),
+    },
+)
+def test_a_group_is_deleted_after_the_wait_and_the_drain(groups, successors, awaited):
+    (step,) = plan_removal(["old"], groups, successors)
+    assert [words[1] for words in list_arguments(step, "wait_for_nodes")] == awaited
+    assert step.deletes == Resource(NODE_GROUP, "old")
+    assert [call.format() for call in (step.check, *step.calls[-2:])] == [
+        "has_instance_group old --name shop",
+        'drain_nodes get_group_nodes "$old"',
+        "kops delete instancegroup old --name shop --yes",
+    ]
+
+
+def test_a_group_with_local_volumes_counts_for_the_capacity_but_is_drained_alone():
+    steps = plan_removal(["db", "a", "b"], {"new": FIXED_SIZE}, ["new"], with_volumes=["db"])
+    assert [list_arguments(step, "list_old_groups") for step in steps] == [
+        [("a", "b", "db"), ("a", "b")],
+        [("b", "db"), ("b",)],
+        [("db",)],
+    ]
+    assert list_arguments(steps[-1], "drain_nodes") == [("get_group_nodes", "db")]
+    assert [step.consent for step in steps] == [Consent.NONE, Consent.NONE, Consent.PERSON]
+
+
+@pytest.mark.parametrize(("before", "after", "deleted"), [(3, 3, []), (0, 1, []), (3, 1, [1, 2])])
+def test_the_identity_mappings_past_the_end_of_the_list_are_deleted(before, after, deleted):
+    history = History()
+    for count in (before, after):
+        spec = {"authentication": {"aws": {"identityMappings": [{"arn": AUDITORS}] * count}}}
+        steps = list(delete_retired_mappings([{"kind": "Cluster", "spec": spec}], history))
+        history = History(history.entries)
+    names = [f"iam-identity-mapping-{position}" for position in deleted]
+    assert [step.deletes.name for step in steps] == names
+    assert [step.calls[0].words[1::2] for step in steps] == [("delete", name) for name in names]
+
+
+@pytest.mark.parametrize(("release", "main"), [((1, 30), "rolling-update"), ((1, 31), "reconcile")])
+def test_the_main_command_follows_the_kops_release(release, main):
+    assert CLUSTER.apply(release).command == f"kops {main} cluster --yes"
