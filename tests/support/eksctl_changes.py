@@ -11,7 +11,7 @@ from advisor.formats.editing.node_group_replacement import select_eksctl_pod_net
 from advisor.formats.eksctl import WRITTEN_FOR
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.planner import ChangeSteps, ClusterState, plan_steps
-from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
 from tests.support.tables import EKSCTL, build_design
 

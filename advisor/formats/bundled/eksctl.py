@@ -153,7 +153,7 @@ class EksctlFormat(ManifestFormat):
         return list(find_eksctl_replacements(before, after))
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.eksctl.rollout import plan_rollout
+        from advisor.formats.eksctl.planner.rollout import plan_rollout
 
         return plan_rollout(edit)
 

@@ -35,7 +35,7 @@ _CHANGES_IN_PLACE: Final[Mapping[str, frozenset[str]]] = {
     | {"labels", "taints", "updateConfig", "releaseVersion", "nodeRepairConfig"},
     "nodeGroups": _OF_ALL_GROUPS | {"tags"},
 }
-"""The keys that ``eksctl.node_group_updates`` applies. Any other forces a new group."""
+"""The keys that ``eksctl.planner.node_group_updates`` applies. Any other forces a new group."""
 _POD_NETWORK_SWITCHES: Final = (
     "ENABLE_PREFIX_DELEGATION",
     "AWS_VPC_K8S_CNI_CUSTOM_NETWORK_CFG",

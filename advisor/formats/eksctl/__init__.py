@@ -94,7 +94,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
 def _plan_change(
     draft: EksctlExportContext, files: Mapping[str, str], history: History
 ) -> ChangePlan:
-    from advisor.formats.eksctl.changes import plan_change  # only a folder needs it
+    from advisor.formats.eksctl.planner.folder import plan_change  # only a folder needs it
 
     return plan_change(draft, files, history)
 
@@ -108,7 +108,7 @@ def build_documents(
         ExportError: See ``export``.
     """
     from advisor.formats.eksctl.cluster import build_cluster_config
-    from advisor.formats.eksctl.instructions import build_extra_files
+    from advisor.formats.eksctl.extra_files import build_extra_files
 
     if not design.control_plane.managed:
         raise UnsupportedControlPlaneError(

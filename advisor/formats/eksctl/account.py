@@ -18,7 +18,6 @@ from advisor.formats.eksctl.reading.account import GROUP_LISTS
 from advisor.formats.exporting.account_coverage import account_coverage
 from advisor.formats.exporting.comments import split_value_and_comment
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.history import History
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
 
@@ -83,21 +82,6 @@ def _list_addon_roles(
             yield each, "permissionsBoundaryARN"
     elif needs_oidc_provider(draft.design):
         yield entry, "permissionsBoundary"
-
-
-def describe_account_changes(design: Design, history: History) -> Iterator[str]:
-    """Yield what keeps the tags or the boundary of an earlier export."""
-    if history.track_once_set("account.tags", design.account.tags):
-        yield (
-            "eksctl tags only what it creates from now on. The cluster, its add-ons, and the "
-            "network and roles that eksctl created keep their tags."
-        )
-    if history.track_once_set("account.permissions_boundary", design.account.permissions_boundary):
-        yield (
-            "eksctl sets the permissions boundary only on the roles that it creates from now on. "
-            f"For the roles of the stacks eksctl-{design.name}-*, run aws iam "
-            "put-role-permissions-boundary or delete-role-permissions-boundary."
-        )
 
 
 def build_account_coverage(design: Design) -> CoverageTable:

@@ -97,7 +97,7 @@ def _build_vpc_step(draft: ExportDraft) -> NetworkStep:
     explanation = [f"eksctl cannot create these subnets, so {NETWORK_STACK_FILE} creates the VPC."]
     if design.network.nat.mode == NatMode.EXTERNAL and has_private_nodes(design):
         explanation.append(
-            "Before step 2, add a default route to your egress, such as a transit gateway, to "
+            "Then add a default route to your egress, such as a transit gateway, to "
             "each private route table. Nodes cannot join without it."
         )
     return build_stack_step(design, "Create the network", template, explanation)

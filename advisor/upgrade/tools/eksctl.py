@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from advisor.formats.eksctl.configured_groups import list_configured_groups
+from advisor.formats.eksctl.planner.configured_groups import list_configured_groups
 from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
 from advisor.formats.eksctl.node_group_files import adds_node_groups
-from advisor.formats.eksctl.running_cluster import ConfigFile, RunningCluster
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
 from advisor.formats.exporting.conditional_commands import run_if_missing, run_if_present
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.step_kinds import Step as ScriptStep

@@ -10,7 +10,7 @@ from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.endpoint_closing import EksEndpoints, require_private_server
 from advisor.formats.cloudformation.changes import plan_rollout as plan_stack_rollout
 from advisor.formats.editing.rollout import EditedFiles
-from advisor.formats.eksctl.rollout import plan_rollout as plan_eksctl_rollout
+from advisor.formats.eksctl.planner.rollout import plan_rollout as plan_eksctl_rollout
 from advisor.formats.exporting.step_script import render_step_script
 from advisor.formats.importer import import_file
 from advisor.formats.kops.changes import plan_rollout as plan_kops_rollout

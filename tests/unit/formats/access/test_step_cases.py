@@ -25,7 +25,7 @@ from advisor.formats.cloudformation.eks.cluster import build_admin_access_entry
 from advisor.formats.cloudformation.reading.reader import run_template_import
 from advisor.formats.eksctl.access import AccessPlanner, build_access_entries
 from advisor.formats.eksctl.access_edits import align_access
-from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History

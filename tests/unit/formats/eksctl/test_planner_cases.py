@@ -9,7 +9,7 @@ import shlex
 import pytest
 
 from advisor.formats.eksctl.planner import ChangeSteps
-from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.lines import Command
 from tests.support.eksctl_changes import (

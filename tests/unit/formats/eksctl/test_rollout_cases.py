@@ -8,8 +8,8 @@ from advisor.catalog import bundled
 from advisor.changes.transition import Transition
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
 from advisor.formats.editing.rollout import EditedFiles, Rollout
-from advisor.formats.eksctl.rollout import plan_rollout
-from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.rollout import plan_rollout
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.import_result import FileFinding, FilePosition, ImportResult
 from advisor.rules.rule import Finding, Refusal, Severity, State
 from tests.support.eksctl_changes import REGION, build_draft, group, list_calls

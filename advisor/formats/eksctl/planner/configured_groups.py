@@ -12,7 +12,7 @@ from advisor.formats.editing.node_group_replacement import (
     EKSCTL_GROUP_LISTS,
     select_fixed_eksctl_settings,
 )
-from advisor.formats.eksctl.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.reader_context import get_nested_list, list_nested_mappings
 
 SIZE_KEYS: Final = ("minSize", "desiredCapacity", "maxSize")

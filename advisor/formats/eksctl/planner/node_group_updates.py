@@ -1,4 +1,4 @@
-"""The commands that change an eksctl node group without replacing its nodes.
+"""The steps that change an eksctl node group without replacing its nodes.
 
 eksctl applies only the sizes. The others repeat the API calls with which it creates a group
 (0.215: pkg/cfn/builder/managed_nodegroup.go, pkg/cfn/manager/nodegroup.go, pkg/eks/nodegroup.go).
@@ -7,53 +7,31 @@ eksctl applies only the sizes. The others repeat the API calls with which it cre
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from advisor.formats.aws.writing.pools import EKS_TAINT_EFFECTS
-from advisor.formats.eksctl.configured_groups import ConfiguredGroup, Sizes, format_scalar
-from advisor.formats.eksctl.running_cluster import RunningCluster
+from advisor.formats.eksctl.planner.configured_groups import ConfiguredGroup, Sizes, format_scalar
+from advisor.formats.eksctl.planner.running_cluster import NODE_GROUPS, RunningCluster
 from advisor.formats.exporting.history import NODE_GROUP, History
-from advisor.formats.exporting.node_capacity import NEEDED_NODES
-from advisor.formats.exporting.shell import format_command
-from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_setup, as_step
 from advisor.formats.reader_context import get_nested_list, list_nested_mappings
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import Call, call_function, expand_variable
+from advisor.formats.steps.step import Once, Step
 
 SIZES: Final = "node group sizes"
 _NEW_COUNT: Final = "new node count"
 _EFFECTS: Final = {str(effect): name for effect, name in EKS_TAINT_EFFECTS.items()}
 _NODE_TEMPLATE: Final = "k8s.io/cluster-autoscaler/node-template"
-_GROUP_OPTION: Final = '--auto-scaling-group-name "$asg"'
-_UPDATE_FUNCTION: Final = r"""update_node_group() {{
-  update=$({update} \
-    --nodegroup-name "$@" --query update.id --output text) || return
-  while state=$({describe} \
-    --nodegroup-name "$1" --update-id "$update" --query update.status --output text); do
-    echo "Update $update of node group $1: $state"
-    [ "$state" = InProgress ] || break
-    sleep 10
-  done
-  [ "$state" = Successful ]
-}}"""
-"""A waiter on the group's status would return before an update starts, and after it fails."""
-
-
-def define_update_function(cluster: RunningCluster) -> Command:
-    """Return the shell function that ``GroupUpdate.list_eks_updates`` calls."""
-    update = cluster.format_eks("update-nodegroup-config")
-    describe = cluster.format_aws("eks describe-update", "--name", cluster.name)
-    return as_setup(_UPDATE_FUNCTION.format(update=update, describe=describe))
 
 
 class GroupUpdate:
-    """Records the settings of one group, and lists the commands for those that have changed."""
+    """Records the settings of one group, and lists the steps for those that have changed."""
 
     def __init__(self, cluster: RunningCluster, group: ConfiguredGroup, history: History) -> None:
         self._cluster, self._group, self._history = cluster, group, history
         # Such a group is created with its settings.
         self._is_new = history.is_known and not history.was_exported(NODE_GROUP, group.name)
+        self._selector = ("managed" if group.is_managed else "self-managed", group.name)
         self.may_scale_in = False
 
     def _track(self, kind: str, items: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
@@ -67,7 +45,23 @@ class GroupUpdate:
         retired = map(json.loads, history.list_retired(kind))
         return changed, [key for group, key in retired if group == name]
 
-    def list_eks_updates(self) -> Iterator[Command]:
+    def list_steps(self, *, is_autoscaled: bool, has_new_zones: bool) -> Iterator[Step]:
+        """Yield the steps for the settings, the Auto Scaling group, the sizes and the AMI."""
+        group, name = self._group, self._group.name
+        if calls := list(self._update_settings()):
+            main, once = "aws eks update-nodegroup-config", _mark_calls("group", calls)
+            yield Step(f"Update node group {name} in place", calls, main, once=once)
+        if calls := self.update_scaling_group():
+            title = f"Update the Auto Scaling group of {name}"
+            yield Step(title, calls, "aws autoscaling", once=_mark_calls("asg", calls))
+        if calls := list(self._resize(is_autoscaled=is_autoscaled, has_new_zones=has_new_zones)):
+            once = Once("size", [name, group.sizes])
+            yield Step(f"Resize node group {name}", calls, "eksctl scale nodegroup", once=once)
+        if calls := list(self._update_release()):
+            once = _mark_calls("AMI", calls)
+            yield Step(f"Update the AMI of {name}", calls, "eksctl upgrade nodegroup", once=once)
+
+    def _update_settings(self) -> Iterator[Call]:
         """Yield the UpdateNodegroupConfig calls of a managed group."""
         group = self._group
         if not group.is_managed:
@@ -88,7 +82,7 @@ class GroupUpdate:
         kept_keys = {each["key"] for each in taints.values()}
         first = [taint for taint in old_taints if taint.rpartition(":")[0] in kept_keys]
         yield from map(self._remove_taint, first)
-        yield from (self._format_update(option, value) for option, value in options.items())
+        yield from (self._call_update(option, value) for option, value in options.items())
         yield from (self._remove_taint(taint) for taint in old_taints if taint not in first)
         yield from map(self._remove_label, old_labels)
 
@@ -97,49 +91,34 @@ class GroupUpdate:
             key, value, effect = (format_scalar(taint.get(k)) for k in ("key", "value", "effect"))
             yield {"key": key, "value": value, "effect": _EFFECTS.get(effect, effect)}
 
-    def _format_update(self, option: str, value: Any) -> Command:
+    def _call_update(self, option: str, value: Any) -> Call:
         words = (self._group.name, option, json.dumps(value, default=str))
-        return Command(format_command("update_node_group", *words))
+        return call_function(NODE_GROUPS, "update_node_group", *words)
 
-    def _describe(self, *options: str, query: str = "") -> str:
-        name = ("--nodegroup-name", self._group.name)
-        return self._cluster.format_eks("describe-nodegroup", *name, *options, query=query)
+    def _remove_label(self, key: str) -> Call:
+        return call_function(NODE_GROUPS, "remove_node_label", self._group.name, json.dumps(key))
 
-    def _remove_label(self, key: str) -> Command:
-        lookup = self._describe(query=f"type(nodegroup.labels.{json.dumps(key)})")
-        remove = self._format_update("--labels", {"removeLabels": [key]})
-        return Command(f'found=$({lookup}) && if [ "$found" != null ]; then {remove}; fi')
-
-    def _remove_taint(self, taint: str) -> Command:
-        """The record has no values, so the taint is sent back as EKS reports it."""
+    def _remove_taint(self, taint: str) -> Call:
         key, _, effect = taint.rpartition(":")
         condition = f"key==`{json.dumps(key)}` && effect==`{json.dumps(effect)}`"
-        query = f"nodegroup.taints[?{condition}] | [0].{{removeTaints: [@]}}"
-        lookup = self._describe("--query", query, "--output", "json")
-        remove = format_command("update_node_group", self._group.name, "--taints")
-        return Command(f'found=$({lookup}) && if [ "$found" != null ]; then {remove} "$found"; fi')
+        return call_function(NODE_GROUPS, "remove_node_taint", self._group.name, condition)
 
-    def list_other_updates(self, *, is_autoscaled: bool, has_new_zones: bool = False) -> list[str]:
-        """Return the commands for the Auto Scaling group, the sizes and the AMI release."""
-        commands = [*self._update_processes(), *self._update_tags()]
-        if commands:
-            commands.insert(0, self._look_up_scaling_group())
-        resize = self._resize(is_autoscaled=is_autoscaled, has_new_zones=has_new_zones)
-        return [
-            *as_step(Step("Update the Auto Scaling groups", "aws autoscaling"), commands),
-            *as_step(Step("Resize the node groups", "eksctl scale nodegroup"), resize),
-            *as_step(Step("Update the AMI", "eksctl upgrade nodegroup"), self._update_release()),
-        ]
+    def update_scaling_group(self) -> list[Call]:
+        """Return the calls for what eksctl sets after it has created the group's stack."""
+        calls = [*self._update_processes(), *self._update_tags()]
+        lookup = call_function(NODE_GROUPS, "find_scaling_group", *self._selector, into="asg")
+        return [lookup, *calls] if calls else []
 
-    def _update_processes(self) -> Iterator[Command]:
+    def _update_processes(self) -> Iterator[Call]:
         wanted = map(str, get_nested_list(self._group.settings, "asgSuspendProcesses"))
         suspended, resumed = self._track("suspended process", dict.fromkeys(wanted))
         for verb, names in (("suspend", list(suspended)), ("resume", resumed)):
             if names:
-                call = (f"autoscaling {verb}-processes", "--scaling-processes", *names)
-                yield Command(f"{self._cluster.format_aws(*call)} {_GROUP_OPTION}")
+                options = ("--scaling-processes", *names, "--auto-scaling-group-name")
+                command = f"autoscaling {verb}-processes"
+                yield self._cluster.call_aws(command, *options, expand_variable("asg"))
 
-    def _update_tags(self) -> Iterator[Command]:
+    def _update_tags(self) -> Iterator[Call]:
         """Cluster Autoscaler finds a group by its tags, and reads them to scale it from zero."""
         group = self._group
         propagates = bool(group.settings.get("propagateASGTags"))
@@ -153,22 +132,22 @@ class GroupUpdate:
         changed, removed = self._track("Auto Scaling group tag", tags)
         for key, value in changed.items():
             fields = f"Value={_quote_shorthand(value)},PropagateAtLaunch={not group.is_managed}"
-            yield self._format_tag_call("create-or-update-tags", key, fields)
-        yield from (self._format_tag_call("delete-tags", key) for key in removed)
+            yield self._call_with_tag("create-or-update-tags", key, fields)
+        yield from (self._call_with_tag("delete-tags", key) for key in removed)
 
-    def _format_tag_call(self, operation: str, key: str, *fields: str) -> Command:
+    def _call_with_tag(self, operation: str, key: str, *fields: str) -> Call:
         tag = ",".join((f"Key={_quote_shorthand(key)}", *fields, "ResourceType=auto-scaling-group"))
-        call = self._cluster.format_aws(f"autoscaling {operation}", "--tags", tag)
-        return Command(f'{call},ResourceId="$asg"')
+        word = expand_variable("asg", prefix=f"{tag},ResourceId=")
+        return self._cluster.call_aws(f"autoscaling {operation}", "--tags", word)
 
-    def _update_release(self) -> Iterator[Command]:
+    def _update_release(self) -> Iterator[Call]:
         release = self._group.settings.get("releaseVersion")
         changed, _ = self._track("AMI release", {str(release): None} if release else {})
         if changed:
             options = ("--name", self._group.name, "--release-version", str(release))
-            yield self._cluster.format_eksctl("upgrade nodegroup", *options)
+            yield self._cluster.call_eksctl("upgrade nodegroup", *options)
 
-    def _resize(self, *, is_autoscaled: bool, has_new_zones: bool) -> Iterator[Command]:
+    def _resize(self, *, is_autoscaled: bool, has_new_zones: bool) -> Iterator[Call]:
         """Keep the live node count within the new bounds, unless the user has changed the count."""
         sizes = self._group.sizes
         changed, retired = self._track(SIZES, {_format_sizes(sizes): None})
@@ -180,12 +159,17 @@ class GroupUpdate:
         else:
             sets_count = any(old.desired != sizes.desired for old in earlier)
         self.may_scale_in = sets_count or not earlier or any(o.max > sizes.max for o in earlier)
-        scale = self._format_scaling("--nodes-min", str(sizes.min), "--nodes-max", str(sizes.max))
-        if sets_count or sizes.min == sizes.max:
-            yield Command(f"{scale} {sizes.desired}")
+        least, desired, most = map(str, sizes)
+        # EKS rejects an update while another runs.
+        wait = ("--wait",) if self._group.is_managed else ()
+        options = ("--name", self._group.name, *wait, "--nodes-min", least, "--nodes-max", most)
+        scale = self._cluster.call_eksctl("scale nodegroup", *options)
+        if sets_count or least == most:
+            yield scale.extend("--nodes", desired)
             return
-        clamped = f"count < {sizes.min} ? {sizes.min} : count > {sizes.max} ? {sizes.max} : count"
-        yield Command(f'{self._look_up_count()} && {scale} "$(({clamped}))"')
+        words = (*self._selector, least, most)
+        yield call_function(NODE_GROUPS, "read_live_size", *words, into="count")
+        yield scale.extend("--nodes", expand_variable("count"))
 
     def _track_new_count(self) -> bool:
         """Return whether the latest edit of the config set the count, beyond following a bound.
@@ -201,38 +185,16 @@ class GroupUpdate:
             return True
         return False
 
-    def format_scale_up(self) -> str:
-        """Return the command for ``Successor.scale_up``. A group of a fixed size needs none."""
+    def grow(self) -> Call | None:
+        """Return the call for ``Successor.scale_up``. A group of a fixed size needs none."""
         if self._group.sizes.min == self._group.sizes.max:
-            return ""
-        scale = f"{self._format_scaling()} {NEEDED_NODES}"
-        return f'{self._look_up_count()} && if [ "$count" -lt {NEEDED_NODES} ]; then {scale}; fi'
+            return None
+        return call_function(NODE_GROUPS, "grow_node_group", *self._selector)
 
-    def _format_scaling(self, *bounds: str) -> str:
-        """EKS rejects an update while another runs. The caller appends the count."""
-        wait = ("--wait",) if self._group.is_managed else ()
-        options = ("--name", self._group.name, *wait, *bounds, "--nodes")
-        return self._cluster.format_eksctl("scale nodegroup", *options)
 
-    def _look_up_count(self) -> str:
-        """Cluster Autoscaler sets the count on the Auto Scaling group, and EKS follows later."""
-        lookup = self._cluster.format_aws(
-            "autoscaling describe-auto-scaling-groups", query="AutoScalingGroups[0].DesiredCapacity"
-        )
-        count = f'count=$({lookup} --auto-scaling-group-names "$asg")'
-        return f"{self._look_up_scaling_group()} && {count}"
-
-    def _look_up_scaling_group(self) -> Command:
-        if self._group.is_managed:
-            lookup = self._describe(query="nodegroup.resources.autoScalingGroups[0].name")
-        else:
-            lookup = self._cluster.format_aws(
-                "cloudformation describe-stack-resource",
-                *("--stack-name", self._cluster.name_node_group_stack(self._group.name)),
-                *("--logical-resource-id", "NodeGroup"),
-                query="StackResourceDetail.PhysicalResourceId",
-            )
-        return Command(f"asg=$({lookup})")
+def _mark_calls(name: str, calls: Iterable[Call]) -> Once:
+    """These calls read no file. Their order can depend on that of the record."""
+    return Once(name, sorted(call.format() for call in calls))
 
 
 def _quote_shorthand(text: str) -> str:

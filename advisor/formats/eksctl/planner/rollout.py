@@ -1,4 +1,4 @@
-"""Plan the commands that apply an edit of the user's eksctl configs."""
+"""Plan an edit of the user's eksctl configs. The files before it count as the only export."""
 
 from __future__ import annotations
 
@@ -8,32 +8,29 @@ from collections.abc import Iterator, Mapping, Sequence
 from advisor.catalog import Catalog
 from advisor.changes import LossKind
 from advisor.changes.guards import run_guards
-from advisor.formats.aws.writing.change_sets import (
-    EXECUTE_CHANGE_SET,
-    REVIEW_CHANGE_SET,
-    Stack,
-    format_template_flags,
-)
-from advisor.formats.aws.writing.eks_updates import KUBECTL
+from advisor.formats.aws.steps.cluster import build_variables, connect_to_cluster
+from advisor.formats.aws.writing.api_access import describe_api_host
 from advisor.formats.aws.writing.stack_network import get_network_stack_name
+from advisor.formats.aws.writing.stack_steps import Stack, ask_for_review, list_template_flags
 from advisor.formats.editing.node_group_replacement import (
     find_eksctl_replacements,
     select_eksctl_pod_network,
 )
 from advisor.formats.editing.rollout import EditedFiles, Rollout
 from advisor.formats.eksctl import WRITTEN_FOR
-from advisor.formats.eksctl.configured_groups import get_family_name
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.network_stack import OUTPUT_PATTERN
 from advisor.formats.eksctl.network_stack_files import is_network_stack
-from advisor.formats.eksctl.planner import ClusterState, plan_steps
-from advisor.formats.eksctl.running_cluster import ConfigFile
-from advisor.formats.exporting.access_manifest import plan_manifest_edit
+from advisor.formats.eksctl.planner.changes import ChangeSteps, plan_steps
+from advisor.formats.eksctl.planner.configured_groups import get_family_name
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.state import ClusterState
+from advisor.formats.exporting.cluster_steps.rbac import plan_manifest_edit
+from advisor.formats.exporting.erased_volumes import track_local_volumes
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import format_option, quote_shell_word
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars, replace_scalars
 from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Consent, Notice, Procedure, Prose, Step
 from advisor.formats.yaml.documents import Tree, parse_documents
 from advisor.formats.yaml.merge import apply_edits
 from advisor.model.design import Design
@@ -41,7 +38,7 @@ from advisor.model.text import printable
 
 
 def plan_rollout(edit: EditedFiles) -> Rollout:
-    """Return the commands that take a cluster from the files before an edit to those after it."""
+    """Return the steps that take a cluster from the files before an edit to those after it."""
     old, new = _parse_files(edit.before), _parse_files(edit.after)
     # An export to the user's file renames no group. eksctl rejects the new name until it is there.
     unrenamed = list(find_eksctl_replacements(list(old.values()), list(new.values())))
@@ -55,13 +52,10 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     renamed = {group.old: group.new for group in (*edit.replaced_groups, *unrenamed)}
     kept = _find_groups_with_data(edit, before, after)
     plan_steps(before, history, {})
-    plan = plan_steps(after, History(history.entries), renamed, kept)
-    steps = [*_deploy_network_stack(edit, new, after), *plan.access, *plan.updates]
-    if rbac := list(plan_manifest_edit(transition.before, transition.after, KUBECTL, is_eks=True)):
-        steps += [after.cluster.write_kubeconfig(), *rbac]
-    steps += plan.removals
-    while steps and not isinstance(steps[-1], Command):
-        steps.pop()  # it introduces no command
+    history = History(history.entries, before.design)
+    track_local_volumes(transition, history)
+    plan = plan_steps(after, history, renamed, kept)
+    steps = [*_deploy_network_stack(edit, new, after), *_order_steps(plan, before, after)]
     if steps and (obstacle := _find_obstacle(edit, after.files)):
         return Rollout(obstacle=obstacle, groups_with_data=kept)
     notes = (
@@ -75,9 +69,22 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
             if name not in renamed
         ),
         *_describe_manual_steps(before, after),
-        *plan.notes,
     )
-    return Rollout.from_steps(steps)._replace(groups_with_data=kept, notes=notes)
+    notices = [*(Notice(Prose(note, Consent.PERSON)) for note in notes), *plan.notices]
+    procedure = Procedure(steps, notices, build_variables(after.design))
+    return Rollout.from_procedure(procedure)._replace(groups_with_data=kept)
+
+
+def _order_steps(plan: ChangeSteps, before: ClusterState, after: ClusterState) -> Iterator[Step]:
+    """In a folder, the install script applies the RBAC objects at the same point."""
+    rbac = list(plan_manifest_edit(before.design, after.design, is_eks=True))
+    later = [*plan.updates, *rbac, *plan.removals]
+    yield from plan.access
+    if later:
+        yield from (Step("", [Prose(note)]) for note in describe_api_host(after.design))
+    if rbac or plan.needs_kubectl:
+        yield connect_to_cluster()
+    yield from later
 
 
 def _parse_files(texts: Mapping[str, str]) -> dict[str, Tree]:
@@ -95,16 +102,12 @@ def _read_state(documents: Mapping[str, Tree], design: Design, catalog: Catalog)
 
 def _deploy_network_stack(
     edit: EditedFiles, documents: Mapping[str, Tree], state: ClusterState
-) -> Iterator[str]:
-    name = quote_shell_word(get_network_stack_name(state.draft.design))
-    stack = Stack(name, format_option("region", state.cluster.region))
+) -> Iterator[Step]:
+    stack = Stack(get_network_stack_name(state.design), ("--region", state.cluster.region))
     for path, document in documents.items():
         if is_network_stack(document) and edit.after[path] != edit.before[path]:
-            flags = format_template_flags(edit.after[path], document)
-            yield from stack.begin_update()
-            yield from stack.preview_file(quote_shell_word(path), flags, {})
-            yield f"{REVIEW_CHANGE_SET} {EXECUTE_CHANGE_SET}"
-            yield stack.execute()
+            preview = stack.preview_file(path, *list_template_flags(edit.after[path], document))
+            yield from stack.plan_update(preview, [ask_for_review()])
 
 
 def _find_obstacle(edit: EditedFiles, files: Sequence[ConfigFile]) -> str:
@@ -145,8 +148,8 @@ def _find_groups_with_data(
 
 
 def _describe_manual_steps(before: ClusterState, after: ClusterState) -> Iterator[str]:
-    version = after.draft.design.kubernetes.version
-    if version != before.draft.design.kubernetes.version:
+    version = after.design.kubernetes.version
+    if version != before.design.kubernetes.version:
         yield f"First follow k8s-advisor upgrade --to {version} on the file before this edit."
     old, new = (
         {

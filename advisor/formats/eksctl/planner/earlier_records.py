@@ -14,13 +14,14 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.formats.eksctl.cluster import build_cluster_config
-from advisor.formats.eksctl.configured_groups import SIZE_KEYS, ConfiguredGroup
 from advisor.formats.eksctl.draft import EksctlExportContext
-from advisor.formats.eksctl.instructions import build_auto_mode_node_group_config
-from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
-from advisor.formats.eksctl.node_group_updates import SIZES
-from advisor.formats.eksctl.planner import POD_NETWORK, ClusterState
-from advisor.formats.eksctl.running_cluster import ConfigFile, RunningCluster
+from advisor.formats.eksctl.extra_files import build_auto_mode_node_group_config
+from advisor.formats.eksctl.planner.configured_groups import SIZE_KEYS, ConfiguredGroup
+from advisor.formats.eksctl.planner.node_group_updates import SIZES
+from advisor.formats.eksctl.planner.node_groups import NodeGroupPlanner
+from advisor.formats.eksctl.planner.node_platforms import POD_NETWORK
+from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
+from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.history import NODE_GROUP, History, HistoryEntry, build_name_pattern
 from advisor.model.design import Design

@@ -1,0 +1,116 @@
+"""The steps for the IAM roles of pods, with Pod Identity or IRSA."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from advisor.formats.eksctl.planner.running_cluster import (
+    CLUSTER_PARTS,
+    ConfigFile,
+    RunningCluster,
+    look_for_stack,
+)
+from advisor.formats.eksctl.planner.state import ClusterState
+from advisor.formats.exporting.history import History
+from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.steps.calls import Call, call_function
+from advisor.formats.steps.step import Consent, Mode, Once, Prose, Resource, Step
+
+_ASSOCIATION, _SERVICE_ACCOUNT, _PROVIDER = "Pod Identity", "IRSA role", "OIDC provider"
+
+
+def create_oidc_provider(state: ClusterState) -> Iterator[Call]:
+    """Yield the call that creates the IAM OIDC provider, if a config has one and it is missing."""
+    if any(get_nested(file.config, "iam", "withOIDC") for file in state.files):
+        yield state.cluster.call_eksctl("utils associate-iam-oidc-provider", "--approve")
+
+
+def add_oidc_provider(state: ClusterState, history: History) -> Iterator[Step]:
+    """Yield the step for a new IAM OIDC provider."""
+    for create in create_oidc_provider(state):
+        if history.track(_PROVIDER, "cluster"):
+            main = "eksctl utils associate-iam-oidc-provider"
+            yield Step("Create the IAM OIDC provider", [create], main, once=Once("IRSA", None))
+
+
+def create_associations(state: ClusterState) -> dict[str, Call]:
+    """Return a call by service account. With the whole file, an existing one is an error."""
+    calls = {}
+    for association in state.list_items("iam", "podIdentityAssociations"):
+        account = [str(association.get(key)) for key in ("namespace", "serviceAccountName")]
+        config = state.format_config({"iam": {"podIdentityAssociations": [association]}})
+        create = call_function(CLUSTER_PARTS, "create_pod_identity", *account, config)
+        calls["/".join(account)] = create
+    return calls
+
+
+def list_irsa_accounts(file: ConfigFile) -> list[str]:
+    """Return ``NAMESPACE/NAME`` for each service account with an IRSA role."""
+    return [
+        f"{get_nested(each, 'metadata', 'namespace') or 'default'}/"
+        f"{get_nested(each, 'metadata', 'name')}"
+        for each in list_nested_mappings(file.config.get("iam"), "serviceAccounts")
+    ]
+
+
+def create_irsa_roles(file: ConfigFile) -> Call:
+    """Return the call that creates the roles which have no stack yet."""
+    return file.call_eksctl("create iamserviceaccount", "--approve")
+
+
+def add_pod_roles(state: ClusterState, history: History) -> Iterator[Step]:
+    """Yield the steps for the new associations and IRSA roles."""
+    for account, create in create_associations(state).items():
+        if history.track(_ASSOCIATION, account):
+            yield Step(
+                f"Create the Pod Identity association of {account}",
+                [create],
+                "eksctl create podidentityassociation",
+                once=Once(_ASSOCIATION, account),
+            )
+    for file in state.files:
+        if added := [a for a in list_irsa_accounts(file) if history.track(_SERVICE_ACCOUNT, a)]:
+            yield Step(
+                "Create the IRSA roles",
+                [create_irsa_roles(file)],
+                "eksctl create iamserviceaccount",
+                once=Once(_SERVICE_ACCOUNT, sorted(added)),
+            )
+
+
+def delete_pod_roles(cluster: RunningCluster, history: History) -> Iterator[Step]:
+    """Yield a step for each association and IRSA role that only earlier states had."""
+    for account in history.list_retired(_ASSOCIATION):
+        namespace, _, name = account.partition("/")
+        options = ("--namespace", namespace, "--service-account-name", name)
+        yield Step(
+            f"Delete the Pod Identity association of {account}",
+            [cluster.call_eksctl("delete podidentityassociation", *options)],
+            "eksctl delete podidentityassociation",
+            check=call_function(CLUSTER_PARTS, "has_pod_identity", namespace, name),
+            deletes=Resource(_ASSOCIATION, account),
+        )
+    for account in history.list_retired(_SERVICE_ACCOUNT):
+        namespace, _, name = account.partition("/")
+        options = ("--namespace", namespace, "--name", name)
+        yield Step(
+            f"Delete the IRSA role of {account}",
+            [cluster.call_eksctl("delete iamserviceaccount", *options, "--wait")],
+            "eksctl delete iamserviceaccount",
+            check=look_for_stack(f"addon-iamserviceaccount-{namespace}-{name}"),
+            deletes=Resource(_SERVICE_ACCOUNT, account),
+        )
+
+
+def delete_oidc_provider(history: History) -> Iterator[Step]:
+    """Yield the step for a removed IAM OIDC provider. Pods outside the design may still use it."""
+    if history.list_retired(_PROVIDER):
+        condition = "Once none of your pods uses IRSA, delete the cluster's IAM OIDC provider:"
+        delete = call_function(CLUSTER_PARTS, "delete_iam_oidc_provider")
+        yield Step(
+            "Delete the IAM OIDC provider",
+            [Prose(condition, Consent.PERSON), delete],
+            "aws iam delete-open-id-connect-provider",
+            once=Once("no IRSA", None),
+            mode=Mode.OPTIONAL,
+        )
