@@ -46,7 +46,9 @@ def list_file_steps(draft: EksctlExportContext) -> Iterator[str]:
     yield from map(Command, _list_creation_commands(draft))
     for step in admit_karpenter_nodes(design):
         yield from (Command(call.format()) for call in step.calls)
+    has_lesser_roles = not all(entry.is_cluster_admin for entry in list_access_entries(design))
     parts = {
+        "your own role's listed access": has_lesser_roles and not design.identity.creator_admin,
         "the node groups": uses_auto_mode(design) and list_node_group_pools(design),
         "the NodePools": uses_karpenter(design),
         "VPC endpoints": needs_endpoints_stack(design) or list_extra_gateway_endpoints(design),

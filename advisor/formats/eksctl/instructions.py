@@ -62,6 +62,7 @@ from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.steps.lines import Command
 from advisor.model.company import CLUSTER_ADMIN_POLICY
+from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import NODE_POOL_KINDS, EksAuthMode, Interruption
 from advisor.plan.eksctl_network import needs_network_stack

@@ -7,15 +7,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from advisor.formats.eksctl.planner.configured_groups import list_configured_groups
-from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
 from advisor.formats.eksctl.node_group_files import adds_node_groups
+from advisor.formats.eksctl.planner.node_groups import plan_replacement
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
 from advisor.formats.exporting.conditional_commands import run_if_missing, run_if_present
-from advisor.formats.exporting.history import History
 from advisor.formats.exporting.step_kinds import Step as ScriptStep
 from advisor.formats.exporting.steps import name_command
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.step import Procedure
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build
@@ -204,9 +204,11 @@ class EksctlUpgrade(ToolUpgrade):
         cluster = self._cluster
         upgrade = f"eksctl upgrade cluster --name {self._eks.cluster}{self._eks.options}"
         upgrade = (
-            file.format_eksctl("upgrade cluster") if file.path else f"{upgrade} --version {minor}"
+            file.call_eksctl("upgrade cluster").format()
+            if file.path
+            else f"{upgrade} --version {minor}"
         )
-        listing = cluster.format_eks("list-nodegroups", query="nodegroups[].[@]")
+        listing = cluster.call_eks("list-nodegroups", query="nodegroups[].[@]").format()
         lookups, words = look_up_deployed_names(
             listing, () if self.deployment.has_files else groups
         )
@@ -226,7 +228,7 @@ class EksctlUpgrade(ToolUpgrade):
                 minor,
                 *timeout,
             )
-            roll = " ".join((cluster.format_eksctl("upgrade nodegroup", "--name"), *options))
+            roll = " ".join((cluster.call_eksctl("upgrade nodegroup", "--name").format(), *options))
             yield UpgradeCommand(
                 name_command(f"Upgrade node group {name}", "eksctl upgrade nodegroup", roll),
                 "fails if its launch template sets an AMI" * ("launchTemplate" in group),
@@ -235,14 +237,13 @@ class EksctlUpgrade(ToolUpgrade):
     def _replace_node_groups(
         self, before: ConfigFile, after: ConfigFile, renamed: Mapping[str, str]
     ) -> Iterator[UpgradeCommand]:
-        catalog, history = self.deployment.catalog, History()
-        old, new = (list_configured_groups([file], {}, catalog) for file in (before, after))
-        NodeGroupPlanner(self._cluster, old, history, catalog)
-        planner = NodeGroupPlanner(self._cluster, new, History(history.entries), catalog)
         timeout = _list_timeout(
             max(map(self.estimate_rollout_minutes, renamed)), _DRAIN_WAIT_MINUTES
         )
-        commands = (*planner.create_and_update(renamed), *planner.remove(renamed, options=timeout))
+        cluster, catalog = self._cluster, self.deployment.catalog
+        steps = plan_replacement(cluster, before, after, renamed, catalog, options=timeout)
+        variables = {"CLUSTER": cluster.name, "REGION": cluster.region}
+        commands = list_pasted_lines(Procedure(steps, (), variables))
         return map(UpgradeCommand, commands)
 
     def _step_vpc_cni(self, config: _Config, step: Step) -> Iterator[UpgradeCommand]:
@@ -257,7 +258,7 @@ class EksctlUpgrade(ToolUpgrade):
         config, cluster = file.config, self._cluster
         listed = [str(addon.get("name")) for _, addon in list_mappings(config.get("addons"))]
         if listed and file.path:
-            yield UpgradeCommand(file.format_eksctl("update addon"))
+            yield UpgradeCommand(file.call_eksctl("update addon").format())
         # Without a config file, eksctl rejects an add-on that has Pod Identity associations.
         has_identities = get_nested(config, "addonsConfig", "autoApplyPodIdentityAssociations")
         for name in () if file.path else listed:
@@ -267,11 +268,13 @@ class EksctlUpgrade(ToolUpgrade):
                 yield from self._eks.upgrade_addon(name, minor, has_role=True)
                 continue
             # An older cluster lacks the add-on, or has it as plain Kubernetes objects.
-            lookup = cluster.format_eks("describe-addon", "--addon-name", name)
-            update = cluster.format_eksctl("update addon", "--name", name, "--version", _LATEST)
+            lookup = cluster.call_eks("describe-addon", "--addon-name", name).format()
+            update = cluster.call_eksctl(
+                "update addon", "--name", name, "--version", _LATEST
+            ).format()
             if name in _SELF_MANAGED_ADDON_COMMANDS:
                 command, warning = _SELF_MANAGED_ADDON_COMMANDS[name]
-                fallback = cluster.format_eksctl(f"utils {command}", "--approve")
+                fallback = cluster.call_eksctl(f"utils {command}", "--approve").format()
                 line = run_if_missing(lookup, fallback, otherwise=update)
                 yield UpgradeCommand(line, warning, is_warning=bool(warning))
             else:

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any, Final
+from typing import Final
 
 from advisor.formats.aws.steps.access import ENTRY_KIND, AccessChange, get_role_name, revoke_policy
 from advisor.formats.aws.writing.access_entries import format_policy_arn, list_access_entries
@@ -17,7 +17,7 @@ from advisor.formats.eksctl.planner.running_cluster import CLUSTER_PARTS, look_f
 from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.history import History
 from advisor.formats.reader_context import list_nested_mappings
-from advisor.formats.steps.calls import Call, call_function
+from advisor.formats.steps.calls import Call, Word, call_function
 from advisor.formats.steps.step import Once, Resource, Step
 from advisor.model.company import CLUSTER_ADMIN_POLICY
 
@@ -30,16 +30,17 @@ def name_entry_stack(role: str) -> str:
     return f"accessentry-{base64.b32encode(digest).decode()}"
 
 
-def index_entries(state: ClusterState) -> dict[str, Mapping[str, Any]]:
-    """Return the access entries of the configs by principal."""
-    entries = state.list_items("accessConfig", "accessEntries")
-    return {str(entry.get("principalARN")): entry for entry in entries}
+def list_principals(state: ClusterState) -> list[str]:
+    """Return the ARNs that have an access entry in a config."""
+    return [
+        str(entry.get("principalARN"))
+        for file in state.files
+        for entry in list_nested_mappings(file.config.get("accessConfig"), "accessEntries")
+    ]
 
 
-def create_entry(state: ClusterState, entry: Mapping[str, Any]) -> Call:
-    """With the file, eksctl would also try to create the entry of the cluster's creator."""
-    role = str(entry.get("principalARN"))
-    config = state.format_config({"accessConfig": {"accessEntries": [entry]}})
+def create_entry(role: str, config: Word) -> Call:
+    """``config`` must have no other entry, because eksctl would fail at that of the creator."""
     return call_function(CLUSTER_PARTS, "create_access_entry", role, name_entry_stack(role), config)
 
 
@@ -71,9 +72,10 @@ class AccessPlanner:
     def grant_access(self) -> Iterator[Step]:
         """Yield the steps for the new roles and permissions. They need no Kubernetes API."""
         for role in self._change.added:
+            sections = {"accessConfig": {"accessEntries": [{"principalARN": role}]}}
             yield Step(
                 f"Create the access entry of {get_role_name(role)}",
-                [create_entry(self._state, {"principalARN": role})],
+                [create_entry(role, self._state.format_config(sections))],
                 "eksctl create accessentry",
                 once=Once("entry", role),
             )
@@ -106,7 +108,7 @@ class AccessPlanner:
             check = call_function(CLUSTER_PARTS, "has_own_access_policy", stack, role, policy)
             yield replace(revoke_policy(design, role, policy), check=check)
         # The user's file keeps an entry that has more than the design's permissions.
-        kept = index_entries(self._state)
+        kept = list_principals(self._state)
         for role in (role for role in change.removed if role not in kept):
             yield Step(
                 f"Delete the access entry of {get_role_name(role)}",

@@ -137,6 +137,7 @@ def _update_cluster_parts(state: ClusterState, history: History) -> Iterator[Ste
     yield from add_oidc_provider(state, history)
     for file in state.files:
         yield from update_addons(state, file, history)
-    yield from add_pod_roles(state, history)
+    for file in state.files:
+        yield from add_pod_roles(file, history)
     for file in state.files:
         yield from add_fargate_profiles(file, history)

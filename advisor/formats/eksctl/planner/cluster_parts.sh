@@ -81,7 +81,11 @@ has_pod_identity() {
 
 # create_pod_identity NAMESPACE SERVICE_ACCOUNT CONFIG
 create_pod_identity() {
-  create_missing_part podidentityassociation "podidentityrole-$1-$2" "$3" has_pod_identity "$1" "$2"
+  local part list=podIdentityAssociations
+  part=$(keep_config_items "$3" iam $list "namespace==\"$1\"") || return
+  part=$(keep_config_items "$part" iam $list "serviceAccountName==\"$2\"") || return
+  create_missing_part podidentityassociation "podidentityrole-$1-$2" "$part" \
+    has_pod_identity "$1" "$2"
 }
 
 # create_access_entry ROLE STACK CONFIG

@@ -22,7 +22,7 @@ from advisor.formats.aws.steps.settings import (
 from advisor.formats.aws.writing.access_entries import list_access_entries
 from advisor.formats.aws.writing.features import get_control_plane_log_retention
 from advisor.formats.eksctl.extra_files import must_create_node_groups_after_endpoints
-from advisor.formats.eksctl.planner.access import associate_providers, create_entry, index_entries
+from advisor.formats.eksctl.planner.access import associate_providers, create_entry, list_principals
 from advisor.formats.eksctl.planner.addons import DEFAULT_ADDONS
 from advisor.formats.eksctl.planner.api_access import (
     UPDATE_ENDPOINTS,
@@ -41,7 +41,13 @@ from advisor.formats.eksctl.planner.pod_roles import (
     create_oidc_provider,
     list_irsa_accounts,
 )
-from advisor.formats.eksctl.planner.running_cluster import EKSCTL, PACKAGE, ConfigFile, pipe_config
+from advisor.formats.eksctl.planner.running_cluster import (
+    CONFIG,
+    EKSCTL,
+    PACKAGE,
+    ConfigFile,
+    pipe_config,
+)
 from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_key
 from advisor.formats.exporting.draft import has_private_nodes, uses_ipv6
@@ -57,9 +63,8 @@ from advisor.plan.eksctl_network import has_vpc_in_network_stack, is_fully_priva
 from advisor.plan.provisioning import has_public_endpoint
 
 _LIBRARY: Final = Library(PACKAGE, "creation.sh", (EKSCTL, ACCESS))
-_CONFIG: Final = expand_variable("config")
 _EARLY_ADDONS: Final = ("eks-pod-identity-agent", *DEFAULT_ADDONS)
-_PUBLIC_ENDPOINT: Final = {"vpc": {"clusterEndpoints": {"publicAccess": True}}}
+_PUBLIC_ENDPOINT: Final = '{"vpc": {"clusterEndpoints": {"publicAccess": true}}}'
 _ADD_EGRESS: Final = Prose(
     "Add a default route to your egress, such as a transit gateway, to each private route table "
     "of the new VPC. Nodes cannot join without it.",
@@ -103,8 +108,8 @@ def _create_cluster(state: ClusterState) -> Iterator[Step]:
         parts.append(_ADD_EGRESS)
     create = file.call_eksctl("create cluster", *options)
     if edits := list(_edit_config(state)):
-        parts += [file.read(into="config"), *edits]
-        create = pipe_config(_CONFIG, "create cluster", *options)
+        parts += [file.read(), *edits]
+        create = pipe_config(CONFIG, "create cluster", *options)
     if needs_endpoint_update(design):
         endpoints = " ".join(list_endpoint_options(design))
         create = call_function(_LIBRARY, "set_endpoints_after", endpoints, *create.words)
@@ -118,46 +123,51 @@ def _create_cluster(state: ClusterState) -> Iterator[Step]:
 
 
 def _edit_config(state: ClusterState) -> Iterator[Call]:
-    def edit(function: str, *words: str) -> Call:
-        return call_function(_LIBRARY, function, _CONFIG, *words, into="config")
-
     design, access = state.design, state.files[0].config.get("accessConfig")
     if starts_with_temporary_endpoint(design):
-        yield edit("admit_this_host")
+        yield call_function(_LIBRARY, "admit_this_host", CONFIG, into="config")
         if not is_fully_private(design):  # eksctl opens that one itself, and rejects the key
-            yield edit("patch_config", json.dumps(_PUBLIC_ENDPOINT))
-    roles = list(index_entries(state))
+            yield call_function(EKSCTL, "patch_config", CONFIG, _PUBLIC_ENDPOINT, into="config")
+    roles = list_principals(state)
     if roles and get_nested(access, "bootstrapClusterCreatorAdminPermissions") is not False:
-        yield edit("omit_creator_entry", *roles)
+        yield call_function(_LIBRARY, "omit_creator_entry", CONFIG, *roles, into="config")
 
 
 def _resume(what: str, parts: Iterable[Call | Prose], command: str) -> Step:
     check = call_function(_LIBRARY, "is_just_created")
-    return Step(f"{what}, if resuming", list(parts), command, check=check)
+    return Step(f"On resume, {what}", list(parts), command, check=check)
 
 
 def _complete_access(state: ClusterState) -> Iterator[Step]:
     design = state.design
     if needs_endpoint_update(design):
         update = set_endpoints(design, list_endpoint_options(design))
-        yield _resume("Set the API endpoints", [update], f"eksctl {UPDATE_ENDPOINTS}")
+        yield _resume("set the API endpoints", [update], f"eksctl {UPDATE_ENDPOINTS}")
     if not has_public_endpoint(design):
         yield require_private_api()
-    entries = (create_entry(state, entry) for entry in index_entries(state).values())
-    yield _resume("Create the access entries", entries, "eksctl create accessentry")
+    yield _resume("create the access entries", _create_entries(state), "eksctl create accessentry")
     yield from grant_creator_access(design, list_access_entries(design))
+
+
+def _create_entries(state: ClusterState) -> Iterator[Call]:
+    if roles := list_principals(state):
+        yield state.files[0].read()
+    for role in roles:
+        selection = ("accessConfig", "accessEntries", f"principalARN=={json.dumps(role)}")
+        yield call_function(EKSCTL, "keep_config_items", CONFIG, *selection, into="part")
+        yield create_entry(role, expand_variable("part"))
 
 
 def _complete_parts(state: ClusterState) -> Iterator[Step]:
     design = state.design
-    yield _resume("Prepare for the nodes", _prepare_for_nodes(state), "eksctl create addon")
+    yield _resume("prepare for the nodes", _prepare_for_nodes(state), "eksctl create addon")
     addons = [file.call_eksctl("create addon") for file in state.files[1:]]
     groups = [*addons, *create_node_groups(state.groups)]
     if state.files[1:] or must_create_node_groups_after_endpoints(design):
         yield Step("Create the node groups", groups, "eksctl create nodegroup")
     else:
-        yield _resume("Create the node groups", groups, "eksctl create nodegroup")
-    yield _resume("Create the remaining parts", _follow_nodes(state), "eksctl create addon")
+        yield _resume("create the node groups", groups, "eksctl create nodegroup")
+    yield _resume("create the remaining parts", _follow_nodes(state), "eksctl create addon")
     yield from associate_providers(state).values()
     yield from admit_karpenter_nodes(design)
     if needs_prepared_key(design):  # its ARN is unknown when the config is written
@@ -177,11 +187,11 @@ def _prepare_for_nodes(state: ClusterState) -> Iterator[Call]:
         yield create_irsa_roles(file)
     listed = _list_addon_names(file)
     if early := [name for name in _EARLY_ADDONS if name in listed]:
-        yield file.read(into="config")
-        yield call_function(_LIBRARY, "apply_early_addons", "create", _CONFIG, *early)
+        yield file.read()
+        yield call_function(_LIBRARY, "apply_early_addons", "create", CONFIG, *early)
     # eksctl creates the CNI first, and gives it its IRSA role later.
     if "vpc-cni" in listed and not uses_ipv6(design):
-        yield call_function(_LIBRARY, "apply_early_addons", "update", _CONFIG, "vpc-cni")
+        yield call_function(_LIBRARY, "apply_early_addons", "update", CONFIG, "vpc-cni")
     for name in _list_unlisted_addons(file, () if uses_auto_mode(design) else DEFAULT_ADDONS):
         yield state.cluster.call_eksctl("create addon", "--name", name)
     if design.control_plane.logs and get_control_plane_log_retention(design):
@@ -198,7 +208,9 @@ def _follow_nodes(state: ClusterState) -> Iterator[Call | Prose]:
         yield file.call_eksctl("create addon")
         if uses_ipv6(state.design):  # eksctl rejects such a config with only the CNI
             yield file.call_eksctl("update addon")
-    yield from create_associations(state).values()
+    if associations := create_associations(file):
+        yield file.read()
+        yield from associations.values()
     if parts := ", ".join(_list_unrepeatable_parts(state)):
         yield Prose(
             f"If eksctl failed earlier, it may have left out: {parts}. No step here adds that. "

@@ -20,20 +20,11 @@ wait_for_earlier_creation() {
 remember_creation() { JUST_CREATED=$CLUSTER; }
 is_just_created() { has_value "$CLUSTER" echo "${JUST_CREATED-}"; }
 
-# patch_config CONFIG PATCH [OUTPUT]: kubectl parses the text, so its layout does not matter.
-patch_config() {
-  pipe_text "$1" kubectl patch --local -f - --type merge --patch "$2" -o "${3:-yaml}"
-}
-
-# select_config_items CONFIG LIST CONDITION: prints each as JSON, followed by a comma.
-select_config_items() { patch_config "$1" '{}' "jsonpath={range .${2}[?(@.$3)]}{@},{end}"; }
-
 # omit_creator_entry CONFIG ROLE...: EKS creates that entry by itself, and rejects a second one.
 omit_creator_entry() {
-  local creator items
+  local creator
   creator=$(find_caller_role "${@:2}") || return
-  items=$(select_config_items "$1" accessConfig.accessEntries "principalARN!=\"$creator\"") &&
-    patch_config "$1" "{\"accessConfig\": {\"accessEntries\": [${items%,}]}}"
+  keep_config_items "$1" accessConfig accessEntries "principalARN!=\"$creator\""
 }
 
 # admit_this_host CONFIG: the file stays private, so that no later command can reopen the endpoint.

@@ -8,6 +8,21 @@ pipe_rendered_config() {
   rendered=$("$1" "$2") && pipe_text "$rendered" "${@:3}"
 }
 
+# patch_config CONFIG PATCH [OUTPUT]: kubectl parses the text, so its layout does not matter.
+patch_config() {
+  pipe_text "$1" kubectl patch --local -f - --type merge --patch "$2" -o "${3:-yaml}"
+}
+
+# select_config_items CONFIG LIST CONDITION: prints each as JSON, followed by a comma.
+select_config_items() { patch_config "$1" '{}' "jsonpath={range .${2}[?(@.$3)]}{@},{end}"; }
+
+# keep_config_items CONFIG SECTION LIST CONDITION: prints the config without the other items.
+keep_config_items() {
+  local items
+  items=$(select_config_items "$1" "$2.$3" "$4") || return
+  patch_config "$1" "{\"$2\": {\"$3\": [${items%,}]}}"
+}
+
 has_eksctl_stack() { stack_exists --stack-name "eksctl-$CLUSTER-$1" --region "$REGION"; }
 
 wait_for_eksctl_stack() {

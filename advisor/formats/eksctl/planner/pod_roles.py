@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from advisor.formats.eksctl.planner.running_cluster import (
     CLUSTER_PARTS,
+    CONFIG,
     ConfigFile,
     RunningCluster,
     look_for_stack,
@@ -33,15 +34,16 @@ def add_oidc_provider(state: ClusterState, history: History) -> Iterator[Step]:
             yield Step("Create the IAM OIDC provider", [create], main, once=Once("IRSA", None))
 
 
-def create_associations(state: ClusterState) -> dict[str, Call]:
-    """Return a call by service account. With the whole file, an existing one is an error."""
-    calls = {}
-    for association in state.list_items("iam", "podIdentityAssociations"):
-        account = [str(association.get(key)) for key in ("namespace", "serviceAccountName")]
-        config = state.format_config({"iam": {"podIdentityAssociations": [association]}})
-        create = call_function(CLUSTER_PARTS, "create_pod_identity", *account, config)
-        calls["/".join(account)] = create
-    return calls
+def create_associations(file: ConfigFile) -> dict[str, Call]:
+    """Return a call by service account, to follow ``file.read``. eksctl skips no existing one."""
+    accounts = (
+        (str(each.get("namespace")), str(each.get("serviceAccountName")))
+        for each in list_nested_mappings(file.config.get("iam"), "podIdentityAssociations")
+    )
+    return {
+        "/".join(account): call_function(CLUSTER_PARTS, "create_pod_identity", *account, CONFIG)
+        for account in accounts
+    }
 
 
 def list_irsa_accounts(file: ConfigFile) -> list[str]:
@@ -58,24 +60,23 @@ def create_irsa_roles(file: ConfigFile) -> Call:
     return file.call_eksctl("create iamserviceaccount", "--approve")
 
 
-def add_pod_roles(state: ClusterState, history: History) -> Iterator[Step]:
+def add_pod_roles(file: ConfigFile, history: History) -> Iterator[Step]:
     """Yield the steps for the new associations and IRSA roles."""
-    for account, create in create_associations(state).items():
+    for account, create in create_associations(file).items():
         if history.track(_ASSOCIATION, account):
             yield Step(
                 f"Create the Pod Identity association of {account}",
-                [create],
+                [file.read(), create],
                 "eksctl create podidentityassociation",
                 once=Once(_ASSOCIATION, account),
             )
-    for file in state.files:
-        if added := [a for a in list_irsa_accounts(file) if history.track(_SERVICE_ACCOUNT, a)]:
-            yield Step(
-                "Create the IRSA roles",
-                [create_irsa_roles(file)],
-                "eksctl create iamserviceaccount",
-                once=Once(_SERVICE_ACCOUNT, sorted(added)),
-            )
+    if added := [a for a in list_irsa_accounts(file) if history.track(_SERVICE_ACCOUNT, a)]:
+        yield Step(
+            "Create the IRSA roles",
+            [create_irsa_roles(file)],
+            "eksctl create iamserviceaccount",
+            once=Once(_SERVICE_ACCOUNT, sorted(added)),
+        )
 
 
 def delete_pod_roles(cluster: RunningCluster, history: History) -> Iterator[Step]:

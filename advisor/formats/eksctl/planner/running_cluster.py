@@ -14,7 +14,7 @@ from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
 from advisor.formats.importing.placeholders import iter_scalars
 from advisor.formats.reader_context import get_nested
-from advisor.formats.steps.calls import Call, Word, call_function, call_program
+from advisor.formats.steps.calls import Call, Word, call_function, call_program, expand_variable
 from advisor.formats.steps.library import Library
 from advisor.model.design import Design
 
@@ -22,6 +22,7 @@ PACKAGE: Final = "advisor.formats.eksctl.planner"
 EKSCTL: Final = Library(PACKAGE, "eksctl.sh", (EKS, STACKS))
 CLUSTER_PARTS: Final = Library(PACKAGE, "cluster_parts.sh", (EKSCTL, ACCESS))
 NODE_GROUPS: Final = Library(PACKAGE, "node_groups.sh", (EKSCTL, CAPACITY))
+CONFIG: Final = expand_variable("config")
 
 
 class ConfigFile(NamedTuple):
@@ -39,10 +40,10 @@ class ConfigFile(NamedTuple):
         has_pod_subnets = any("${PodSubnet" in scalar.text for scalar in addons)
         return get_nested(self.config, "vpc", "cidr") == VPC_CIDR_PLACEHOLDER or has_pod_subnets
 
-    def read(self, into: str) -> Call:
-        """Return the call that puts the config, as eksctl needs it, into a variable."""
+    def read(self) -> Call:
+        """Return the call that puts the config, as eksctl needs it, into ``CONFIG``."""
         program = self._render_script if self.uses_network_stack else "cat"
-        return call_program(program, self.path, into=into)
+        return call_program(program, self.path, into="config")
 
     def call_eksctl(self, command: str, *options: Word) -> Call:
         """Return an eksctl command, such as ``create addon``, that reads this config."""

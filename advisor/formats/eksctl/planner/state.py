@@ -11,7 +11,6 @@ from advisor.formats.editing.node_group_replacement import select_eksctl_pod_net
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.planner.configured_groups import ConfiguredGroup, list_configured_groups
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
-from advisor.formats.reader_context import list_nested_mappings
 from advisor.model.design import Design, is_imported
 from advisor.plan.pod_subnets import list_pod_subnets
 
@@ -44,11 +43,6 @@ class ClusterState(NamedTuple):
         tags = {} if is_imported(design) else design.account.tags
         groups = list_configured_groups(self.files, self.pod_network, self.draft.catalog)
         return [replace(group, cluster_tags=tags) for group in groups]
-
-    def list_items(self, section: str, key: str) -> list[Mapping[str, Any]]:
-        """Return the items of a list, such as ``iam.serviceAccounts``, from all configs."""
-        sections = (file.config.get(section) for file in self.files)
-        return [item for each in sections for item in list_nested_mappings(each, key)]
 
     def format_config(self, sections: Mapping[str, Any]) -> str:
         """Return a config with only ``sections``. Its tags reach any stack that it creates."""

@@ -4,8 +4,8 @@ import re
 
 import pytest
 import yaml
-
 from advisor.formats.eksctl.changes import plan_change
+
 from advisor.formats.eksctl.cluster import build_cluster_config
 from advisor.formats.eksctl.instructions import (
     build_auto_mode_node_group_config,

@@ -2,9 +2,10 @@
 
 import re
 
+from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
+
 from advisor.catalog import bundled
 from advisor.formats.eksctl.planner.configured_groups import get_family_name, list_configured_groups
-from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
 from tests.support.eksctl_changes import (
