@@ -140,6 +140,6 @@ class CloudFormationFormat(ManifestFormat):
         return [cause for each in updates for cause in each.list_cluster_replacement_causes()]
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.cloudformation.changes import plan_rollout
+        from advisor.formats.cloudformation.planner.own_files import plan_rollout
 
         return plan_rollout(edit)

@@ -126,6 +126,6 @@ class TerraformFormat(Format):
         return open_patch_inspector(files, imported, catalog)
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.terraform.writing.changes import plan_rollout
+        from advisor.formats.terraform.planner.own_files import plan_rollout
 
         return plan_rollout(edit)

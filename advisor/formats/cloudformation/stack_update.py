@@ -152,6 +152,28 @@ def evaluate_resources(template: Tree) -> dict[str, Tree]:
     }
 
 
+def select_resources(template: Mapping[str, Any], *kinds: str) -> dict[str, Mapping[str, Any]]:
+    """Return the resources of some types by logical ID."""
+    resources = template.get("Resources") or {}
+    return {name: each for name, each in resources.items() if get_nested(each, "Type") in kinds}
+
+
+def find_changed_defaults(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, str]:
+    """Return the new defaults of parameters, which a deployed stack would ignore."""
+    return {
+        name: str(value).lower() if isinstance(value, bool) else str(value)
+        for name in before.get("Parameters") or ()
+        if (value := get_nested(after, "Parameters", name, "Default"))
+        not in (None, get_nested(before, "Parameters", name, "Default"))
+    }
+
+
+def list_required_parameters(template: Mapping[str, Any]) -> list[str]:
+    """Return the parameters that have no default."""
+    parameters = template.get("Parameters") or {}
+    return [name for name, each in parameters.items() if get_nested(each, "Default") is None]
+
+
 def _get_section(template: Tree, name: str) -> Mapping[str, Any]:
     section = template.get(name)
     return section if isinstance(section, Mapping) else {}

@@ -182,10 +182,10 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
     )
 
 
-def _plan_change(draft: ExportDraft, files: Mapping[str, str], history: History) -> ChangePlan:
-    from advisor.formats.terraform.writing.changes import plan_change  # only a folder needs it
+def _plan_change(draft: ExportDraft, _files: Mapping[str, str], history: History) -> ChangePlan:
+    from advisor.formats.terraform.planner.folder import plan_change  # only a folder needs it
 
-    return plan_change(draft, files, history)
+    return plan_change(draft, history)
 
 
 def coverage(design: Design, catalog: Catalog) -> tuple[Coverage, ...]:

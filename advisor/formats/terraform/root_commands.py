@@ -9,6 +9,7 @@ from itertools import dropwhile
 from pathlib import PurePath
 
 from advisor.formats.input_files import InputFile, Role
+from advisor.formats.steps.calls import Call, Expansion, Word, call_program
 from advisor.model.shell import quote_shell_word
 
 
@@ -40,18 +41,26 @@ class TerraformRoot:
             return cls(folder, (), workspace, is_terragrunt_unit=True)
         return cls(folder, tuple(dropwhile(is_automatic, variables)), workspace)
 
-    def plan_command(self, plan_file: str) -> str:
-        """Return the command that writes ``plan_file``, a path inside the root module."""
+    def save_plan(self, plan_file: str) -> Call:
+        """Return the call that writes ``plan_file``, a path inside the root module."""
         # Terraform resolves -var-file after -chdir.
         paths = (os.path.relpath(each, self.folder) for each in self.var_files)
-        options = "".join(f" -var-file={quote_shell_word(each)}" for each in paths)
-        return self.command(f"plan{options} -out={plan_file}")
+        options = (_assign("-var-file", each) for each in paths)
+        return self.call("plan", *options, f"-out={plan_file}")
 
-    def command(self, arguments: str) -> str:
-        """Return the command that runs Terraform in the root module with quoted ``arguments``."""
-        chdir = "" if self.folder == "." else f" -chdir={quote_shell_word(self.folder)}"
-        workspace = f"TF_WORKSPACE={quote_shell_word(self.workspace)} " if self.workspace else ""
+    def call(self, *arguments: Word, into: str = "") -> Call:
+        """Return the call that runs Terraform in the root module."""
+        words: list[Word] = [_assign("TF_WORKSPACE", self.workspace)] if self.workspace else []
         if self.is_terragrunt_unit:
-            unit = "" if self.folder == "." else f" --working-dir {quote_shell_word(self.folder)}"
-            return f"{workspace}terragrunt run{unit} -- {arguments}"
-        return f"{workspace}{self.program}{chdir} {arguments}"
+            unit = () if self.folder == "." else ("--working-dir", self.folder)
+            words += ["terragrunt", "run", *unit, "--"]
+        elif self.folder == ".":
+            words.append(self.program)
+        else:
+            words += [self.program, _assign("-chdir", self.folder)]
+        return call_program(*words, *arguments, into=into)
+
+
+def _assign(name: str, value: str) -> Expansion:
+    """With the name in quotes too, the shell would take a variable for a command."""
+    return Expansion(f"{name}={quote_shell_word(value)}")

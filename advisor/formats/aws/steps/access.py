@@ -147,8 +147,8 @@ class AccessChange:
                 once=Once("lockout", losses, lasts_whole_run=True),
             )
 
-    def grant(self, saved: Callable[[str], str] | None = None) -> Iterator[Step]:
-        """Yield the steps that also reach the entries which the tool does not manage.
+    def set_groups(self, saved: Callable[[str], str] | None = None) -> Iterator[Step]:
+        """Yield the steps that give each role its new groups, and keep its others.
 
         ``saved`` names the variable in which a role's update of its groups may have been saved.
         """
@@ -160,6 +160,10 @@ class AccessChange:
                 "aws eks update-access-entry",
                 once=Once("groups", [role, groups, self._rewritten_by]),
             )
+
+    def grant(self, saved: Callable[[str], str] | None = None) -> Iterator[Step]:
+        """Yield the steps that also reach the entries which the tool does not manage."""
+        yield from self.set_groups(saved)
         for role, policy in self._grants:
             yield Step(
                 f"Grant {policy.name} to {get_role_name(role)}",

@@ -24,9 +24,18 @@ def track_added_cidrs(design: Design, history: History) -> list[str]:
     if history.previous is not None:
         history.add_latest(_KIND, _list_secondary_cidrs(history.previous))
     added = [cidr for cidr in _list_secondary_cidrs(design) if history.track(_KIND, cidr)]
+    if not added:
+        return []
     used = [ip_network(each.cidr) for each in subnets(design)]
     used += (ip_network(each.cidr) for each in list_pod_subnets(design))
     return [cidr for cidr in added if any(map(ip_network(cidr).overlaps, used))]
+
+
+def ask_to_add_cidrs(cidrs: Sequence[str], how: str) -> Step:
+    """Return the step for files in which the association of ``cidrs`` cannot be applied alone."""
+    text = f"First add only {' and '.join(cidrs)} to the VPC, without any subnets. {how}"
+    once = Once("CIDRs", list(cidrs))
+    return Step("Add the new CIDRs to the VPC", [Prose(text, Consent.PERSON)], once=once)
 
 
 def plan_cidr_wait(cidrs: Sequence[str]) -> Step:
@@ -41,11 +50,6 @@ def plan_cidr_wait(cidrs: Sequence[str]) -> Step:
         [Prose(text, Consent.PERSON)],
         once=Once("CIDR wait", list(cidrs)),
     )
-
-
-def describe_cidr_wait(cidrs: Sequence[str]) -> str:
-    """Return the text of that step."""
-    return next(part.text for part in plan_cidr_wait(cidrs).parts if isinstance(part, Prose))
 
 
 def _list_secondary_cidrs(design: Design) -> list[str]:

@@ -16,7 +16,6 @@ from advisor.formats.aws.writing.resource_coverage import build_coverage_table
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, render_export
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
-from advisor.formats.cloudformation.changes import plan_change
 from advisor.formats.cloudformation.eks.instructions import (
     build_header,
     build_title,
@@ -25,6 +24,7 @@ from advisor.formats.cloudformation.eks.instructions import (
 )
 from advisor.formats.cloudformation.eks.node_groups import RESERVED_LABELS
 from advisor.formats.cloudformation.eks.stack import build_stack
+from advisor.formats.cloudformation.planner.folder import plan_change
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.draft import ExportDraft

@@ -14,7 +14,7 @@ from advisor.catalog import Catalog
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, render_export
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
-from advisor.formats.cloudformation.changes import plan_change
+from advisor.formats.cloudformation.planner.folder import plan_change
 from advisor.formats.cloudformation.self_managed.coverage import build_coverage_table
 from advisor.formats.cloudformation.self_managed.instructions import (
     build_header,

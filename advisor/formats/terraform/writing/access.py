@@ -7,21 +7,10 @@ that variable and the design therefore keeps its entry.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Final, NamedTuple
+from typing import Final
 
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
-from advisor.formats.aws.writing.access_steps import (
-    OTHER_GROUPS,
-    AccessChange,
-    format_entry_lookup,
-    has_word,
-    list_entries,
-)
-from advisor.formats.exporting.conditional_commands import split_variable
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import quote_shell_word
-from advisor.formats.exporting.steps import as_setup
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
@@ -37,7 +26,7 @@ from advisor.model.design import Design
 ENTRIES: Final = "aws_eks_access_entry.admins"
 PROVIDER: Final = "aws_eks_identity_provider_config.this"
 
-_ADMIN_POLICIES: Final = "aws_eks_access_policy_association.admins"
+ADMIN_POLICIES: Final = "aws_eks_access_policy_association.admins"
 _RECORD: Final = ".".join(EXISTING_ENTRIES)
 _VARIABLE: Final = EXISTING_ENTRIES[1]
 _WHY_GROUPS: Final = "addons/install.sh binds these groups, because no access policy covers routes."
@@ -182,50 +171,3 @@ def _build_policy_associations(entries: Sequence[AccessEntry]) -> Iterator[TopLe
             "depends_on": [HclExpression(ENTRIES)],
         }
         yield resource_block("aws_eks_access_policy_association", "roles", body)
-
-
-class AccessUpdate(NamedTuple):
-    """What surrounds the plan and its apply."""
-
-    before_plan: list[str]
-    plan_options: str
-    before_apply: list[str]
-    after: list[str]
-
-
-def plan_access_update(design: Design, plan_file: str, history: History) -> AccessUpdate:
-    """Return the steps and the plan's options for the roles that have changed."""
-    change = AccessChange(design, list_access_entries(design), history)
-    lookups, options = [], ""
-    if change.added:
-        is_managed = f'[[ $state == *"{ENTRIES}[\\"$arn\\"]"* ]]'
-        collect = f'{is_managed} || existing="$existing\\"$arn\\","'
-        lookups = [
-            f"entries=$({list_entries(design)})",
-            "state=$(tofu state list)",
-            f"existing='' && for arn in {split_variable('entries')}; do {collect}; done",
-        ]
-        options = f' -var "{_VARIABLE}=[$existing]" -replace={_RECORD}'
-    checks = change.check_lockout([f"planned=$(tofu show -no-color {plan_file})"], _is_destroyed)
-    after = [*change.grant(), *change.revoke()]
-    return AccessUpdate([as_setup(lookup) for lookup in lookups], options, checks, after)
-
-
-def keep_other_groups(design: Design) -> Iterator[str]:
-    """Yield the commands that give every later plan the groups which were added elsewhere."""
-    roles = _list_groups(design)
-    if not roles:
-        return
-    yield as_setup(f"others='' && entries=$({list_entries(design)})")
-    query = ("--query", f"accessEntry.{OTHER_GROUPS} || `[]`", "--output", "json")
-    for role in roles:
-        lookup = format_entry_lookup(design, role, *query)
-        key = quote_shell_word(f'"{role}"=')
-        collect = f'found=$({lookup}) && others="$others"{key}"$found,"'
-        yield as_setup(f"if {has_word('entries', role)}; then {collect}; fi")
-    yield as_setup(f'export TF_VAR_{OTHER_GROUPS_VARIABLE}="{{$others}}"')
-
-
-def _is_destroyed(role: str) -> str:
-    lines = (f'{address}["{role}"] will be destroyed' for address in (ENTRIES, _ADMIN_POLICIES))
-    return "[[ " + " || ".join(f"$planned == *{quote_shell_word(line)}*" for line in lines) + " ]]"

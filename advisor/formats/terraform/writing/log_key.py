@@ -12,9 +12,6 @@ from advisor.formats.aws.writing.log_key import (
     get_log_key_alias,
 )
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.history import History
-from advisor.formats.exporting.steps import name_command
-from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
     HclFunctionCall,
@@ -63,12 +60,3 @@ def build_log_key_blocks(draft: ExportDraft) -> Iterator[TopLevelBlock]:
         "target_key_id": HclExpression(f"{LOG_KEY_ADDRESS}.key_id"),
     }
     yield resource_block("aws_kms_alias", "logs", alias)
-
-
-def keep_retired_log_key(design: Design, history: History) -> Iterator[Command]:
-    """Yield the command that keeps the key of an earlier export out of the plan."""
-    if get_log_key_arn(design):
-        history.track("resource", LOG_KEY_ADDRESS)
-    elif history.was_exported("resource", LOG_KEY_ADDRESS):
-        title = "Keep the KMS key of the older logs, which a plan would delete"
-        yield name_command(title, "tofu state rm", FORGET_LOG_KEY)

@@ -13,7 +13,7 @@ settle_stack() {
   local state
   state=$(get_stack_status "$@") || return
   case $state in
-    REVIEW_IN_PROGRESS) ;;
+    REVIEW_IN_PROGRESS) report_failure "Stack $2 has no resources yet. Create it first." ;;
     CREATE_IN_PROGRESS)
       echo "Waiting for the creation of stack $2."
       aws cloudformation wait stack-create-complete "$@" ;;
@@ -30,18 +30,27 @@ settle_stack() {
   esac
 }
 
-# prepare_stack STACK...: like settle_stack, for a stack that may not exist yet.
-prepare_stack() {
-  local exists
-  exists=$(stack_exists "$@") || return
-  [ "$exists" = no ] || settle_stack "$@"
-}
-
-# is_stack_created STACK...: a first change set leaves an empty stack in review.
-is_stack_created() {
+# find_stack_status STACK...: a first change set leaves an empty stack in review, which has none.
+find_stack_status() {
   local state
   state=$(stack_exists "$@") || return
-  [ "$state" = no ] || state=$(get_stack_status "$@") || return
+  [ "$state" = yes ] || return 0
+  state=$(get_stack_status "$@") || return
+  [ "$state" = REVIEW_IN_PROGRESS ] || echo "$state"
+}
+
+is_stack_started() { has_output find_stack_status "$@"; }
+
+# prepare_stack STACK...: like settle_stack, for a stack that may not exist yet.
+prepare_stack() {
+  local state
+  state=$(find_stack_status "$@") || return
+  [ -z "$state" ] || settle_stack "$@"
+}
+
+is_stack_created() {
+  local state
+  state=$(find_stack_status "$@") || return
   case $state in
     CREATE_COMPLETE | UPDATE_* | IMPORT_*) echo yes ;;
     *) echo no ;;

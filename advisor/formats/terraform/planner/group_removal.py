@@ -11,19 +11,18 @@ from typing import Final
 
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import format_command
-from advisor.formats.exporting.step_kinds import Mode, Step
-from advisor.formats.exporting.steps import as_step
-from advisor.formats.steps.lines import Command
-from advisor.formats.terraform.writing.node_counts import format_address
+from advisor.formats.steps.calls import Call, Word, call_function, call_program
+from advisor.formats.steps.step import Consent, Mode, Once, Prose, Step
+from advisor.formats.terraform.planner.node_counts import format_address
+from advisor.formats.terraform.planner.plans import TERRAFORM
 from advisor.formats.terraform.writing.nodes import plan_node_group_resources
 
 _ADDRESS: Final = "node group address"
 
 
 def create_successors_first(
-    draft: ExportDraft, history: History, variables: str, plan: Command
-) -> Iterator[str]:
+    draft: ExportDraft, history: History, variables: Sequence[Word], plan: Call
+) -> Iterator[Step]:
     """Yield the steps between ``plan`` and its apply. ``variables`` are its assignments."""
     if history.previous is not None:
         history.add_latest(_ADDRESS, _list_addresses(ExportDraft(history.previous, draft.catalog)))
@@ -36,13 +35,19 @@ def create_successors_first(
         f"Skip this step unless the plan destroys {' or '.join(retired)}. Terraform "
         "would not wait for the new node groups, so review and create them first:"
     )
-    create = Command(variables + format_command("tofu", "apply", *_select(successors, retired)))
+    create = call_program(*variables, "tofu", "apply", *_select(successors, retired))
     drain = (
         "Scale the new groups until their Ready nodes can hold the pods, and drain the old nodes. "
         "Then plan again:"
     )
-    step = Step("Create the new node groups first", "tofu apply", Mode.OPTIONAL)
-    yield from as_step(step, [condition, create, drain, Command(plan)])
+    yield Step(
+        "Create the new node groups first",
+        [Prose(condition), create, Prose(drain, Consent.PERSON), plan],
+        "tofu apply",
+        check=call_function(TERRAFORM, "lacks_resources", *retired),
+        once=Once("successors", [sorted(retired), successors], lasts_whole_run=True),
+        mode=Mode.OPTIONAL,
+    )
 
 
 def _list_addresses(draft: ExportDraft) -> list[str]:

@@ -12,13 +12,12 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
-from advisor.formats.aws.writing.change_sets import Stack, select_resources
-from advisor.formats.cloudformation.stack_update import evaluate_resources
-from advisor.formats.exporting.live_counts import format_clamp, format_count_lookup
-from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.steps import as_setup, name_command
+from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.cloudformation.planner.libraries import UPDATES
+from advisor.formats.cloudformation.stack_update import evaluate_resources, select_resources
+from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.reader_context import get_nested
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import Call, Word, call_function, expand_variable
 
 VERSION_PROPERTIES: Final = ("Version", "ReleaseVersion", "LaunchTemplate")
 """These go to UpdateNodegroupVersion, which takes no size."""
@@ -82,58 +81,43 @@ def keep_live_counts(
     stack: Stack,
     template: Mapping[str, Any],
     groups: Iterable[ScaledGroup],
-    values: Mapping[str, str],
-) -> tuple[list[Command], dict[str, str]]:
-    """Return the commands that read the sizes of ``groups``, and all overrides as shell words.
+    values: Mapping[str, Word],
+) -> tuple[list[Call], dict[str, Word]]:
+    """Return the calls that read the sizes of ``groups``, and all overrides.
 
     ``values`` has the parameters that the update sets. The others may differ from their defaults.
     """
-    overrides = {name: quote_shell_word(value) for name, value in values.items()}
+    overrides = dict(values)
     defaults = {k: get_nested(v, "Default") for k, v in (template.get("Parameters") or {}).items()}
-    functions: dict[str, Command] = {}
-    commands = []
+    calls = []
     resources = json.dumps(template.get("Resources"), default=str)
     for number, group in enumerate(groups, 1):
         desired = _to_number(group.desired, defaults)
         has_own_parameter = group.parameter and resources.count(json.dumps(group.desired)) == 1
         if desired is None and not has_own_parameter:
             continue
-        function = "count_nodes" if group.is_managed else "count_instances"
-        functions[function] = _define_count_function(function, stack, is_managed=group.is_managed)
-        commands.append(f"live=$({format_command(function, group.logical_id, str(desired or 0))})")
-        size = format_clamp("live", _to_number(group.min, values), _to_number(group.max, values))
+        size = f"size_{number}"
+        calls += _read_size(stack, group, desired or 0, values, into=size)
         if has_own_parameter:
-            commands.append(f"size_{number}={size}")
-            overrides[group.parameter] = f'"$size_{number}"'
+            overrides[group.parameter] = expand_variable(size)
         else:
-            commands.append(_format_guard(group, size, desired or 0))
-    reads = (name_command("Read the current node counts", "", each) for each in commands)
-    return [*functions.values(), *reads], overrides
+            words = group.logical_id, expand_variable(size), str(desired)
+            calls.append(call_function(UPDATES, "prevent_scale_in", *words))
+    return calls, overrides
 
 
-def _format_guard(group: ScaledGroup, size: str, desired: int) -> str:
-    problem = (
-        f"The update would scale in {group.logical_id}. Run this again with SIZES_UPDATED=yes "
-        "once you have set its desired size to"
-    )
-    return (
-        f'if [ {size} -gt {desired} ] && [ "${{SIZES_UPDATED-}}" != yes ]; '
-        f'then echo {quote_shell_word(problem)} "$live" >&2; false; fi'
-    )
-
-
-def _define_count_function(name: str, stack: Stack, *, is_managed: bool) -> Command:
-    """Define ``NAME LOGICAL_ID SIZE``. It prints SIZE for a group that the stack lacks."""
-    if is_managed:  # its physical ID is CLUSTER/NAME
-        lookup = format_count_lookup('"${id#*/}"', stack.options, cluster='"${id%/*}"')
-    else:
-        lookup = format_count_lookup('"$id"', stack.options)
-    return as_setup(rf"""{name}() {{
-  id=$({stack.run("list-stack-resources", "--output text")} \
-    --query "StackResourceSummaries[?LogicalResourceId=='$1'].PhysicalResourceId") || return
-  [ -z "$id" ] && echo "$2" && return
-  {lookup}
-}}""")
+def _read_size(
+    stack: Stack, group: ScaledGroup, default: int, values: Mapping[str, Word], *, into: str
+) -> list[Call]:
+    function = "count_stack_nodes" if group.is_managed else "count_stack_instances"
+    numbers = (_to_number(limit, values) for limit in (group.min, group.max))
+    limits = ("" if number is None else str(number) for number in numbers)
+    return [
+        call_function(
+            UPDATES, function, group.logical_id, str(default), *stack.selector, into="live"
+        ),
+        call_function(CAPACITY, "clamp_size", expand_variable("live"), *limits, into=into),
+    ]
 
 
 def _to_number(value: Any, parameters: Mapping[str, Any]) -> int | None:

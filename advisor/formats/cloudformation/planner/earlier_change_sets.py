@@ -12,31 +12,28 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import NODEGROUP
-from advisor.formats.aws.writing.added_cidrs import describe_cidr_wait
-from advisor.formats.aws.writing.change_sets import (
-    EXECUTE_CHANGE_SET,
-    REVIEW_CHANGE_SET,
-    Stack,
+from advisor.formats.aws.writing.added_cidrs import ask_to_add_cidrs, plan_cidr_wait
+from advisor.formats.aws.writing.stack_steps import DEPLOY, Stack, ask_for_review
+from advisor.formats.cloudformation.planner.libraries import UPDATES
+from advisor.formats.cloudformation.planner.node_counts import VERSION_PROPERTIES
+from advisor.formats.cloudformation.stack_update import (
+    StackUpdate,
+    evaluate_resources,
     select_resources,
 )
-from advisor.formats.cloudformation.node_counts import VERSION_PROPERTIES
-from advisor.formats.cloudformation.stack_update import StackUpdate, evaluate_resources
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import Note, as_step
 from advisor.formats.reader_context import get_nested
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import Call, Word, call_function, call_program, expand_variable
+from advisor.formats.steps.step import Consent, Once, Prose, Step
 from advisor.formats.yaml.documents import Tree
 from advisor.model.text import printable
 
-TEMPORARY_TEMPLATE: Final = '"$staged"'
-_WRITE_TEMPLATE: Final = Command("""staged=$(mktemp) && printf '%s\\n' "$template" > "$staged\"""")
+_TEMPLATE: Final = expand_variable("template")
 _SETTINGS, _LAUNCH_TEMPLATE = "node group settings", "node group launch template"
-_ADD_CIDRS: Final = Step("Build a template that only adds the new CIDRs")
+_CIDR_BLOCK: Final = "AWS::EC2::VPCCidrBlock"
 _LATEST: Final = "LatestVersionNumber"
 # aws/containers-roadmap#1258
-TWO_UPDATES: Final = Note(
+TWO_UPDATES: Final = (
     "CloudFormation cannot update the launch template of a managed node group together with its "
     "other settings. The first change set keeps the launch template versions, and the second "
     "applies them."
@@ -51,42 +48,46 @@ class HeldGroup(NamedTuple):
     """The logical ID of its launch template."""
     is_kept: str = "nodegroupName"
     """A JMESPath condition on the running group. A replacement needs the new version at once."""
+    settings: Any = None
+    """With others, a folder needs the first change set again."""
 
 
 def associate_cidrs_first(
-    stack: Stack, template: Mapping[str, Any], flags: str, cidrs: Sequence[str]
-) -> Iterator[str]:
+    stack: Stack,
+    template: Mapping[str, Any],
+    text: str,
+    flags: Sequence[Word],
+    cidrs: Sequence[str],
+) -> Iterator[Step]:
     """Yield the steps that add only the resources for ``cidrs`` to the deployed template."""
     blocks = {
         name: resource
-        for name, resource in select_resources(template, "AWS::EC2::VPCCidrBlock").items()
+        for name, resource in select_resources(template, _CIDR_BLOCK).items()
         if get_nested(resource, "Properties", "CidrBlock") in cidrs
     }
-    if not blocks:
-        return
-    yield from stack.begin_update()
-    yield from as_step(_ADD_CIDRS, _add_to_deployed_template(stack, blocks))
-    yield from stack.preview_file(TEMPORARY_TEMPLATE, flags, {})
-    yield f"{REVIEW_CHANGE_SET} This one only extends the VPC. {EXECUTE_CHANGE_SET}"
-    yield stack.execute()
-    yield describe_cidr_wait(cidrs)
+    if len(blocks) < len(cidrs) or text.lstrip().startswith("{"):
+        yield ask_to_add_cidrs(cidrs, f"Deploy the earlier template with each new {_CIDR_BLOCK}.")
+    else:
+        query = ("--query", "TemplateBody", "--output", "text")
+        parts: list[Call | Prose] = [
+            *stack.begin_update(),
+            stack.call("get-template", *query, into="template"),
+            *(_edit_template("add_resource", name, json.dumps(blocks[name])) for name in blocks),
+            *_preview_template(stack, flags),
+            ask_for_review("This one only extends the VPC."),
+            stack.execute(),
+        ]
+        yield Step("Add the new CIDRs to the VPC", parts, DEPLOY, once=Once("CIDRs", cidrs))
+    yield plan_cidr_wait(cidrs)
 
 
-def _add_to_deployed_template(stack: Stack, blocks: Mapping[str, Any]) -> Iterator[Command]:
-    yield Command(f"template=$({stack.run('get-template', '--query TemplateBody --output text')})")
-    for name, resource in blocks.items():
-        key = quote_shell_word(f"  {name}:")
-        insert = format_command(
-            *("awk", "-v", f"block=  {name}: {json.dumps(resource)}"),
-            "{ print } /^Resources:/ { print block }",
-        )
-        yield Command(
-            f"if [[ $template != *{key}* ]]; then "
-            f"""template=$(printf '%s\\n' "$template" | {insert}); fi"""
-        )
-        problem = quote_shell_word(f"Cannot add {name}: the deployed template has another layout.")
-        yield Command(f"if [[ $template != *{key}* ]]; then echo {problem} >&2; false; fi")
-    yield _WRITE_TEMPLATE
+def _edit_template(function: str, *words: Word) -> Call:
+    return call_function(UPDATES, function, _TEMPLATE, *words, into="template")
+
+
+def _preview_template(stack: Stack, flags: Sequence[Word]) -> Iterator[Call]:
+    yield call_function(UPDATES, "stage_template", _TEMPLATE, into="staged")
+    yield from stack.preview_file(expand_variable("staged"), *flags)
 
 
 def track_combined_updates(
@@ -108,7 +109,10 @@ def track_combined_updates(
         rolls = history.track(_LAUNCH_TEMPLATE, name, launch_settings, is_initial=is_initial)
         updates = history.track(_SETTINGS, name, _select_settings(properties), is_initial=is_new)
         if rolls and (updates or name in resized):
-            held.append(HeldGroup(name, launch_template, _match_fixed_settings(properties)))
+            settings = [properties, resources[launch_template]]
+            held.append(
+                HeldGroup(name, launch_template, _match_fixed_settings(properties), settings)
+            )
     return held
 
 
@@ -128,36 +132,35 @@ def list_combined_updates(before: Tree, after: Tree) -> list[HeldGroup]:
 
 
 def hold_template_versions(
-    stack: Stack, file: str, text: str, groups: Sequence[HeldGroup]
-) -> Iterator[str]:
-    """Yield the steps that write ``TEMPORARY_TEMPLATE``: ``file`` with the running versions."""
-    references = {group: _find_version_reference(text, group.launch_template) for group in groups}
-    for group in (group for group, reference in references.items() if not reference):
-        yield (
-            f'Set LaunchTemplate.Version of "{printable(group.logical_id)}" to the number that it '
-            "runs now, and restore it before the second change set."
-        )
-    yield _define_hold_function(stack)
-    yield Command(f"template=$(cat {file})")
-    for group, reference in references.items():
-        if reference:
+    stack: Stack,
+    file: tuple[Word, str],
+    groups: Sequence[HeldGroup],
+    flags: Sequence[Word],
+    review: Sequence[Call | Prose],
+) -> Step:
+    """Return the step that deploys ``file``, a path and its text, with the running versions."""
+    (path, text), manual, edits = file, [], []
+    for group in groups:
+        if reference := _find_version_reference(text, group.launch_template):
             escaped = reference.replace("\r", "\\r").replace("\n", "\\n")
-            yield Command(format_command("hold_version", group.logical_id, group.is_kept, escaped))
-    yield _WRITE_TEMPLATE
-
-
-def _define_hold_function(stack: Stack) -> Command:
-    """Define ``hold_version LOGICAL_ID CONDITION REFERENCE``, which edits ``$template``."""
-    return Command(rf"""hold_version() {{
-  id=$({stack.run("list-stack-resources", "--output text")} \
-    --query "StackResourceSummaries[?LogicalResourceId=='$1'].PhysicalResourceId") || return
-  [ -z "$id" ] && return
-  version=$(aws eks describe-nodegroup --cluster-name "${{id%/*}}" --nodegroup-name "${{id#*/}}" \
-   {stack.options} --query "[nodegroup] | [?$2].launchTemplate.version" --output text) || return
-  [ -z "$version" ] && return
-  reference=$(printf '%b' "$3") version="\"$version\""
-  template=${{template//"$reference"/$version}}
-}}""")
+            words = group.logical_id, group.is_kept, escaped, *stack.selector
+            edits.append(_edit_template("hold_version", *words))
+        else:
+            manual.append(f'LaunchTemplate.Version of "{printable(group.logical_id)}"')
+    parts: list[Call | Prose] = [
+        Prose(TWO_UPDATES),
+        *(Prose(f"Set {each} to the number that it runs now.", Consent.PERSON) for each in manual),
+        *stack.begin_update(),
+        call_program("cat", path, into="template"),
+        *edits,
+        *_preview_template(stack, flags),
+        *review,
+        stack.execute(),
+        *(Prose(f"Restore {each}.", Consent.PERSON) for each in manual),
+    ]
+    # If the second change set fails, the sizes can have moved by the next run.
+    once = Once("held versions", groups, lasts_whole_run=True)
+    return Step("Update all but the launch template versions", parts, DEPLOY, once=once)
 
 
 def _find_launch_templates(template: Tree) -> dict[str, str]:

@@ -1,0 +1,149 @@
+"""The steps that update the stack of a cluster, from a folder or from the user's own template."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP
+from advisor.formats.aws.steps.private_api import plan_closing
+from advisor.formats.aws.writing.added_cidrs import track_added_cidrs
+from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.vpc import creates_vpc
+from advisor.formats.cloudformation.planner.access import plan_access_update
+from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
+from advisor.formats.cloudformation.planner.template_update import (
+    TemplateUpdate,
+    plan_change_sets,
+    replaces_own_instances,
+)
+from advisor.formats.cloudformation.stack_update import select_resources
+from advisor.formats.exporting.cluster_steps.older_nodes import (
+    replace_each_node,
+    replace_older_nodes,
+    terminate_instance,
+)
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.live_counts import (
+    KEEPS_LIVE_COUNTS,
+    SCALE_IN_WARNING,
+    describe_regrouped_counts,
+    may_scale_in,
+)
+from advisor.formats.exporting.node_replacement import (
+    KEEPS_POD_ADDRESSES,
+    describe_move_to_node_pools,
+    mark_pod_addresses,
+    track_pod_addresses,
+)
+from advisor.formats.steps.calls import Expansion
+from advisor.formats.steps.step import Consent, Mode, Notice, Once, Prose, Step
+from advisor.model.design import Design
+
+_INSTANCE: Final = Expansion('"${INSTANCE:?set INSTANCE to the instance ID}"')
+
+
+class StackState(NamedTuple):
+    """What a stack is to become."""
+
+    design: Design
+    stack: Stack
+    update: TemplateUpdate
+    launch_settings: Any
+    """See ``select_launch_settings``."""
+    own_entries: Mapping[str, str] | None = None
+    """Only for the user's own file: the logical ID of each role's access entry."""
+
+
+class StackSteps(NamedTuple):
+    """The steps of an update, in order."""
+
+    notices: Sequence[Notice]
+    update: Sequence[Step]
+    """These need no Kubernetes API."""
+    replacements: Sequence[Step]
+    clean_up: Sequence[Step]
+    """These follow the add-ons."""
+    undrained_groups: Sequence[str]
+    needs_cluster_name: bool
+
+
+def plan_steps(state: StackState, history: History) -> StackSteps:
+    """Return the steps that apply after any state in ``history``, and record this one there."""
+    design, stack, update = state.design, state.stack, state.update
+    is_exported = state.own_entries is None
+    access = plan_access_update(design, update.template, stack, history, state.own_entries)
+    closing = plan_closing(design, history, is_exported=is_exported)
+    steps = list(closing.before)
+    # In an existing VPC, a folder has them in its network stack.
+    if (cidrs := track_added_cidrs(design, history)) and (creates_vpc(design) or not is_exported):
+        text = update.file[1] if update.file else ""
+        steps += associate_cidrs_first(stack, update.template, text, update.flags, cidrs)
+    update = update._replace(values={**update.values, **access.overrides})
+    steps += [
+        *access.before,
+        *plan_change_sets(stack, update, access.before_execution),
+        *access.after,
+        *closing.after,
+    ]
+    clean_up = []
+    if track_pod_addresses(design, history):
+        once = mark_pod_addresses(design)
+        clean_up.append(replace_older_nodes(KEEPS_POD_ADDRESSES, stack.options, once=once))
+    relaunches = track_launch_settings(state.launch_settings, history)
+    return StackSteps(
+        list(_describe_counts(state, history.previous)),
+        steps,
+        list(_replace_instances(state)) if relaunches else [],
+        clean_up,
+        list(describe_move_to_node_pools(design, history)),
+        needs_cluster_name=any(access) or any(closing),
+    )
+
+
+def select_launch_settings(template: Mapping[str, Any]) -> list[Any]:
+    """Return the parts of a template that only new instances take on."""
+    kinds = ("AWS::EC2::LaunchTemplate", "AWS::AutoScaling::LaunchConfiguration")
+    return [select_resources(template, *kinds), template.get("Mappings")]
+
+
+def track_launch_settings(settings: Any, history: History) -> bool:
+    """Return whether an earlier state had other ones."""
+    return history.track("setting", "launch templates", settings)
+
+
+def _describe_counts(state: StackState, previous: Design | None) -> Iterator[Notice]:
+    sizes = [(pool.min, pool.desired, pool.max) for pool in state.design.nodes.pools]
+    for text in describe_regrouped_counts(previous, state.design):
+        yield Notice(Prose(text, Consent.PERSON))
+    if state.update.scaled and state.own_entries is None:
+        yield Notice(Prose(KEEPS_LIVE_COUNTS), sizes)
+    if state.update.scaled or may_scale_in(previous, state.design):
+        yield Notice(Prose(SCALE_IN_WARNING), sizes)
+
+
+def _replace_instances(state: StackState) -> Iterator[Step]:
+    """Yield the steps for Auto Scaling groups, whose instances outlast their launch template."""
+    groups = select_resources(state.update.template, AUTO_SCALING_GROUP).values()
+    if all(map(replaces_own_instances, groups)):
+        return
+    options = state.stack.options
+    if not state.design.control_plane.managed:
+        which = (
+            "If the launch template of an etcd or control plane instance has a new version, run "
+            "this for one instance at a time, etcd first. Continue when sudo k8s-machine "
+            "wait-until-ready succeeds on its replacement:"
+        )
+        yield Step(
+            "Replace the etcd and control plane instances",
+            [Prose(which, Consent.PERSON), terminate_instance(_INSTANCE, options)],
+            "aws autoscaling terminate-instance-in-auto-scaling-group",
+            mode=Mode.FOR_EACH,
+            variables=("INSTANCE",),
+            once=Once("members", state.launch_settings),
+        )
+    which = (
+        "If the launch template of a self-managed node group has a new version, run this for one "
+        "of its nodes at a time. Continue when the replacement is Ready:"
+    )
+    yield replace_each_node(which, options, once=Once("nodes", state.launch_settings))

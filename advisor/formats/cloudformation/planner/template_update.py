@@ -1,0 +1,124 @@
+"""The change sets that take a stack to a template."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final, NamedTuple
+
+from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
+from advisor.formats.aws.writing.stack_steps import (
+    BUCKET,
+    DEPLOY,
+    Stack,
+    ask_for_review,
+    list_override_flags,
+    list_template_flags,
+    require_values,
+)
+from advisor.formats.cloudformation.planner.earlier_change_sets import (
+    HeldGroup,
+    hold_template_versions,
+    list_combined_updates,
+)
+from advisor.formats.cloudformation.planner.node_counts import (
+    ScaledGroup,
+    keep_live_counts,
+    list_reset_groups,
+    list_scaled_groups,
+)
+from advisor.formats.cloudformation.stack_update import list_required_parameters, select_resources
+from advisor.formats.exporting.node_replacement import MANAGED_GROUP_ORDER
+from advisor.formats.steps.calls import Call, Word, format_word
+from advisor.formats.steps.step import Prose, Step
+
+_ROLLING_POLICIES: Final = frozenset({"AutoScalingRollingUpdate", "AutoScalingReplacingUpdate"})
+_ROLLING_ORDER: Final = (
+    "In a rolling update of an Auto Scaling group, it terminates each batch of instances before it "
+    "starts new ones. Only a termination handler drains them."
+)
+
+
+class TemplateUpdate(NamedTuple):
+    """A template, and how it differs from any that the stack may have."""
+
+    template: Mapping[str, Any]
+    file: tuple[Word, str] | None
+    """Its path and text. Without it, only ``values`` change."""
+    flags: Sequence[Word]
+    values: Mapping[str, Word]
+    """The parameters to set."""
+    scaled: Sequence[ScaledGroup] = ()
+    """The groups that keep their current size."""
+    held: Sequence[HeldGroup] = ()
+    may_replace_nodes: bool = True
+
+
+def compare_templates(
+    before: Mapping[str, Any],
+    after: Mapping[str, Any],
+    values: Mapping[str, str],
+    file: tuple[Word, str] | None,
+) -> TemplateUpdate:
+    """Return the update of a stack that is known to have the template ``before``."""
+    scaled = list_reset_groups(before, after)
+    if file is None:
+        return TemplateUpdate(after, None, (), values, scaled)
+    deployed = before.get("Parameters") or {}
+    added = require_values(each for each in list_required_parameters(after) if each not in deployed)
+    flags, held = (
+        list_template_flags(file[1], after),
+        list_combined_updates(dict(before), dict(after)),
+    )
+    return TemplateUpdate(after, file, flags, {**added, **values}, scaled, held)
+
+
+def plan_change_sets(
+    stack: Stack, update: TemplateUpdate, before_execution: Sequence[Call | Prose] = ()
+) -> Iterator[Step]:
+    """Yield the steps that show and execute each change set."""
+    template = update.template
+    reads, overrides = keep_live_counts(stack, template, update.scaled, update.values)
+    review = [_describe_review(template if update.may_replace_nodes else {}), *before_execution]
+    if reads:
+        # A pasted block that fails here must not leave an earlier change set to execute.
+        yield Step("Read the current node counts", [*stack.begin_update(), *reads])
+    if update.file is None:
+        preview = stack.preview_parameters(template, overrides)
+        yield from stack.plan_update(preview, review, "aws cloudformation create-change-set")
+        return
+    # Both change sets get the same sizes, so that none changes together with a version.
+    path, flags = update.file[0], [*update.flags, *list_override_flags(overrides)]
+    if update.held:
+        yield hold_template_versions(stack, update.file, update.held, flags, review)
+    command = f"{DEPLOY} --template-file {format_word(path)} --no-execute-changeset"
+    yield from stack.plan_update(stack.preview_file(path, *flags), review, command)
+
+
+def plan_template_edit(
+    stack: Stack,
+    before: Mapping[str, Any],
+    after: Mapping[str, Any],
+    values: Mapping[str, str],
+    file: tuple[Word, str] | None,
+) -> list[Step]:
+    """Return the change sets between two templates."""
+    return list(plan_change_sets(stack, compare_templates(before, after, values, file)))
+
+
+def plan_exported_update(stack: Stack, template: Mapping[str, Any], file: Word) -> list[Step]:
+    """Return the change set for a file that is yet to be exported, and will be like ``template``."""
+    groups = [group for group in list_scaled_groups(template).values() if group.parameter]
+    flags = ("--capabilities", "CAPABILITY_NAMED_IAM", "--s3-bucket", BUCKET)
+    return list(plan_change_sets(stack, TemplateUpdate(template, (file, ""), flags, {}, groups)))
+
+
+def replaces_own_instances(group: Mapping[str, Any]) -> bool:
+    """Return whether CloudFormation replaces the instances of an Auto Scaling group."""
+    return not _ROLLING_POLICIES.isdisjoint(group.get("UpdatePolicy") or ())
+
+
+def _describe_review(template: Mapping[str, Any]) -> Prose:
+    managed = [MANAGED_GROUP_ORDER] if select_resources(template, NODEGROUP) else []
+    groups = select_resources(template, AUTO_SCALING_GROUP).values()
+    rolling = [_ROLLING_ORDER] if any(map(replaces_own_instances, groups)) else []
+    return ask_for_review(*rolling, *managed)
