@@ -35,7 +35,7 @@ def grant_creator_access(design: Design, entries: Sequence[AccessEntry]) -> Iter
     calls = []
     for entry in entries:
         if not design.identity.creator_admin and not entry.is_cluster_admin:
-            grants = [_grant_policy(design, entry.arn, each) for each in entry.policies]
+            grants = [grant_policy(design, entry.arn, each) for each in entry.policies]
             grants.append(_set_groups(entry.arn, entry.groups))
             calls += [call_function(ACCESS, "run_if_caller", entry.arn, *g.words) for g in grants]
     if calls:
@@ -72,7 +72,8 @@ def _call_for_policy(design: Design, command: str, role: str, policy: str) -> Ca
     return call_eks(design, command, *options)
 
 
-def _grant_policy(design: Design, role: str, policy: AccessPolicy) -> Call:
+def grant_policy(design: Design, role: str, policy: AccessPolicy) -> Call:
+    """Return the call that associates a policy with the entry of a role."""
     scope = f"type={policy.scope}"
     if policy.namespaces:
         scope += f",namespaces={','.join(policy.namespaces)}"
@@ -167,7 +168,7 @@ class AccessChange:
         for role, policy in self._grants:
             yield Step(
                 f"Grant {policy.name} to {get_role_name(role)}",
-                [_grant_policy(self._design, role, policy)],
+                [grant_policy(self._design, role, policy)],
                 "aws eks associate-access-policy",
                 once=Once("policy", [role, policy]),
             )

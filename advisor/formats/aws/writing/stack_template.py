@@ -22,7 +22,7 @@ from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.file_header import SEE_FOLDER, Instructions, build_file_header
 from advisor.formats.exporting.header import list_remaining_notes
 from advisor.formats.exporting.live_counts import has_live_count
-from advisor.formats.exporting.result import Export, Placeholder
+from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
 from advisor.formats.steps.lines import Command
@@ -144,11 +144,13 @@ def render_export(
     header: HeaderBuilder,
     coverage: tuple[Coverage, ...],
     companions: Sequence[CompanionFile],
+    deploy_command: Command,
 ) -> Export:
     """Render ``template`` as YAML with its header and explanatory comments.
 
     The comments, and then the header, are dropped if that makes the template small enough to deploy
-    inline. Otherwise they are kept, and the template must be uploaded to S3.
+    inline. Otherwise they are kept, and the template must be uploaded to S3. The shortest header
+    has only ``deploy_command``.
 
     Raises:
         ExportError: the template exceeds the quota for resources, parameters or size.
@@ -166,7 +168,7 @@ def render_export(
         comment = render_comment(
             build_file_header(instructions, body, coverage)
             if steps
-            else [lines[0], find_deploy_command(lines, draft.file()), SEE_FOLDER]
+            else [lines[0], deploy_command, SEE_FOLDER]
         )
         return Export(
             "cloudformation",
@@ -226,47 +228,15 @@ def to_stack_name(name: str) -> str:
     return name if name[0].isalpha() else f"k8s-{name}"
 
 
-def build_deploy_command(
-    stack: str,
-    region: str,
-    file: str,
-    *,
-    inline: bool,
-    capability: str,
-    flags: str = "",
-    parameters: str = "",
-) -> str:
-    """Build the deploy command. Put ``describe_template_bucket`` before it."""
-    bucket = "" if inline else f" {BUCKET_OPTION}"
-    overrides = f" --parameter-overrides {parameters}" if parameters else ""
-    return (
-        f"{DEPLOY_COMMAND}--region {quote_shell_word(region)} --stack-name "
-        f"{quote_shell_word(stack)} "
-        f"--template-file {quote_shell_word(file)} --capabilities {capability}{bucket}"
-        f"{flags}{overrides}"
-    )
-
-
-def find_deploy_command(header: Sequence[str], file: str) -> Command:
-    """Return the command of ``header`` that deploys ``file``."""
-    option = f"--template-file {quote_shell_word(file)} "
-    return next(line for line in header if isinstance(line, Command) and option in line)
-
-
-def describe_template_bucket(deploy_command: str, region: str) -> list[str]:
-    """Return the explanation of the command's S3 bucket, if it needs one."""
+def describe_template_bucket(region: str, *, inline: bool) -> list[str]:
+    """Return the explanation of the S3 bucket, if a template needs one."""
     note = (
         f"The template exceeds {MAX_INLINE_BYTES:,} bytes, so the AWS CLI must upload it to S3 for "
         f"CloudFormation. Run export BUCKET=NAME with any private bucket of yours in {region}. To "
         f"create one, run aws s3 mb s3://NAME --region {region}. The stack does not need the "
         "bucket afterwards."
     )
-    return [note] if BUCKET_OPTION in deploy_command else []
-
-
-def list_deploy_placeholders(parameters: Sequence[str]) -> list[Placeholder]:
-    """Return the values to replace in the deploy command."""
-    return [Placeholder("", f"{name}=...", "Set this parameter.") for name in parameters]
+    return [] if inline else [note]
 
 
 def list_stack_deletion_commands(stack: str, region: str) -> list[str]:

@@ -20,6 +20,7 @@ from advisor.formats.cloudformation.eks.instructions import (
     build_header,
     build_title,
     describe_deployment,
+    format_deployment,
     list_delete_steps,
 )
 from advisor.formats.cloudformation.eks.node_groups import RESERVED_LABELS
@@ -56,6 +57,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
         lambda inline, reasons: build_header(deployment, made, inline=inline, reasons=reasons),
         coverage(design, catalog),
         beside,
+        format_deployment(draft, made, inline=True),
     )
     return complete_export(
         own,

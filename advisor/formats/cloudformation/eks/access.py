@@ -6,11 +6,9 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.formats.aws.resource_types import ACCESS_ENTRY, IDENTITY_PROVIDER
+from advisor.formats.aws.steps.access import format_update_query, grant_policy
+from advisor.formats.aws.steps.cluster import call_eks
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
-from advisor.formats.aws.writing.access_steps import (
-    find_creator,
-    look_up_caller,
-)
 from advisor.formats.aws.writing.intrinsics import (
     Value,
     build_cfn_resource,
@@ -27,10 +25,11 @@ from advisor.formats.aws.writing.logical_ids import (
 )
 from advisor.formats.aws.writing.resource_selection import uses_access_entries
 from advisor.formats.aws.writing.stack_template import to_stack_name
-from advisor.formats.exporting.conditional_commands import run_if_present
+from advisor.formats.exporting.cluster_steps.common import call_aws
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
+from advisor.formats.steps.calls import expand_variable, format_word
+from advisor.model.arns import parse_iam_arn
 from advisor.model.company import OIDC_PREFIX
 from advisor.model.design import Design
 
@@ -132,20 +131,58 @@ def _build_entry(entry: AccessEntry) -> Value:
 
 
 def allow_for_creator(design: Design, deploy: str) -> list[str]:
-    """Return ``deploy``, which ends in its parameters, with that of a listed creator."""
+    """Return ``deploy``, which ends in its parameters, with that of a listed creator.
+
+    These lines are for the header of a single file, which has no space for shell functions.
+    """
     entries = list_access_entries(design)
     if not entries:
         return [deploy]
-    lookup = format_command(
-        *("aws", "cloudformation", "describe-stacks", "--region", design.placement.region),
-        *("--stack-name", to_stack_name(design.name)),
+    region = design.placement.region
+    query = ("--query", "Arn", "--output", "text")
+    stack = call_aws(
+        "cloudformation describe-stacks", region, "--stack-name", to_stack_name(design.name)
+    )
+    branches = "".join(
+        f"{_match_sessions(entry.arn)}) creator={get_entry_parameter(entry.arn)}=true ;; "
+        for entry in entries
     )
     # Whoever deploys to an existing stack has not created it, and would delete their own entry.
     # A first change set that failed leaves an empty stack in review, which deploy still creates.
-    find = find_creator(entries, lambda role: f"{get_entry_parameter(role)}=true")
+    forget = (
+        f"if answer=$({stack.format()} 2>&1); then "
+        "[[ $answer == *REVIEW_IN_PROGRESS* ]] || creator=''; "
+        """elif [[ $answer != *'Stack with id'* ]]; then echo "$answer" >&2; false; fi"""
+    )
     return [
-        look_up_caller(design),
-        find,
-        run_if_present(lookup, "[[ $answer == *REVIEW_IN_PROGRESS* ]] || creator=''"),
+        call_aws("sts get-caller-identity", region, *query, into="caller").format(),
+        f"case $caller in {branches}*) creator='' ;; esac",
+        forget,
         f'{deploy} ${{creator:+"$creator"}}',
+        *(
+            _grant_to_creator(design, entry)
+            for entry in entries
+            if not (design.identity.creator_admin or entry.is_cluster_admin)
+        ),
     ]
+
+
+def _match_sessions(role: str) -> str:
+    """The ARN of a session omits the role's path."""
+    arn = parse_iam_arn(role)
+    assert arn is not None
+    return f"*{format_word(f':{arn.account}:assumed-role/{arn.name}/')}*"
+
+
+def _grant_to_creator(design: Design, entry: AccessEntry) -> str:
+    role = ("--cluster-name", design.name, "--principal-arn", entry.arn)
+    query = ("--query", format_update_query(entry.groups), "--output", "json")
+    calls = [
+        *(grant_policy(design, entry.arn, policy) for policy in entry.policies),
+        call_aws("eks describe-access-entry", design.placement.region, *role, *query, into="entry"),
+        call_eks(
+            design, "update-access-entry", *role, "--cli-input-json", expand_variable("entry")
+        ),
+    ]
+    grants = " && ".join(call.format() for call in calls)
+    return f"if [[ $caller == {_match_sessions(entry.arn)} ]]; then {grants}; fi"

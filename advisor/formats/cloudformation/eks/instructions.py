@@ -6,9 +6,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from advisor.formats.aws.writing.access_entries import describe_listed_roles, list_access_entries
-from advisor.formats.aws.writing.access_steps import grant_creator_access
-from advisor.formats.aws.writing.account import format_stack_tags, is_imported_stack
+from advisor.formats.aws.writing.access_entries import describe_listed_roles
+from advisor.formats.aws.writing.account import (
+    is_imported_stack,
+    list_stack_tag_options,
+)
 from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
 from advisor.formats.aws.writing.in_cluster import (
@@ -29,24 +31,26 @@ from advisor.formats.aws.writing.resource_selection import (
 from advisor.formats.aws.writing.stack_template import (
     MAX_INLINE_BYTES,
     CloudFormationTemplate,
-    build_deploy_command,
     describe_template_bucket,
-    list_deploy_placeholders,
     list_stack_deletion_commands,
     to_stack_name,
 )
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_eks_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
-from advisor.formats.cloudformation.changes import format_termination_protection
+from advisor.formats.cloudformation.deployment_text import (
+    build_deploy_command,
+    describe_needed_variables,
+    list_deploy_placeholders,
+)
 from advisor.formats.cloudformation.eks.access import allow_for_creator
+from advisor.formats.cloudformation.planner.lifecycle import set_termination_protection
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import (
     ExportDraft,
 )
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.plan.layout import pool_zones
@@ -57,49 +61,26 @@ def describe_deployment(draft: ExportDraft) -> Deployment:
     stack = to_stack_name(draft.design.name)
     read_output = partial(format_command, "stack_output", stack)
     deployment = describe_eks_deployment(draft, {}, read_output, build_additions_step(draft))
-    return replace(deployment, creates_tag_policy=not is_imported_stack(draft.design))
-
-
-def list_deploy_commands(
-    draft: ExportDraft, template: CloudFormationTemplate, *, inline: bool
-) -> list[str]:
-    """Return the commands that deploy the stack."""
-    design = draft.design
-    region, name = design.placement.region, design.name
-    stack, required = to_stack_name(name), list_required_parameters(template)
-    deploy = build_deploy_command(
-        stack,
-        region,
-        draft.file(),
-        inline=inline,
-        flags=format_stack_tags(design.account),
-        capability="CAPABILITY_NAMED_IAM"
-        if template.needs_named_iam_capability()
-        else "CAPABILITY_IAM",
-        parameters=" ".join(
-            (*(f"{name}=..." for name in required), *_list_design_parameters(template))
-        ),
+    return replace(
+        deployment, creates_tag_policy=not is_imported_stack(draft.design), has_apply_script=True
     )
-    found = [
-        *allow_for_creator(design, deploy),
-        *grant_creator_access(design, list_access_entries(design)),
-    ]
-    if design.control_plane.deletion_protection:
-        found.append(format_termination_protection(design, enable=True))
-    return found
 
 
-def _list_design_parameters(template: CloudFormationTemplate) -> Iterator[str]:
-    """Yield the values of the design. A stack would keep its old ones despite new defaults."""
-    for name, parameter in template.list_design_parameters().items():
-        yield quote_shell_word(f"{name}={parameter.value['Default']}")
+def format_deployment(
+    draft: ExportDraft, template: CloudFormationTemplate, *, inline: bool
+) -> Command:
+    """Return the deploy command with the design's values, because a stack ignores new defaults."""
+    parameters = template.list_design_parameters().items()
+    values = {name: str(each.value["Default"]) for name, each in parameters}
+    tags = list_stack_tag_options(draft.design.account)
+    return build_deploy_command(draft, template, inline=inline, flags=tags, values=values)
 
 
 def list_delete_steps(design: Design) -> list[str]:
     """Return the commands that delete the cluster."""
     unprotect = [
         *map(Command, list_unprotect_commands(design)),
-        Command(format_termination_protection(design, enable=False)),
+        Command(set_termination_protection(design, enable=False).format()),
     ]
     key = "The stack retains its KMS key for Secrets. Schedule the key's deletion separately."
     return [
@@ -111,7 +92,7 @@ def list_delete_steps(design: Design) -> list[str]:
 
 
 def _describe_counts_per_zone(design: Design) -> Iterator[str]:
-    """Yield why the command has lower node counts than the design, if it has."""
+    """Yield why the template has lower node counts than the design, if it has."""
     pools = list_node_group_pools(design)
     split = [pool.name for pool in pools if pool.group_per_zone and pool_zones(pool, design)[1:]]
     if split:
@@ -125,7 +106,7 @@ def _describe_failed_deployment(design: Design) -> Iterator[str]:
     )
     yield (
         "If the first deployment fails, delete the stack with the aws commands in the README's "
-        "teardown before you deploy again."
+        "teardown, and run ./apply.sh --create again."
         f"{protected if design.control_plane.deletion_protection else ''}"
     )
     if design.control_plane.logs:
@@ -133,13 +114,6 @@ def _describe_failed_deployment(design: Design) -> Iterator[str]:
             f"If the log group {get_control_plane_log_group(design)} already exists, delete it "
             "before you deploy. EKS can recreate it after a cluster is deleted."
         )
-
-
-def list_required_parameters(template: CloudFormationTemplate) -> list[str]:
-    """Return the parameters that have no default."""
-    return [
-        name for name, each in strip_comments(template.asked()).items() if "Default" not in each
-    ]
 
 
 # The comment at the top of the template.
@@ -150,19 +124,18 @@ def build_header(
 ) -> Instructions:
     """Build the header lines: the title, the steps in order and operating notes."""
     draft = deployment.draft
-    commands = list_deploy_commands(draft, template, inline=inline)
+    commands = allow_for_creator(draft.design, format_deployment(draft, template, inline=inline))
+    if draft.design.control_plane.deletion_protection:
+        commands.append(set_termination_protection(draft.design, enable=True).format())
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[
-            *describe_template_bucket(" ".join(commands), draft.design.placement.region),
-            *map(Command, commands),
             *describe_private_endpoint(draft.design),
-            Command(format_kubeconfig_command(draft.design)),
             *_describe_counts_per_zone(draft.design),
             *_describe_failed_deployment(draft.design),
         ],
         create_from_file=[
-            *describe_template_bucket(" ".join(commands), draft.design.placement.region),
+            *describe_template_bucket(draft.design.placement.region, inline=inline),
             *([] if reasons else ["Explanatory comments are omitted to keep the template small."]),
             "Create the cluster with the AWS CLI:",
             *map(Command, (*commands, format_kubeconfig_command(draft.design))),
@@ -173,7 +146,8 @@ def build_header(
             )
         ),
         notes=[*_list_operating_notes(draft, reasons=reasons), *_describe_validation_scope()],
-        placeholders=list_deploy_placeholders(list_required_parameters(template)),
+        placeholders=list_deploy_placeholders(template),
+        needs=list(describe_needed_variables(draft, template, inline=inline)),
     )
     return build_instructions(deployment, own)
 
@@ -208,8 +182,8 @@ def _list_operating_notes(draft: ExportDraft, *, reasons: bool) -> Iterator[str]
     if uses_access_entries(draft.design) and not draft.design.identity.roles:
         yield (
             f"The IAM principal that deploys the stack becomes cluster admin. To grant admin "
-            f"access to another role, add {ADMIN}=arn:... to the --parameter-overrides of the "
-            f"deploy command."
+            f"access to another role, list it in identity.roles, or set the stack's parameter "
+            f"{ADMIN}."
         )
     yield (
         "A deployed stack keeps the value of each parameter that the deploy command leaves out. "

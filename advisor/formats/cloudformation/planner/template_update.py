@@ -106,7 +106,7 @@ def plan_template_edit(
 
 
 def plan_exported_update(stack: Stack, template: Mapping[str, Any], file: Word) -> list[Step]:
-    """Return the change set for a file that is yet to be exported, and will be like ``template``."""
+    """Return the change set for a file that a later export writes, like ``template``."""
     groups = [group for group in list_scaled_groups(template).values() if group.parameter]
     flags = ("--capabilities", "CAPABILITY_NAMED_IAM", "--s3-bucket", BUCKET)
     return list(plan_change_sets(stack, TemplateUpdate(template, (file, ""), flags, {}, groups)))

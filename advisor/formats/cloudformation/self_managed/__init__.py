@@ -14,6 +14,7 @@ from advisor.catalog import Catalog
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, render_export
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
+from advisor.formats.cloudformation.deployment_text import build_deploy_command
 from advisor.formats.cloudformation.planner.folder import plan_change
 from advisor.formats.cloudformation.self_managed.coverage import build_coverage_table
 from advisor.formats.cloudformation.self_managed.instructions import (
@@ -62,6 +63,7 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
         lambda inline, _: build_header(draft, deployment, made, inline=inline),
         coverage(design, catalog),
         beside,
+        build_deploy_command(draft, made, inline=True),
     )
     whole = complete_export(
         own,

@@ -6,23 +6,23 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
-from advisor.formats.aws.writing.stack_network import GATEWAY_PARAMETER, VPC_PARAMETER
 from advisor.formats.aws.writing.stack_template import (
     CloudFormationTemplate,
-    build_deploy_command,
     describe_template_bucket,
-    list_deploy_placeholders,
     list_stack_deletion_commands,
     to_stack_name,
 )
 from advisor.formats.aws.writing.vpc import list_created_endpoints
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_custom_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
+from advisor.formats.cloudformation.deployment_text import (
+    build_deploy_command,
+    describe_needed_variables,
+    list_deploy_placeholders,
+)
 from advisor.formats.cloudformation.self_managed.access import GRANTED_ADDONS
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     CONTROL_PLANE,
-    KEY_NAME,
-    OIDC_ISSUER,
     WORKER,
     get_cluster_tag_key,
     get_ssm_parameter_path,
@@ -38,10 +38,9 @@ from advisor.formats.exporting.bundle_model.description import (
     WORKER_ROLES,
     Deployment,
 )
-from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.formats.exporting.draft import has_api_load_balancer
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import format_command
 from advisor.formats.kubeadm.deployment import (
     describe_kubeadm_deployment,
 )
@@ -62,7 +61,7 @@ def describe_deployment(draft: KubeadmDraft) -> Deployment:
     }
     return replace(
         describe_kubeadm_deployment(draft, lookups["API_HOST"]),
-        tools={"session-manager-plugin": "1.2"},  # for "aws ssm start-session"
+        has_apply_script=True,
         lookups=lookups,
         granted=GRANTED_ADDONS,
         added_endpoints=list_created_endpoints(draft.design),
@@ -73,55 +72,18 @@ def describe_deployment(draft: KubeadmDraft) -> Deployment:
     )
 
 
-def list_required_parameters(template: CloudFormationTemplate) -> list[str]:
-    """Return the parameters that have no default."""
-    names = (VPC_PARAMETER, GATEWAY_PARAMETER, KEY_NAME, OIDC_ISSUER)
-    asked = template.tree().get("Parameters", {})
-    return [name for name in names if name in asked]
-
-
-def _build_deploy_commands(
-    draft: KubeadmDraft, template: CloudFormationTemplate, *, inline: bool
-) -> Iterator[str]:
-    design = draft.design
-    region = design.placement.region
-    yield build_deploy_command(
-        to_stack_name(design.name),
-        region,
-        draft.file(),
-        inline=inline,
-        capability="CAPABILITY_NAMED_IAM"
-        if template.needs_named_iam_capability()
-        else "CAPABILITY_IAM",
-        parameters=" ".join(f"{name}=..." for name in list_required_parameters(template)),
-    )
-
-
-def _format_stack_output_lookup(draft: KubeadmDraft, name: str) -> str:
-    design = draft.design
-    return (
-        f"aws cloudformation describe-stacks --region {quote_shell_word(design.placement.region)} "
-        f"--stack-name {quote_shell_word(to_stack_name(design.name))} --query "
-        f"\"Stacks[0].Outputs[?OutputKey=='{name}'].OutputValue\" --output text"
-    )
-
-
-def _list_kubeconfig_steps(draft: KubeadmDraft) -> Iterator[str]:
-    region = draft.design.placement.region
-    group = f"$({_format_stack_output_lookup(draft, 'FirstMember')})"
-    yield "Get the admin kubeconfig from the first control plane node with Session Manager:"
-    yield Command(
-        f"group={group} && instance=$(aws autoscaling describe-auto-scaling-groups "
-        f'--region {quote_shell_word(region)} --auto-scaling-group-names "$group" '
-        "--query 'AutoScalingGroups[0].Instances[0].InstanceId' --output text) && "
-        f'aws ssm start-session --region {quote_shell_word(region)} --target "$instance"'
-    )
-    yield from describe_private_endpoint(draft.design)
+def _describe_creation(design: Design) -> Iterator[str]:
     yield (
-        "In the Session Manager session, run sudo cat /etc/kubernetes/admin.conf. Save the output "
-        "as admin.conf in this folder, on a host that can reach the API. Then run:"
+        "If the deployment fails, delete the stack and run ./apply.sh --create again. The README's "
+        'section "Tear down" has the commands. To find the cause, deploy the template yourself '
+        "with --disable-rollback, and run journalctl -u k8s-machine on the instances."
     )
-    yield Command('export KUBECONFIG="$PWD/admin.conf"')
+    yield (
+        "If this folder has no admin.conf, the script fetches that kubeconfig from the first "
+        "control plane node, which needs openssl and ssm:SendCommand. It has the key of a cluster "
+        'admin, so keep it out of Git. To use it, run export KUBECONFIG="$PWD/admin.conf".'
+    )
+    yield from describe_private_endpoint(design)
 
 
 def _list_operating_notes(draft: KubeadmDraft) -> Iterator[str]:
@@ -145,7 +107,8 @@ def _describe_alarms_and_renewal(design: Design) -> Iterator[str]:
     )
     yield (
         "The nodes renew their certificates 90 days before they expire. Your copy of admin.conf "
-        "is not renewed and lasts at most a year, so copy it again when kubectl is rejected."
+        "is not renewed and lasts at most a year, so delete it and run ./apply.sh when kubectl is "
+        "rejected."
     )
 
 
@@ -187,7 +150,9 @@ def list_delete_steps(design: Design) -> Iterator[str]:
         *("--recursive", "--query", "Parameters[].Name", "--output", "text"),
     )
     deletion = format_command("aws", "ssm", "delete-parameter", "--region", region, "--name")
-    yield run_for_each("name", listing, f'{deletion} "$name"')
+    yield Command(f"found=$({listing})")
+    # zsh does not split a variable. In parentheses, exit ends only the loop.
+    yield Command(f'(for name in $(echo "$found"); do {deletion} "$name" || exit; done)')
 
 
 def build_header(
@@ -195,24 +160,13 @@ def build_header(
 ) -> Instructions:
     """Build the header lines: the title, the steps in order and operating notes."""
     purpose, *validation = _describe_purpose_and_validation()
-    commands = list(_build_deploy_commands(draft, template, inline=inline))
     own = TargetInstructions(
         title=[*build_title(draft, f"Cluster {draft.design.name} (kubeadm)"), "", purpose],
-        create=[
-            *describe_template_bucket(commands[0], draft.design.placement.region),
-            *map(Command, commands),
-            (
-                "If the deployment fails, delete the stack and deploy again. The README's section "
-                '"Tear down" has the commands. '
-                "Add --disable-rollback to keep the instances, and run journalctl -u k8s-machine "
-                "on them to find the cause."
-            ),
-            *_list_kubeconfig_steps(draft),
-        ],
+        create=list(_describe_creation(draft.design)),
         create_from_file=[
             purpose,
-            *describe_template_bucket(commands[0], draft.design.placement.region),
-            *map(Command, commands),
+            *describe_template_bucket(draft.design.placement.region, inline=inline),
+            build_deploy_command(draft, template, inline=inline),
             (
                 "The kubeconfig is /etc/kubernetes/admin.conf on the control plane nodes. They "
                 "stay NotReady until you install a CNI and the AWS cloud controller manager."
@@ -220,7 +174,8 @@ def build_header(
         ],
         ami_updates=[AmiUpdate.SELF_MANAGED_STACK, *list_custom_updates(draft.design)],
         notes=[*_list_operating_notes(draft), *validation],
-        placeholders=list_deploy_placeholders(list_required_parameters(template)),
+        placeholders=list_deploy_placeholders(template),
+        needs=list(describe_needed_variables(draft, template, inline=inline)),
         tool=Tool.CLOUDFORMATION,
     )
     return build_instructions(deployment, own)

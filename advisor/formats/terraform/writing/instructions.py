@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Final
 
-from advisor.formats.aws.writing.access_entries import describe_listed_roles, list_access_entries
-from advisor.formats.aws.writing.access_steps import grant_creator_access, look_up_caller
+from advisor.formats.aws.writing.access_entries import describe_listed_roles
 from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.in_cluster import (
@@ -25,7 +25,6 @@ from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
-from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode
 
 _VALIDATION_SCOPE: Final = (
@@ -42,33 +41,29 @@ _VALIDATION_SCOPE: Final = (
 
 def describe_deployment(draft: ExportDraft) -> Deployment:
     """Describe the cluster that the root module creates."""
-    return describe_eks_deployment(
+    deployment = describe_eks_deployment(
         draft, {"tofu|terraform": "1.6"}, _format_output_lookup, build_additions_step(draft)
     )
+    return replace(deployment, has_apply_script=True)
 
 
 def build_header(deployment: Deployment, required: Sequence[str]) -> Instructions:
     """Return the title, the steps and the notes. ``required`` has the variables to set."""
     draft, design = deployment.draft, deployment.design
     title = f"Cluster {design.name} for Terraform and OpenTofu"
-    create = [
+    needs = [
         *([f"Set {', '.join(required)} in terraform.tfvars."] if required else ()),
-        (
-            "To share the state, first enable the backend in backend.tf. terraform accepts the "
-            "same arguments as tofu. Review the plan:"
-        ),
-        Command("tofu init"),
-        Command("tofu plan -out=plan"),
-        Command("tofu show -json plan | k8s-advisor check -"),
-        "If tofu plan succeeded, apply it:",
-        Command("tofu apply plan"),
-        *_grant_creator_groups(design),
-        *describe_private_endpoint(design),
-        Command(format_kubeconfig_command(design)),
+        "To share the state, first enable the backend in backend.tf.",
+        "The script checks each plan with k8s-advisor, which must be on the PATH.",
     ]
+    program = (
+        "The script runs the program that wrote the lock file, or else tofu if it is installed. "
+        "To choose, set TF_PROGRAM to tofu or terraform. Both accept the same arguments."
+    )
     own = TargetInstructions(
         title=export_header.build_title_lines(design, title),
-        create=create,
+        needs=needs,
+        create=[program, *describe_private_endpoint(design)],
         create_from_file=[
             "Save this file in an empty folder. With OpenTofu or Terraform 1.6+, run:",
             *map(Command, ("tofu init", "tofu apply", format_kubeconfig_command(design))),
@@ -79,13 +74,6 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
         notes=[*_list_operating_notes(draft), *_VALIDATION_SCOPE],
     )
     return build_instructions(deployment, own)
-
-
-def _grant_creator_groups(design: Design) -> list[Command]:
-    """Terraform associates the creator's policies, but does not manage its entry."""
-    entries = [entry._replace(policies=()) for entry in list_access_entries(design) if entry.groups]
-    commands = list(grant_creator_access(design, entries))
-    return [look_up_caller(design), *commands] if commands else []
 
 
 def _format_output_lookup(name: str) -> str:

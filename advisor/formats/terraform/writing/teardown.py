@@ -6,7 +6,6 @@ from typing import Any, Final
 
 from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.resource_selection import creates_kms_key
-from advisor.formats.exporting.conditional_commands import undo_on_failure
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.hcl.writer import NestedBlock, render_file, resource_block
@@ -42,7 +41,7 @@ def list_delete_steps(design: Design) -> list[str]:
         commands = [
             "resources=$(tofu state list)",
             f"cp {_INACTIVE_OVERRIDE} {_OVERRIDE}",
-            undo_on_failure(f"{unprotect} && {destroy}", f"rm {_OVERRIDE}"),
+            f"{{ {unprotect} && {destroy} || {{ rm {_OVERRIDE}; false; }}; }}",
             f"rm {_OVERRIDE}",
         ]
     return [*describe_disconnection(design), *map(Command, commands)]
