@@ -56,7 +56,7 @@ def test_another_cluster_in_the_same_files_is_kept(run):
 
 def test_encryption_is_enabled_with_the_step_that_creates_its_secret(run):
     Path("one.yaml").write_text(TEXT)
-    done = run("fix", "one.yaml", "--write")
+    done = run("fix", "one.yaml", "--in-place")
     assert "encryptionConfig: true" in Path("one.yaml").read_text()
     assert "kops create secret encryptionconfig" in " ".join((done.out + done.err).split())
 

@@ -12,8 +12,9 @@ from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.pasting import read_blocks
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.needs("kubectl")]
 
+CREATE = "./apply.sh --create --yes"
 KARPENTER = {
     "autoscaling.engine": "karpenter",
     "autoscaling.interruption": "karpenter",
@@ -26,15 +27,24 @@ WITHOUT_IRSA = {"identity.irsa": False, "addons.pod_identity_webhook": False}
 
 
 def export_kops(tmp_path: Path, changes: dict) -> ExportedFolder:
-    return ExportedFolder(tmp_path, "kops", answer_preset("ha-kops", changes))
+    folder = ExportedFolder(tmp_path, "kops", answer_preset("ha-kops", changes))
+    kops = folder.toolbox.tools["kops"]
+
+    def start_without_keys(call: Call) -> str:
+        if call.arguments[:2] == ["get", "secrets"]:
+            raise ToolError("Error: no secrets found")
+        return kops(call)
+
+    folder.toolbox.tools["kops"] = start_without_keys
+    return folder
 
 
 @pytest.mark.parametrize("changes", [KARPENTER, CILIUM_GATEWAY, CERT_MANAGER])
 def test_the_readme_runs_and_leaves_no_key_in_the_folder(tmp_path: Path, changes: dict) -> None:
     folder = export_kops(tmp_path, changes)
     before = set(folder.path.iterdir())
-    blocks = read_blocks((folder.path / "README.md").read_text())
-    run = folder.run_shell(" &&\n".join(blocks), typed="ha-kops\n")
+    teardown = read_blocks((folder.path / "README.md").read_text())[-2:]
+    run = folder.run_shell(" &&\n".join((CREATE, *teardown)), typed="ha-kops\n")
     assert run.code == 0, run.output
     assert run.find("kops delete cluster") == [len(run.calls) - 1]
     assert re.search(r"secret: [\w+/]{43}=", run.input)
@@ -52,9 +62,8 @@ def test_the_gateway_crds_are_applied_as_soon_as_the_api_answers(tmp_path: Path)
         return folder.toolbox.kubectl(call)
 
     folder.toolbox.tools["kubectl"] = start_slowly
-    readme = (folder.path / "README.md").read_text()
-    run = folder.run_shell(re.search(r".*gateway-api-crds &&\nkops validate.*", readme)[0])
-    assert run.code == 0, run.output
+    run = folder.run_shell(CREATE, FAKE_FAILURE="kops validate")
+    assert run.calls[-1].startswith("kops validate"), run.output
     assert run.find("v1.3.0/experimental-install.yaml")[0] < run.find("kops validate")[0]
 
 

@@ -35,15 +35,17 @@ def design() -> Design:
     return add_required_endpoints(paths.replace(isolated, answers))
 
 
+@pytest.mark.needs("kubectl")
 def test_the_readme_prepares_what_nodes_download(tmp_path: Path, design: Design) -> None:
     folder = ExportedFolder(tmp_path, "kops", design)
     blocks = read_blocks((folder.path / "README.md").read_text())
-    steps = ("./prepare.sh", "kops create -f", "--copy", "--phase network", "aws/endpoints.yaml")
-    first = [next(block for block in blocks if step in block) for step in (*steps, "--yes --admin")]
-    positions = ["".join(blocks).index(step) for step in (*steps, "--yes --admin")]
-    assert positions == sorted(positions)
-    run = folder.run_shell(" &&\n".join((*dict.fromkeys(first), *blocks[-2:])))
+    run = folder.run_shell(
+        " &&\n".join(("./apply.sh --create --yes", *blocks[-2:])), typed="ha-kops\n"
+    )
     assert run.code == 0, run.output
+    steps = ("create-bucket", "kops replace", "--copy", "--phase network", "aws/endpoints.yaml")
+    positions = [run.find(step)[0] for step in (*steps, "--yes --admin")]
+    assert positions == sorted(positions)
     assert run.find("put-bucket-policy --bucket acme-state-assets")
     assert run.find("stack-delete-complete")[-1] < run.find("kops delete cluster")[0]
     cluster = next(yaml.safe_load_all((folder.path / "ha-kops.yaml").read_text()))

@@ -233,6 +233,7 @@ WITHOUT_CASE = {
     LossKind.BOOT_COMMANDS: "only a fix changes the AMI family; see tests/cli/test_harmful_edits",
     LossKind.POD_IMDS: "only a fix changes the AMI family; see tests/cli/test_partial_fixes",
     LossKind.ACCESS: "only a fix ends access; see tests/cli/test_harmful_edits",
+    LossKind.PREREQUISITE: "these inputs lack none; see tests/contract/test_tool_limits",
     LossKind.VISIBILITY: "the row needs a measured log volume; see tests/unit/savings",
 }
 

@@ -185,7 +185,14 @@ def test_kops_keeps_the_running_ami(tmp_path, stored, running, call, pinned):
     }
     export = export_first("dev", "kops").export
     (tmp_path / "pin").write_text(list_text(export)["pin-amis.sh"])
-    done = run_in_shell(lambda words: answers[" ".join(words[1:3])], [call], folder=tmp_path)
+
+    def answer(words):
+        if words[0] != "kubectl":
+            return answers[" ".join(words[1:3])]
+        spec = yaml.safe_load(Path(words[4]).read_text())["spec"] or {}
+        return spec.get(words[-1].removeprefix("jsonpath={.spec.").removesuffix("}"))
+
+    done = run_in_shell(answer, [call], folder=tmp_path)
     assert done.code == 0, done.output
     images = re.findall(r"spec\.image=(.*)", "\n".join(done.calls))
     assert images == ([pinned] * export.text.count("kind: InstanceGroup") if pinned else [])

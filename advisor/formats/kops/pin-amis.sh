@@ -8,7 +8,8 @@ trap 'rm -f "$TEMPLATE"' EXIT
 
 # Prints a key of the spec in the state store. Usage: read_spec KEY KIND [NAME]
 read_spec() {
-  kops get "${@:2}" --name "$CLUSTER" --output yaml | sed -n "s/^  $1: //p" | tr -d '"'
+  kops get "${@:2}" --name "$CLUSTER" --output yaml |
+    kubectl patch --local -f - --type merge --patch '{}' -o "jsonpath={.spec.$1}"
 }
 
 # Prints OWNER/NAME, or nothing if the AMI is deregistered or has another architecture.
@@ -62,4 +63,5 @@ pin_ami() {
 }
 
 VERSION=$(read_spec kubernetesVersion cluster)
+: "${VERSION:?the cluster in the state store has no kubernetesVersion}"
 CHANNEL=$(read_spec channel cluster)

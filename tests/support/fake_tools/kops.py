@@ -20,12 +20,14 @@ _COMMAND_FLAGS = {
     "get cluster": "-o,--output=",
     "get instancegroup": "-o,--output=",
     "get secret": "",
-    "get keypair": "",
+    "get asset": "--copy",
     "get sshpublickey": "",
     "create secret": "-f,--filename= --force",
     "create sshpublickey": "-i,--ssh-public-key=",
     "export kubeconfig": "--admin --kubeconfig=",
-    "update cluster": "-y,--yes --admin --phase= --prune --create-kube-config",
+    "update cluster": (
+        "-y,--yes --admin --phase= --prune --create-kube-config --instance-group-roles="
+    ),
     "reconcile cluster": "-y,--yes --admin",
     "rolling-update cluster": "-y,--yes --force --instance-group= --instance-group-roles=",
     "validate cluster": "--wait= --count= --kubeconfig=",
@@ -118,8 +120,12 @@ class FakeKops:
                 self._cluster.groups[name] = spec
 
     def get_cluster(self, names: list[str], flags: Flags, call: Call) -> str:
-        is_full = "--output" in flags
-        return yaml.safe_dump({"spec": self._cluster.spec}) if is_full else self._cluster.name
+        if "--output" not in flags:
+            return self._cluster.name
+        header = {"apiVersion": "kops.k8s.io/v1alpha2", "kind": "Cluster"}
+        return yaml.safe_dump(
+            header | {"metadata": {"name": self._cluster.name}, "spec": self._cluster.spec}
+        )
 
     def get_instancegroup(self, names: list[str], flags: Flags, call: Call) -> str:
         if missing := set(names) - self._cluster.groups.keys():
@@ -131,10 +137,8 @@ class FakeKops:
             raise ToolError("Error: no secrets found")
         return names[0]
 
-    def get_keypair(self, names: list[str], flags: Flags, call: Call) -> str:
-        if not self._cluster.deployed:
-            raise ToolError("Error: no keypairs found")
-        return "kubernetes-ca"
+    def get_asset(self, names: list[str], flags: Flags, call: Call) -> str:
+        return "registry.k8s.io/pause"
 
     def get_sshpublickey(self, names: list[str], flags: Flags, call: Call) -> str:
         if "ssh" not in self._cluster.secrets:
@@ -148,6 +152,7 @@ class FakeKops:
         self._cluster.secrets.add(names[0])
 
     def create_sshpublickey(self, names: list[str], flags: Flags, call: Call) -> None:
+        call.read_file(flags["--ssh-public-key"][0])
         self._cluster.secrets.add("ssh")
 
     def export_kubeconfig(self, names: list[str], flags: Flags, call: Call) -> None:
@@ -160,6 +165,12 @@ class FakeKops:
         cluster, live = self._cluster, self._account.node_groups
         if cluster.spec.get("encryptionConfig") and "encryptionconfig" not in cluster.secrets:
             raise ToolError("Error: could not find encryptionconfig secret")
+        cilium = cluster.spec["networking"].get("cilium") or {}
+        if cilium.get("encryptionType") == "ipsec" and "ciliumpassword" not in cluster.secrets:
+            raise ToolError("Error: could not find ciliumpassword secret")
+        if "--yes" in flags and flags.get("--phase") == ["security"]:
+            allowlist = cluster.spec["kubernetesApiAccess"]
+            cluster.deployed = cluster.deployed | {"kubernetesApiAccess": allowlist}
         if "--yes" not in flags or "--phase" in flags:
             return
         cluster.deployed = cluster.spec
@@ -177,12 +188,21 @@ class FakeKops:
         if "--yes" in flags:
             self.rolling_update_cluster(names, flags, call)
 
-    def rolling_update_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
-        self.validate_cluster(names, flags, call)
-        chosen = ",".join(flags.get("--instance-group", self._cluster.groups)).split(",")
-        self.get_instancegroup(chosen, flags, call)
-        if "--yes" in flags:
-            self._cluster.running_groups |= {name: self._cluster.groups[name] for name in chosen}
+    def rolling_update_cluster(self, names: list[str], flags: Flags, call: Call) -> str:
+        cluster = self._account.require_api()  # kops issues its own credentials for this
+        chosen = ",".join(flags.get("--instance-group", cluster.groups)).split(",")
+        if missing := set(chosen) - cluster.groups.keys():
+            raise ToolError(f'Error: InstanceGroup "{min(missing)}" not found')
+        if roles := flags.get("--instance-group-roles"):
+            is_for_workers = roles == ["node"]
+            chosen = [n for n in chosen if (cluster.groups[n]["role"] == "Node") == is_for_workers]
+        wanted = {name: cluster.groups[name] for name in chosen}
+        if cluster.running_groups | wanted == cluster.running_groups:
+            return "No rolling-update required.\n"
+        if "--yes" not in flags:
+            return "Must specify --yes to rolling-update.\n"
+        cluster.running_groups |= wanted
+        return ""
 
     def validate_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
         self._account.require_login(call, *flags.get("--kubeconfig", ()))

@@ -129,6 +129,9 @@ def _build_provisioner(name: str) -> Tool:
         if call.arguments[0] == "version":
             version = call.settings.get(f"FAKE_{name.upper()}_VERSION", _CURRENT_VERSIONS[name])
             return _VERSION_OUTPUTS[name].format(version) + "\n"
+        if name == "kops" and call.arguments[-2:] == ["--output", "yaml"]:
+            kind = "apiVersion: kops.k8s.io/v1alpha2\nkind: Cluster\nmetadata: {name: it}\n"
+            return f"{kind}spec: {{kubernetesVersion: 1.36.2}}\n"
         if call.arguments[:2] == ["toolbox", "template"]:
             return "099720109477/ubuntu-noble\n"
         return "looked-up" if call.arguments[0] == "output" else ""

@@ -4,18 +4,18 @@ import re
 import shutil
 
 import pytest
+from advisor.formats.cloudformation.changes import plan_rollout as plan_stack_rollout
 from advisor.formats.kops.changes import plan_rollout as plan_kops_rollout
+from advisor.formats.terraform.writing.changes import plan_rollout as plan_terraform_rollout
 
 from advisor.catalog import bundled
 from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.endpoint_closing import EksEndpoints, require_private_server
-from advisor.formats.cloudformation.changes import plan_rollout as plan_stack_rollout
 from advisor.formats.editing.rollout import EditedFiles
 from advisor.formats.eksctl.planner.rollout import plan_rollout as plan_eksctl_rollout
 from advisor.formats.exporting.step_script import render_step_script
 from advisor.formats.importer import import_file
 from advisor.formats.steps.lines import Command
-from advisor.formats.terraform.writing.changes import plan_rollout as plan_terraform_rollout
 from advisor.formats.writing import export
 from tests.support.fake_tools.aws import FakeAws, fail
 from tests.support.fake_tools.call import ToolError

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from advisor.formats.terraform.writing.group_removal import create_successors_first
 
 from advisor.catalog import bundled
 from advisor.formats.capa.changes import remove_replaced_groups
@@ -11,7 +12,6 @@ from advisor.formats.exporting.change_steps import add_steps, get_own_files
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.result import Export
 from advisor.formats.steps.lines import Command
-from advisor.formats.terraform.writing.group_removal import create_successors_first
 from advisor.formats.writing import export
 from tests.support.eksctl_changes import KARPENTER, REGION, build_draft, if_found
 from tests.support.tables import CAPA, EKS, EKSCTL, build_design, named_cases, workers

@@ -8,7 +8,6 @@ from typing import Final
 from advisor.changes.transition import Transition
 from advisor.formats.exporting.cluster_steps.guards import ask_around_erasing
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.local_volumes import list_groups_with_volumes
 from advisor.formats.exporting.node_replacement import (
     KEEPS_POD_ADDRESSES,
     changes_pod_addresses,
@@ -31,7 +30,6 @@ _OF_EARLIER_EXPORT: Final = Prose(
     "export.",
     Consent.PERSON,
 )
-_ERASES_VOLUMES: Final = Prose("This erases the data on the workers' local disks.", Consent.PERSON)
 _WHY_WORKERS: Final = Prose(
     f"{KEEPS_POD_ADDRESSES} If any worker node is older than that change, replace them all:",
     Consent.REVIEW,
@@ -63,8 +61,6 @@ def force_rolls(state: ClusterState, history: History) -> Iterator[Step]:
     latest = Transition(history.previous or design, design, state.draft.catalog, is_running=True)
     if track_pod_addresses(design, history):
         why = [] if changes_pod_addresses(latest) else [_OF_EARLIER_EXPORT]
-        if list_groups_with_volumes(design):  # a skipped step outlasts ERASE_LOCAL_VOLUMES
-            why.append(_ERASES_VOLUMES)
         once = mark_pod_addresses(design)
         yield _force_roll(cluster, "node", "Replace all worker nodes", [*why, _WHY_WORKERS], once)
     if changed := [path for path in _ETCD_MANIFEST_FIELDS if history.track_field(design, path)]:
