@@ -43,7 +43,7 @@ def test_the_readme_prepares_what_nodes_download(tmp_path: Path, design: Design)
         " &&\n".join(("./apply.sh --create --yes", *blocks[-2:])), typed="ha-kops\n"
     )
     assert run.code == 0, run.output
-    steps = ("create-bucket", "kops replace", "--copy", "--phase network", "aws/endpoints.yaml")
+    steps = ("s3 mb", "kops replace", "--copy", "--phase network", "aws/endpoints.yaml")
     positions = [run.find(step)[0] for step in (*steps, "--yes --admin")]
     assert positions == sorted(positions)
     assert run.find("put-bucket-policy --bucket acme-state-assets")

@@ -14,6 +14,7 @@ from tests.support.protected_designs import PRIVATE_API
 pytestmark = pytest.mark.slow
 
 WORKERS = "nodes.pools[workers]"
+INTERNAL_API = PRIVATE_API | {"control_plane.api_scheme": "internal"}
 
 
 def export_kops(tmp_path, changes=None):
@@ -60,7 +61,7 @@ def test_a_lost_key_is_not_replaced_by_a_second_one(tmp_path):
 
 
 def test_a_creation_asks_for_the_ssh_key_and_resumes_on_a_connected_host(tmp_path):
-    folder = export_kops(tmp_path, PRIVATE_API | {"security.ssh_cidrs": ["10.1.0.0/24"]})
+    folder = export_kops(tmp_path, INTERNAL_API | {"security.ssh_cidrs": ["10.1.0.0/24"]})
     assert "Set SSH_PUBLIC_KEY" in folder.run("./apply.sh --create --yes").output
     (key := tmp_path / "my key.pub").write_text("ssh-ed25519 AAAA")
     folder.account.is_connected = False
