@@ -38,8 +38,8 @@ def fix(run, text, *options):
          (f"eksctl utils update-cluster-logging {CLUSTER} --enable-types=audit,authenticator "
           "--approve")),
         ("OBS-005", CONFIG + LOGGING,
-         ("aws logs put-retention-policy --retention-in-days 30 --region eu-west-1 "
-          "--log-group-name /aws/eks/Shop-1/cluster")),
+         ("aws logs put-retention-policy --region eu-west-1 "
+          "--log-group-name /aws/eks/Shop-1/cluster --retention-in-days 30")),
         ("NODE-023", CONFIG.replace("maxSize: 6", "maxSize: 2"),
          (f"eksctl scale nodegroup {CLUSTER} --name web --wait --nodes-min 3 --nodes-max 3 "
           "--nodes 3")),
@@ -62,8 +62,8 @@ def test_an_addon_is_created_or_updated(added, verb):
 @pytest.mark.parametrize(
     ("key", "lookup"),
     [
-        ("managedNodeGroups", "--cluster-name Shop-1 --nodegroup-name web"),
-        ("nodeGroups", "--stack-name eksctl-Shop-1-nodegroup-web --logical-resource-id NodeGroup"),
+        ("managedNodeGroups", "find_scaling_group managed web"),
+        ("nodeGroups", "find_scaling_group self-managed web"),
     ],
 )
 def test_az_rebalance_is_suspended_without_a_new_node_group(run, key, lookup):
@@ -73,14 +73,18 @@ def test_az_rebalance_is_suspended_without_a_new_node_group(run, key, lookup):
     command = " && ".join(result["commands"])
     assert "suspend-processes --region eu-west-1 --scaling-processes AZRebalance" in command
     assert lookup in command
+    assert "CLUSTER=Shop-1" in result["commands"]
 
 
 def test_the_control_plane_changes_before_node_groups_are_replaced(run):
     commands = fix(run, AL2)[0]["commands"]
-    assert "update-cluster-vpc-config" in commands[0]
+    assert "update-cluster-vpc-config" in next(
+        each for each in commands if each.startswith("eksctl")
+    )
     assert "eksctl create nodegroup -f shop.yaml --include web-al2023" in commands
-    assert commands[-2].startswith("wait_for_nodes alpha.eksctl.io/nodegroup-name=web-al2023")
-    assert f"eksctl delete nodegroup {CLUSTER} --name web --wait" in commands[-1]
+    *_, wait, delete, _ = commands[-1].splitlines()
+    assert "wait_for_nodes get_labeled_nodes alpha.eksctl.io/nodegroup-name=web-al2023" in wait
+    assert f"eksctl delete nodegroup {CLUSTER} --name web --wait" in delete
 
 
 @pytest.mark.parametrize(
@@ -117,9 +121,9 @@ def test_a_config_with_a_network_stack_is_rendered(run):
     done = run("fix", "out/eks-standard.yaml", "--rule", "NODE-013", "--format", "json")
     commands = [each for each in json.loads(done.out)["commands"] if "create nodegroup" in each]
     assert len(commands) == 3
-    assert all("$(out/render-config.sh out/eks-standard.yaml)" in each for each in commands)
+    assert all("out/render-config.sh out/eks-standard.yaml eksctl" in each for each in commands)
     files, stack = ClusterFiles.from_cluster(api.load("out")), "out/aws/network.yaml"
     edit = verify_texts(files, {stack: files.texts[stack].replace("VPC of the", "Network of the")})
     steps = "\n".join(plan_rollout(edit).steps)
     assert f"--template-file {stack} --stack-name eks-standard-network" in steps
-    assert steps.index("Review the change set") < steps.index("cloudformation execute-change-set")
+    assert steps.index("Review the change set") < steps.index("execute_change_set update")

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from advisor.catalog import bundled
 from advisor.formats.editing.node_group_replacement import select_eksctl_pod_network
 from advisor.formats.eksctl import WRITTEN_FOR
 from advisor.formats.eksctl.draft import EksctlExportContext
-from advisor.formats.eksctl.planner import ChangeSteps, ClusterState, plan_steps
+from advisor.formats.eksctl.planner.changes import ChangeSteps, plan_steps
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.history import History
+from advisor.formats.steps.step import Step
 from tests.support.tables import EKSCTL, build_design
 
 REGION = "--region eu-central-1"
@@ -25,7 +26,12 @@ AUTO_MODE = {"autoscaling.engine": "auto-mode"}
 KARPENTER = {"autoscaling.engine": "karpenter"}
 PREFIX_CNI = {"name": "vpc-cni", "configurationValues": "env: {ENABLE_PREFIX_DELEGATION: 'true'}"}
 
-_CALL = re.compile(r"\b(?:eksctl|aws) [a-z0-9]+ (?!describe-|list-|get-|wait )[a-z][a-z-]+")
+
+class PlanLines(NamedTuple):
+    notes: list[str]
+    access: list[str]
+    updates: list[str]
+    removals: list[str]
 
 
 def build_draft(changes: Mapping[str, Any]) -> EksctlExportContext:
@@ -55,19 +61,28 @@ def plan(*states: ClusterState, history: History | None = None, **last: Any) -> 
     return plan_steps(states[-1], history, **{"renamed": {}} | last)
 
 
-def list_calls(steps: Iterable[str]) -> list[str]:
-    """Return the eksctl and AWS CLI commands that change something, without their options."""
-    return [call for step in steps for call in _CALL.findall(step)]
+def list_calls(steps: Iterable[Step]) -> list[str]:
+    """Return the main commands, without their options."""
+    return [step.command.partition(" --")[0] for step in steps if step.command]
 
 
-def if_found(lookup: str, command: str, missing: str) -> str:
-    """Return the step that skips ``command`` for the error ``missing``, and fails for any other."""
-    return (
-        f"if answer=$({lookup} 2>&1); then {command}; "
-        f'elif [[ $answer != *{missing}* ]]; then echo "$answer" >&2; false; fi'
-    )
+def list_lines(steps: Iterable[Step]) -> list[str]:
+    """Return the calls. A check precedes them as "unless CHECK", or "if CHECK" for a deletion."""
+    lines = []
+    for step in steps:
+        if step.check:
+            lines.append(f"{'if' if step.deletes else 'unless'} {step.check.format()}")
+        lines += [call.format() for call in step.calls]
+    return lines
 
 
-def if_output(lookup: str, test: str, command: str) -> str:
-    """Return the step that runs ``command`` if the output of ``lookup`` passes ``test``."""
-    return f"found=$({lookup}) && if [ {test} ]; then {command}; fi"
+def list_deleted(steps: Iterable[Step]) -> list[str]:
+    """Return the names of what the steps delete."""
+    return [step.deletes.name for step in steps if step.deletes]
+
+
+def show_plan(*states: ClusterState, **options: Any) -> PlanLines:
+    """Like ``plan``, as text."""
+    steps = plan(*states, **options)
+    lines = map(list_lines, (steps.access, steps.updates, steps.removals))
+    return PlanLines([notice.prose.text for notice in steps.notices], *lines)

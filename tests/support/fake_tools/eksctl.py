@@ -144,6 +144,8 @@ class FakeEksctl:
 
     def _create_control_plane(self, config: Config) -> None:
         name, vpc = config["metadata"]["name"], config["vpc"]
+        if "privateCluster" in config and "clusterEndpoints" in vpc:
+            raise ToolError("Error: vpc.clusterEndpoints cannot be set for a fully-private cluster")
         stack = f"eksctl-{name}-cluster"
         outputs = {key: {"Export": {"Name": f"{stack}::{key}"}} for key in STACK_EXPORTS}
         self._reach("cluster stack", self._create_stack(stack, outputs))
@@ -198,9 +200,12 @@ class FakeEksctl:
             raise ToolError(f"Error: nodegroup with name {name} not found")
 
     def create_addon(self, config: Config, flags: Flags) -> None:
+        """It waits for CoreDNS only if the config has nodes (waitForAddonToBeActive)."""
+        groups = (*config.get("managedNodeGroups", ()), *config.get("nodeGroups", ()))
+        expects_nodes = any(group["desiredCapacity"] for group in groups)
         for addon in config["addons"]:
             self._cluster.addons.setdefault(addon["name"], addon)
-            if addon["name"] == "coredns" and not self._cluster.has_nodes:
+            if addon["name"] == "coredns" and expects_nodes and not self._cluster.has_nodes:
                 raise ToolError('Error: timed out waiting for addon "coredns" to become active')
 
     def update_addon(self, config: Config, flags: Flags) -> None:

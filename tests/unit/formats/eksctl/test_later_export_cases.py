@@ -1,44 +1,44 @@
 """The names, network steps and earlier records of a later eksctl export to the same folder."""
 
 import re
+from dataclasses import replace
 
 import pytest
 import yaml
-from advisor.formats.eksctl.changes import plan_change
 
 from advisor.formats.eksctl.cluster import build_cluster_config
-from advisor.formats.eksctl.instructions import (
+from advisor.formats.eksctl.extra_files import (
     build_auto_mode_node_group_config,
     build_endpoints_template,
 )
-from advisor.formats.exporting.change_plan import CreationGuard
+from advisor.formats.eksctl.planner.folder import plan_change
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.history import History
+from advisor.formats.steps.step import Phase, Procedure
 from tests.support.eksctl_changes import (
     AUTO_MODE,
     PREFIX_CNI,
-    REGION,
     build_draft,
     group,
-    if_output,
     list_calls,
+    list_deleted,
+    list_lines,
 )
 from tests.support.tables import EXISTING_SUBNETS, named_cases, sizes, workers
 
 CONFIG, SECOND_CONFIG, ENDPOINTS = "shop.yaml", "shop-nodegroups.yaml", "shop-endpoints.yaml"
-CONNECT = "aws eks update-kubeconfig"
 POD_SUBNETS = {"network.pod_vpc_cidr": "100.64.0.0/16"}
 COMPACT = {"network.subnet_layout": "compact"}
 
 
 def export(*exports, history=None):
-    """Return the plan of the last export. Each is a pair of design changes and files."""
+    """Return the change of the last export. Each is a pair of design changes and files."""
     history = history or History()
     for changes, documents in exports:
         files = {name: yaml.safe_dump(each) for name, each in documents.items()}
         plan = plan_change(build_draft(changes), files, history)
         history = History(history.entries)
-    return plan
+    return replace(plan, apply=Procedure(plan.apply).select_steps(Phase.CHANGE))
 
 
 def config(changes=None, **keys):
@@ -74,8 +74,9 @@ def test_a_group_is_renamed_for_what_eks_cannot_update(exports, name):
 def test_the_commands_use_the_new_name_of_a_group(file):
     plan = export(({}, {file: WEB}), ({}, {file: LARGER}))
     (renamed,) = yaml.safe_load(plan.files[file])["managedNodeGroups"]
-    assert f"eksctl create nodegroup -f {file} --include {renamed['name']}" in plan.apply
-    assert re.findall(r"delete nodegroup .* --name (\S+)", "\n".join(plan.clean_up)) == ["web"]
+    create = f"eksctl create nodegroup -f {file} --include {renamed['name']}"
+    assert create in list_lines(plan.apply)
+    assert list_deleted(plan.clean_up) == ["web"]
 
 
 def test_only_the_changed_fargate_profile_is_replaced():
@@ -83,8 +84,8 @@ def test_only_the_changed_fargate_profile_is_replaced():
     profiles = ([kept, {"name": "jobs", "selectors": [{"namespace": each}]}] for each in "ab")
     plan = export(*(config(fargateProfiles=each) for each in profiles))
     assert read_names(plan, "fargateProfiles") == ["kept", "jobs-NEW"]
-    assert list_calls(plan.apply) == [CONNECT, "eksctl create fargateprofile"]
-    assert re.findall(r"delete fargateprofile .* --name (\S+)", plan.clean_up[0]) == ["jobs"]
+    assert list_calls(plan.apply) == ["eksctl create fargateprofile"]
+    assert list_deleted(plan.clean_up) == ["jobs"]
 
 
 def endpoints(*services):
@@ -99,31 +100,24 @@ def test_access_comes_first_and_endpoints_come_before_the_nodes_that_need_them()
     )
     assert list_calls(plan.apply) == [
         "aws ec2 authorize-security-group-ingress",
-        CONNECT,
         "aws cloudformation deploy",
         "aws ec2 create-vpc-endpoint",
         "eksctl create nodegroup",
     ]
     assert list_calls(plan.clean_up) == [
         "aws ec2 delete-vpc-endpoints",
-        CONNECT,
-        "eksctl scale nodegroup",
         "eksctl delete nodegroup",
     ]
 
 
 def test_a_removed_gateway_endpoint_is_deleted_only_in_the_vpc_of_the_cluster():
     plan = export(config(endpoints("s3", "dynamodb")), config(endpoints("s3")))
-    lookup = (
-        f"vpc=$(aws eks describe-cluster {REGION} --name shop "
-        "--query cluster.resourcesVpcConfig.vpcId --output text) && "
-        f'aws ec2 describe-vpc-endpoints {REGION} --filters Name=vpc-id,Values="$vpc" '
-        "Name=service-name,Values=com.amazonaws.eu-central-1.dynamodb "
-        "--query 'VpcEndpoints[].VpcEndpointId' --output text"
-    )
-    delete = f'aws ec2 delete-vpc-endpoints {REGION} --vpc-endpoint-ids $(echo "$found")'
-    assert plan.clean_up == [if_output(lookup, '-n "$found"', delete)]
-    assert list_calls(plan.apply) == [CONNECT]
+    where = "dynamodb describe_cluster cluster.resourcesVpcConfig.vpcId"
+    assert list_lines(plan.clean_up) == [
+        f"if has_vpc_endpoint {where}",
+        f"delete_vpc_endpoint {where}",
+    ]
+    assert list_calls(plan.apply) == []
 
 
 def test_an_interface_endpoint_keeps_its_logical_id_when_an_earlier_one_is_removed():
@@ -153,18 +147,11 @@ def test_moving_the_vpc_needs_a_new_cluster(designs, fixed):
     assert export(*map(config, designs)).fixed_fields == fixed
 
 
-def test_only_a_network_stack_must_be_guarded_against_an_existing_cluster():
-    query = """--query 'contains(clusters, '"'"'shop'"'"')' --output json"""
-    check = f'[ "$(aws eks list-clusters {REGION} {query})" = false ]'
-    assert export(config(COMPACT)).guard == CreationGuard("aws/network.yaml", check)
-    assert export(config()).guard is None
-
-
 # The records of a release that replaced a node group for any new setting
 
 ONE_GROUP = workers(group_per_zone=False, labels={"team": "red"}) | sizes(3, 4, 6)
 PREFIXES = {"network.prefix_delegation": True}
-REPLACEMENT = ["eksctl create nodegroup", "eksctl scale nodegroup", "eksctl delete nodegroup"]
+REPLACEMENT = ["eksctl create nodegroup", "eksctl delete nodegroup"]
 
 
 def build_files(changes):
@@ -216,7 +203,7 @@ def test_a_recorded_group_of_another_name_is_not_taken_for_one_with_its_settings
     history = record_as_earlier_release(*build_files({}), name="batch")
     plan = export(build_files({}), history=history)
     assert read_names(plan) == ["workers"]
-    assert re.findall(r"delete nodegroup .* --name (\S+)", "\n".join(plan.clean_up)) == ["batch"]
+    assert list_deleted(plan.clean_up) == ["batch"]
 
 
 @named_cases(

@@ -2,29 +2,28 @@
 
 import re
 
-from advisor.formats.eksctl.node_group_changes import NodeGroupPlanner
-
 from advisor.catalog import bundled
 from advisor.formats.eksctl.planner.configured_groups import get_family_name, list_configured_groups
+from advisor.formats.eksctl.planner.node_groups import plan_replacement
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
-from advisor.formats.exporting.history import History
 from tests.support.eksctl_changes import (
     AUTO_MODE,
     CLUSTER,
-    REGION,
     group,
-    if_found,
+    list_lines,
     plan,
+    show_plan,
     state,
 )
 from tests.support.tables import A, B, named_cases
 
 LABEL = "alpha.eksctl.io/nodegroup-name"
+COUNT = "count_needed_nodes get_labeled_nodes"
 GPU = {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}
 EVENTS = {
     "create": r"create nodegroup .* --include (\S+)",
-    "confirm": r"^require_node_group (\S+)$",
-    "wait for": rf"^wait_for_nodes '?{LABEL}[= ](\S+)",
+    "confirm": r"^require_node_groups (\S+)$",
+    "wait for": rf"^wait_for_nodes get_labeled_nodes '?{LABEL}[= ](\S+)",
     "delete": r"delete nodegroup .* --name (\S+)",
 }
 
@@ -46,37 +45,27 @@ def list_events(steps):
 
 def test_a_replaced_group_is_deleted_once_its_successor_can_hold_its_pods():
     successor = group("web-0a1b2", instanceType="m6i.xlarge", minSize=4, maxSize=4)
-    connect, count, wait, *commands = plan(groups("web"), groups(successor)).removals
-    assert connect == (
-        f"kubeconfig=$(mktemp) && aws eks update-kubeconfig {REGION} --name shop "
-        '--kubeconfig "$kubeconfig"'
-    )
-    assert [count.split()[0], wait.split()[0]] == ["count_needed_nodes()", "wait_for_nodes()"]
-    assert commands == [
-        f"needed=$(count_needed_nodes {LABEL}=web vcpus=4 gib=16 max=4)",
-        f'wait_for_nodes {LABEL}=web-0a1b2 "$needed"',
-        if_found(
-            f"aws cloudformation describe-stacks {REGION} --stack-name eksctl-shop-nodegroup-web",
-            f"eksctl delete nodegroup {CLUSTER} --name web --wait",
-            "'Stack with id'",
-        ),
+    (step,) = plan(groups("web"), groups(successor)).removals
+    assert step.deletes == ("node group", "web")
+    assert list_lines([step]) == [
+        "if has_eksctl_stack nodegroup-web",
+        f"needed=$({COUNT} {LABEL}=web vcpus=4 gib=16 max=4)",
+        f'wait_for_nodes get_labeled_nodes {LABEL}=web-0a1b2 "$needed"',
+        f"eksctl delete nodegroup {CLUSTER} --name web --wait",
     ]
 
 
-def test_a_successor_that_can_grow_is_scaled_up_but_never_down():
-    *_, scale, wait, _ = plan(groups("web"), groups("web-0a1b2")).removals
-    assert scale.endswith(
-        ' && if [ "$count" -lt "$needed" ]; then '
-        f'eksctl scale nodegroup {CLUSTER} --name web-0a1b2 --wait --nodes "$needed"; fi'
-    )
-    assert wait == f'wait_for_nodes {LABEL}=web-0a1b2 "$needed"'
+def test_a_successor_that_can_grow_is_scaled_up():
+    *_, scale, wait, _ = show_plan(groups("web"), groups("web-0a1b2")).removals
+    assert scale == 'grow_node_group managed web-0a1b2 "$needed"'
+    assert wait == f'wait_for_nodes get_labeled_nodes {LABEL}=web-0a1b2 "$needed"'
 
 
 def test_groups_without_a_successor_wait_for_a_worker_that_stays():
-    *_, count, wait, _, _ = plan(groups("api", "db", "web"), groups("web")).removals
-    assert count == f"needed=$(count_needed_nodes '{LABEL} in (api,db)' max=1 shrink=yes)"
+    _, count, wait, *_ = show_plan(groups("api", "db", "web"), groups("web")).removals
+    assert count == f"needed=$({COUNT} '{LABEL} in (api,db)' max=1 shrink=yes)"
     others = f"{LABEL} notin (api,db),!node-role.kubernetes.io/control-plane"
-    assert wait == f"wait_for_nodes '{others}' \"$needed\""
+    assert wait == f"wait_for_nodes get_labeled_nodes '{others}' \"$needed\""
 
 
 @named_cases(
@@ -94,7 +83,7 @@ def test_groups_without_a_successor_wait_for_a_worker_that_stays():
         ),
         "merged": (
             [[f"web-{A}", f"web-{B}", "api"], ["web", "api"]],
-            ["wait for web", f"delete web-{A}", f"delete web-{B}"],
+            ["wait for web", f"delete web-{A}", "wait for web", f"delete web-{B}"],
         ),
         "Spot moves to On-Demand": (
             [["web", "web-spot"], ["web"]],
@@ -125,7 +114,7 @@ def test_groups_without_a_successor_wait_for_a_worker_that_stays():
     },
 )
 def test_removed_groups(exports, events):
-    assert list_events(plan(*(groups(*each) for each in exports)).removals) == events
+    assert list_events(show_plan(*(groups(*each) for each in exports)).removals) == events
 
 
 @named_cases(
@@ -136,18 +125,18 @@ def test_removed_groups(exports, events):
     },
 )
 def test_removed_groups_with_auto_mode(remaining, events):
-    steps = plan(groups("web", changes=AUTO_MODE), groups(*remaining, changes=AUTO_MODE))
+    steps = show_plan(groups("web", changes=AUTO_MODE), groups(*remaining, changes=AUTO_MODE))
     assert list_events(steps.removals) == events
 
 
 def test_a_group_with_data_gets_no_step():
-    assert plan(groups("db", "web"), groups("web"), kept=["db"]).removals == []
+    assert show_plan(groups("db", "web"), groups("web"), kept=["db"]).removals == []
 
 
 def test_only_the_group_without_data_is_deleted():
-    steps = plan(groups("api", "db", "web"), groups("web"), kept=["db"])
+    steps = show_plan(groups("api", "db", "web"), groups("web"), kept=["db"])
     assert list_events(steps.removals) == ["wait for others", "delete api"]
-    assert f"needed=$(count_needed_nodes {LABEL}=api max=1 shrink=yes)" in steps.removals
+    assert f"needed=$({COUNT} {LABEL}=api max=1 shrink=yes)" in steps.removals
 
 
 @named_cases(
@@ -166,38 +155,33 @@ def test_only_the_group_without_data_is_deleted():
 )  # fmt: skip
 def test_groups_that_an_edit_renames(kept, events):
     renamed = {"db": "a", "web": "b"}
-    steps = plan(groups("db", "web"), groups("a", "b", "new"), renamed=renamed, kept=kept)
+    steps = show_plan(groups("db", "web"), groups("a", "b", "new"), renamed=renamed, kept=kept)
     assert list_events(steps.updates) == ["create new", "confirm new"]
     assert list_events(steps.removals) == events
 
 
 def test_the_options_of_the_caller_reach_the_deletion():
-    before, after, history = groups("web"), groups(), History()
-    NodeGroupPlanner(before.cluster, before.groups, history, bundled())
-    planner = NodeGroupPlanner(after.cluster, [], History(history.entries), bundled())
-    *_, delete = planner.remove({}, options=["--timeout", "90m"])
-    assert f"eksctl delete nodegroup {CLUSTER} --name web --wait --timeout 90m;" in delete
+    before, after, options = groups("web"), groups(), ["--timeout", "90m"]
+    files = (*before.files, *after.files)
+    steps = plan_replacement(before.cluster, *files, {}, bundled(), options=options)
+    assert steps[0].connects
+    assert list_lines(steps)[-1].endswith(
+        f"delete nodegroup {CLUSTER} --name web --wait --timeout 90m"
+    )
 
 
 def test_new_groups_are_created_from_their_config_and_then_confirmed():
     files = [
         ConfigFile(
-            "a.yaml", {"managedNodeGroups": [group(), group("a")], "nodeGroups": [group("b")]}
+            "a.yaml", {"managedNodeGroups": [group(), group("a")], "nodeGroups": [group("a-spot")]}
         ),
         ConfigFile("c.yaml", {"managedNodeGroups": [group("c")]}),
     ]
-    define, *commands = plan(groups("web"), state()._replace(files=files)).updates
-    assert define.splitlines()[:2] == [
-        "require_node_group() {",
-        (
-            f"  aws cloudformation wait stack-create-complete {REGION} "
-            '--stack-name eksctl-shop-nodegroup-"$1" && return'
-        ),
-    ]
-    assert commands == [
-        "eksctl create nodegroup -f a.yaml --include a,b",
+    assert show_plan(groups("web"), state()._replace(files=files)).updates == [
+        "eksctl create nodegroup -f a.yaml --include a,a-spot",
+        "require_node_groups a a-spot",
         "eksctl create nodegroup -f c.yaml --include c",
-        *(f"require_node_group {name}" for name in "abc"),
+        "require_node_groups c",
     ]
 
 

@@ -5,7 +5,6 @@ a group (pkg/cfn/builder/nodegroup.go, pkg/cfn/manager/nodegroup.go).
 """
 
 import json
-import re
 import shlex
 
 import pytest
@@ -13,12 +12,12 @@ import pytest
 from advisor.formats.exporting.history import History
 from tests.support.eksctl_changes import (
     CLUSTER,
-    EKS_CLUSTER,
     REGION,
     group,
-    if_output,
     list_calls,
+    list_lines,
     plan,
+    show_plan,
     state,
 )
 from tests.support.tables import named_cases
@@ -27,19 +26,15 @@ MANAGED, SELF_MANAGED = "managedNodeGroups", "nodeGroups"
 AUTOSCALED = {"autoscaling.engine": "cluster-autoscaler"}
 FIXED = {"autoscaling.engine": "none"}
 IMPORTED = FIXED | {"origin.tool": "eksctl"}
-DESCRIBE = f"aws eks describe-nodegroup {EKS_CLUSTER} --nodegroup-name web"
 FIND_ASG = {
-    MANAGED: f"asg=$({DESCRIBE} --query 'nodegroup.resources.autoScalingGroups[0].name' "
-    "--output text)",
-    SELF_MANAGED: f"asg=$(aws cloudformation describe-stack-resource {REGION} "
-    "--stack-name eksctl-shop-nodegroup-web --logical-resource-id NodeGroup "
-    "--query StackResourceDetail.PhysicalResourceId --output text)",
+    MANAGED: "asg=$(find_scaling_group managed web)",
+    SELF_MANAGED: "asg=$(find_scaling_group self-managed web)",
 }
 
 
 def edit(*settings, key=MANAGED, changes=AUTOSCALED):
     """Return the steps after the group "web" has had each of ``settings``."""
-    return plan(*(state(changes, **{key: [group(**each)]}) for each in settings))
+    return show_plan(*(state(changes, **{key: [group(**each)]}) for each in settings))
 
 
 def taint(effect="NoSchedule", key="gpu", **fields):
@@ -55,17 +50,8 @@ def add_taint(effect="NO_SCHEDULE", key="gpu", value=""):
     return update("--taints", {"addOrUpdateTaints": [added]})
 
 
-REMOVE_TAINT = if_output(
-    f'{DESCRIBE} --query \'nodegroup.taints[?key==`"gpu"` && effect==`"NO_SCHEDULE"`] | '
-    "[0].{removeTaints: [@]}' --output json",
-    '"$found" != null',
-    'update_node_group web --taints "$found"',
-)
-REMOVE_LABEL = if_output(
-    f"{DESCRIBE} --query 'type(nodegroup.labels.\"team\")' --output text",
-    '"$found" != null',
-    update("--labels", {"removeLabels": ["team"]}),
-)
+REMOVE_TAINT = """remove_node_taint web 'key==`"gpu"` && effect==`"NO_SCHEDULE"`'"""
+REMOVE_LABEL = """remove_node_label web '"team"'"""
 RED = {"labels": {"team": "red", "tier": "web"}}
 GPU = {"taints": [taint()]}
 
@@ -121,24 +107,19 @@ GPU = {"taints": [taint()]}
 )
 def test_settings_of_a_managed_group(before, after, commands):
     steps = edit(before, after)
-    define, *updates = steps.updates
-    assert define.splitlines()[:2] == [
-        "update_node_group() {",
-        f"  update=$(aws eks update-nodegroup-config {EKS_CLUSTER} \\",
-    ]
-    assert updates == commands
+    assert steps.updates == commands
     assert steps.removals == steps.notes == []
 
 
 def test_a_label_is_removed_only_from_the_group_that_lost_it():
     before = state(managedNodeGroups=[group("api", **RED), group(**RED)])
     after = state(managedNodeGroups=[group("api", **RED), group(labels={"tier": "web"})])
-    assert plan(before, after).updates[1:] == [REMOVE_LABEL]
+    assert show_plan(before, after).updates == [REMOVE_LABEL]
 
 
 def test_eks_is_not_asked_to_update_a_self_managed_group():
     steps = edit({}, RED, key=SELF_MANAGED)
-    assert list_calls(steps.updates) == ["eksctl create nodegroup"]
+    assert [line.split()[0] for line in steps.updates] == ["eksctl", "require_node_groups"]
 
 
 SETTINGS = RED | GPU | {"asgSuspendProcesses": ["AZRebalance"], "propagateASGTags": True}
@@ -150,7 +131,7 @@ def test_a_new_group_is_created_with_its_settings():
 
 
 def test_without_a_record_a_group_may_exist_with_other_settings():
-    steps = plan(state(managedNodeGroups=[group(**RED)]), history=History([]))
+    steps = show_plan(state(managedNodeGroups=[group(**RED)]), history=History([]))
     assert update("--labels", {"addOrUpdateLabels": RED["labels"]}) in steps.updates
     assert [note[:10] for note in steps.notes] == ["Scaling in"]
 
@@ -171,11 +152,11 @@ def test_only_the_changed_processes_are_suspended_and_resumed(key):
 
 def test_suspending_a_process_resumes_no_other():
     steps = edit({}, {"asgSuspendProcesses": ["AZRebalance"]})
-    assert list_calls(steps.updates) == ["aws autoscaling suspend-processes"]
+    assert [line.split()[2] for line in steps.updates[1:]] == ["suspend-processes"]
 
 
 def call_with_tag(operation, fields):
-    tag = f"'{fields},ResourceType=auto-scaling-group',ResourceId=\"$asg\""
+    tag = f"'{fields},ResourceType=auto-scaling-group,ResourceId='\"$asg\""
     return f"aws autoscaling {operation} {REGION} --tags {tag}"
 
 
@@ -261,17 +242,23 @@ def test_ami_release(before, after, commands):
 # Sizes. The group starts with 4 nodes, between 3 and 6.
 
 
-@named_cases("key, wait", {"managed": (MANAGED, " --wait"), "self-managed": (SELF_MANAGED, "")})
-def test_new_bounds_keep_the_live_count_within_them(key, wait):
+@pytest.mark.parametrize(
+    ("key", "kind", "wait"), [(MANAGED, "managed", " --wait"), (SELF_MANAGED, "self-managed", "")]
+)
+def test_new_bounds_keep_the_live_count_within_them(key, kind, wait):
+    sizes = '--nodes-min 2 --nodes-max 9 --nodes "$count"'
     assert edit({}, {"minSize": 2, "maxSize": 9}, key=key).updates == [
-        (
-            f"{FIND_ASG[key]} && count=$(aws autoscaling describe-auto-scaling-groups {REGION} "
-            "--query 'AutoScalingGroups[0].DesiredCapacity' --output text "
-            '--auto-scaling-group-names "$asg") && '
-            f"eksctl scale nodegroup {CLUSTER} --name web{wait} --nodes-min 2 --nodes-max 9 "
-            '--nodes "$((count < 2 ? 2 : count > 9 ? 9 : count))"'
-        )
+        f"count=$(read_live_size {kind} web 2 9)",
+        f"eksctl scale nodegroup {CLUSTER} --name web{wait} {sizes}",
     ]
+
+
+def test_a_new_count_is_not_set_again_after_another_edit():
+    edits = ({}, {"desiredCapacity": 5}, {"desiredCapacity": 5} | RED)
+    states = [state(AUTOSCALED, managedNodeGroups=[group(**each)]) for each in edits]
+    (first,), (_, second) = plan(*states[:2]).updates, plan(*states).updates
+    assert list_lines([first]) != list_lines([second])
+    assert first.once == second.once
 
 
 def resize(least, desired, most):
@@ -299,13 +286,13 @@ def resize(least, desired, most):
 )  # fmt: skip
 def test_the_count_after_a_resize(changes, edits, count, may_scale_in):
     steps = edit({}, *(resize(*sizes) for sizes in edits), changes=changes)
-    (scale,) = steps.updates
-    assert re.sub(r'"\$\(\(.*', "live", scale).split(" --nodes ")[1] == count
+    *_, scale = steps.updates
+    assert scale.replace('"$count"', "live").split(" --nodes ")[1] == count
     assert [note[:10] for note in steps.notes] == ["Scaling in"] * may_scale_in
 
 
 def test_the_count_of_another_group_is_not_a_new_count():
     other = group("api", desiredCapacity=5)
     before, after = (state(AUTOSCALED, nodeGroups=[other, group(maxSize=n)]) for n in (6, 9))
-    (scale,) = plan(before, after).updates
-    assert scale.endswith('--nodes "$((count < 3 ? 3 : count > 9 ? 9 : count))"')
+    *_, scale = show_plan(before, after).updates
+    assert scale.endswith('--nodes "$count"')

@@ -8,10 +8,9 @@ import shlex
 
 import pytest
 
-from advisor.formats.eksctl.planner import ChangeSteps
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.exporting.history import History
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Consent, Mode, Phase
 from tests.support.eksctl_changes import (
     AUTO_MODE,
     CLUSTER,
@@ -19,21 +18,17 @@ from tests.support.eksctl_changes import (
     KARPENTER,
     PREFIX_CNI,
     REGION,
+    PlanLines,
     group,
-    if_found,
-    if_output,
     list_calls,
+    list_lines,
     plan,
+    show_plan,
     state,
 )
 from tests.support.tables import named_cases
 
-IS_EMPTY, HAS_TEXT = '-z "$found"', '-n "$found"'
-NO_STEPS = ChangeSteps([], [], [], [])
-
-
-def describe_cluster(query):
-    return f"aws eks describe-cluster {REGION} --name shop --query {query} --output text"
+NO_STEPS = PlanLines([], [], [], [])
 
 
 def addons(*entries, changes=None):
@@ -71,7 +66,7 @@ EVERYTHING = {
 
 @pytest.mark.parametrize("count", [1, 2], ids=["the first export", "the same export again"])
 def test_a_cluster_without_changes_needs_no_steps(count):
-    assert plan(*[state(clients(OFFICE) | KARPENTER, **EVERYTHING)] * count) == NO_STEPS
+    assert show_plan(*[state(clients(OFFICE) | KARPENTER, **EVERYTHING)] * count) == NO_STEPS
 
 
 def test_nodes_are_created_after_what_they_depend_on():
@@ -92,7 +87,6 @@ def test_nodes_are_created_after_what_they_depend_on():
 def test_nodes_are_deleted_before_what_they_depend_on(count):
     steps = plan(state(clients(OFFICE), **EVERYTHING), *[state()] * count)
     assert list_calls(steps.removals) == [
-        "aws eks update-kubeconfig",
         "eksctl delete nodegroup",
         "eksctl delete fargateprofile",
         "eksctl delete addon",
@@ -104,41 +98,42 @@ def test_nodes_are_deleted_before_what_they_depend_on(count):
     assert steps.access == steps.updates == []
 
 
+def test_each_deletion_names_its_entry_in_the_record():
+    before, history = state(clients(OFFICE), **EVERYTHING), History()
+    plan(before, history=history)
+    *deletions, _ = plan(before, state()).removals
+    assert list_calls(deletions)
+    assert {step.deletes for step in deletions} <= {entry[:2] for entry in history.entries}
+
+
+def test_a_later_edit_repeats_only_its_own_steps():
+    added = state(clients(OFFICE) | KARPENTER, **EVERYTHING)
+    more = {"managedNodeGroups": [group(), group("api")], "addons": [PINNED, *EVERYTHING["addons"]]}
+    first = plan(state(), added)
+    second = plan(state(), added, state(clients(OFFICE) | KARPENTER, **EVERYTHING | more))
+    receipts = [step.once for step in (*first.access, *first.updates)]
+    assert all(receipts)
+    pending = [step for step in (*second.access, *second.updates) if step.once not in receipts]
+    assert list_lines(pending) == [
+        CREATE,
+        UPDATE,
+        "eksctl create nodegroup -f shop.yaml --include api",
+        "require_node_groups api",
+    ]
+
+
 # Access to the API
 
-FIND_GROUP = f"group=$({describe_cluster(repr('cluster.resourcesVpcConfig.securityGroupIds[0]'))})"
-IP_FAMILIES = {
-    "IPv4": (OFFICE, "CidrIpv4", "IpRanges=[{CidrIp=192.168.0.0/24}]"),
-    "IPv6": ("2001:db8::/56", "CidrIpv6", "Ipv6Ranges=[{CidrIpv6=2001:db8::/56}]"),
-}
+
+def test_a_new_client_gets_a_rule_unless_it_has_one():
+    access = [f"unless has_api_client {OFFICE}", f"admit_api_client {OFFICE}"]
+    steps = show_plan(state(clients(VPN)), state(clients(VPN, OFFICE)))
+    assert steps == NO_STEPS._replace(access=access)
 
 
-def find_rules(key, cidr):
-    query = f'SecurityGroupRules[?{key}==`"{cidr}"` && FromPort==`443`].SecurityGroupRuleId'
-    return (
-        f"aws ec2 describe-security-group-rules {REGION} --query '{query}' --output text "
-        '--filters Name=group-id,Values="$group"'
-    )
-
-
-@named_cases("cidr, key, source", IP_FAMILIES)
-def test_a_new_client_gets_a_rule_unless_it_has_one(cidr, key, source):
-    authorize = (
-        f"aws ec2 authorize-security-group-ingress {REGION} --ip-permissions "
-        f"'IpProtocol=tcp,FromPort=443,ToPort=443,{source}' --group-id \"$group\""
-    )
-    access = [FIND_GROUP, if_output(find_rules(key, cidr), IS_EMPTY, authorize)]
-    assert plan(state(clients(VPN)), state(clients(VPN, cidr))) == NO_STEPS._replace(access=access)
-
-
-@named_cases("cidr, key", {name: case[:2] for name, case in IP_FAMILIES.items()})
-def test_a_removed_client_loses_its_rule(cidr, key):
-    revoke = (
-        f'aws ec2 revoke-security-group-ingress {REGION} --group-id "$group" '
-        '--security-group-rule-ids $(echo "$found")'
-    )
-    removals = [FIND_GROUP, if_output(find_rules(key, cidr), HAS_TEXT, revoke)]
-    steps = plan(state(clients(VPN, cidr)), state(clients(VPN)))
+def test_a_removed_client_loses_its_rule():
+    removals = [f"if has_api_client {OFFICE}", f"revoke_api_client {OFFICE}"]
+    steps = show_plan(state(clients(VPN, OFFICE)), state(clients(VPN)))
     assert steps == NO_STEPS._replace(removals=removals)
 
 
@@ -150,25 +145,25 @@ def test_a_client_that_returns_is_admitted_again_and_not_revoked():
 
 def test_the_vpc_is_admitted_before_the_public_endpoint_closes():
     public = {"control_plane.endpoint.public": True, "control_plane.endpoint.private": False}
-    _, admit, enable, *_, test, close, note = plan(state(public), state(PRIVATE)).access
-    assert "endpointPrivateAccess=true" in enable
-    assert test.startswith("test_private_endpoint ")
-    assert admit.startswith(f"found=$({find_rules('CidrIpv4', '10.0.0.0/16')})")
+    steps = plan(state(public), state(PRIVATE)).access
+    _, admit, _, enable, test, close = list_lines(steps)
+    assert admit == "admit_api_client 10.0.0.0/16"
+    assert (enable, test) == ("enable_private_endpoint", "test_private_endpoint")
     assert close == (
         f"eksctl utils update-cluster-vpc-config {CLUSTER} --private-access=true "
         "--public-access=false --approve"
     )
-    assert note == "The API endpoint is private, so continue on a host in 10.0.0.0/16."
+    assert (steps[1].phase, steps[1].once.lasts_whole_run) == (Phase.BOTH, True)
 
 
 def test_a_cluster_without_egress_admits_its_vpc():
     both = {"control_plane.endpoint.public": True, "control_plane.endpoint.private": True}
-    _, admit = plan(state(both), state(both | {"network.nat.mode": "none"})).access
-    assert admit.startswith(f"found=$({find_rules('CidrIpv4', '10.0.0.0/16')})")
+    _, admit = show_plan(state(both), state(both | {"network.nat.mode": "none"})).access
+    assert admit == "admit_api_client 10.0.0.0/16"
 
 
 def test_new_public_cidrs_leave_the_other_endpoint_settings_alone():
-    steps = plan(state(), state({"control_plane.endpoint.public_cidrs": ["192.88.99.0/24"]}))
+    steps = show_plan(state(), state({"control_plane.endpoint.public_cidrs": ["192.88.99.0/24"]}))
     options = "--public-access-cidrs=192.88.99.0/24 --approve"
     assert steps.access == [f"eksctl utils update-cluster-vpc-config {CLUSTER} {options}"]
 
@@ -178,12 +173,11 @@ def test_new_public_cidrs_leave_the_other_endpoint_settings_alone():
 
 def test_deletion_protection_is_removed_only_if_the_cluster_has_it():
     before, after = (state({"control_plane.deletion_protection": on}) for on in (True, False))
-    lookup = describe_cluster("'cluster.deletionProtection || `false`'")
-    update = (
-        f"aws eks update-cluster-config {REGION} --name shop --no-deletion-protection && "
-        f"aws eks wait cluster-active {REGION} --name shop"
-    )
-    assert plan(before, after).updates == [if_output(lookup, '"$found" != False', update)]
+    assert show_plan(before, after).updates == [
+        "unless has_cluster_value 'cluster.deletionProtection || `false`' False",
+        f"aws eks update-cluster-config {REGION} --name shop --no-deletion-protection",
+        f"aws eks wait cluster-active {REGION} --name shop",
+    ]
 
 
 @named_cases(
@@ -197,26 +191,27 @@ def test_deletion_protection_is_removed_only_if_the_cluster_has_it():
 )
 def test_only_the_changed_log_types_are_named(before, after, options):
     command = f"eksctl utils update-cluster-logging {CLUSTER} {options} --approve"
-    assert plan(logs(*before), logs(*after)).updates == [command]
+    assert show_plan(logs(*before), logs(*after)).updates == [command]
 
 
 def test_a_record_without_single_log_types_gets_no_command_for_the_same_types():
     history = History()
-    plan(logs("api"), history=history)
+    show_plan(logs("api"), history=history)
     earlier = History(entry for entry in history.entries if entry.kind != "log type")
-    assert plan(logs("api"), history=earlier) == NO_STEPS
+    assert show_plan(logs("api"), history=earlier) == NO_STEPS
 
 
 @named_cases(
     "before, after, command",
     {
-        "shorter": (90, 30, "put-retention-policy --retention-in-days 30"),
-        "unlimited": (90, None, "delete-retention-policy"),
+        "shorter": (90, 30, "put-retention-policy {} --retention-in-days 30"),
+        "unlimited": (90, None, "delete-retention-policy {}"),
     },
 )
 def test_log_retention(before, after, command):
-    steps = plan(logs("api", days=before), logs("api", days=after))
-    assert steps.updates == [f"aws logs {command} {REGION} --log-group-name /aws/eks/shop/cluster"]
+    steps = show_plan(logs("api", days=before), logs("api", days=after))
+    where = f"{REGION} --log-group-name /aws/eks/shop/cluster"
+    assert steps.updates == [f"aws logs {command.format(where)}"]
 
 
 @named_cases(
@@ -228,35 +223,52 @@ def test_a_retention_that_the_files_do_not_set_is_kept(before, after):
 
 
 KEY = "arn:aws:kms:eu-central-1:111122223333:key/1"
+BY_ALIAS = (
+    f"key=$(aws kms describe-key {REGION} --key-id alias/shop-secrets --query KeyMetadata.Arn "
+    f'--output text) && eksctl utils enable-secrets-encryption {CLUSTER} --key-arn "$key"'
+)
 PLAIN = {"security.secrets_encryption": False}
 ENCRYPTED = {"security.secrets_encryption": True, "security.kms_key": KEY}
 
 
 def test_secrets_are_encrypted_unless_the_cluster_has_a_key():
-    lookup = describe_cluster("'cluster.encryptionConfig[0].provider.keyArn || `\"\"`'")
     enable = f"eksctl utils enable-secrets-encryption {CLUSTER} --key-arn {KEY}"
-    assert plan(state(PLAIN), state(ENCRYPTED)).updates == [if_output(lookup, IS_EMPTY, enable)]
+    assert show_plan(state(PLAIN), state(ENCRYPTED)).updates == ["unless has_secrets_key", enable]
 
 
 def test_a_key_that_the_export_creates_is_found_by_its_alias():
-    (step,) = plan(state(PLAIN), state({"security.secrets_encryption": True})).updates
-    assert "--key-id alias/shop-secrets" in step
-    assert step.endswith(f'eksctl utils enable-secrets-encryption {CLUSTER} --key-arn "$key"; fi')
+    _, *calls = show_plan(state(PLAIN), state({"security.secrets_encryption": True})).updates
+    assert " && ".join(calls) == BY_ALIAS
+
+
+@named_cases(
+    "changes, text",
+    {
+        "no key": (PLAIN, ""),
+        "an alias": ({"security.secrets_encryption": True}, BY_ALIAS),
+        "an ARN": (ENCRYPTED, f"eksctl utils enable-secrets-encryption {CLUSTER} --key-arn {KEY}"),
+    },
+)
+def test_the_key_is_recorded_as_earlier_releases_did(changes, text):
+    history = History()
+    show_plan(state(changes), history=history)
+    assert History(history.entries).is_as_latest("setting", "security.secrets_encryption", text)
 
 
 @pytest.mark.parametrize("after", [ENCRYPTED, PLAIN], ids=["it stays", "EKS cannot turn it off"])
 def test_an_encrypted_cluster_gets_no_encryption_step(after):
-    assert plan(state(ENCRYPTED), state(after)) == NO_STEPS
+    assert show_plan(state(ENCRYPTED), state(after)) == NO_STEPS
 
 
 def test_the_nodes_of_a_new_karpenter_get_an_access_entry_unless_they_have_one():
     api = {"identity.eks_auth_mode": "API"}
-    (step,) = plan(state(api), state(api | KARPENTER)).updates
-    lookup, create = step.split("elif [[ $answer == *NotFound* ]]; then ")
-    role = f"--principal-arn arn:aws:iam::${{account}}:role/eksctl-KarpenterNodeRole-shop {REGION}"
-    assert f"aws eks describe-access-entry --cluster-name shop {role} 2>&1" in lookup
-    assert f"aws eks create-access-entry --cluster-name shop --type EC2_LINUX {role};" in create
-    assert plan(state(api | KARPENTER), state(api | KARPENTER)) == NO_STEPS
+    role = 'arn:aws:iam::"$account":role/eksctl-KarpenterNodeRole-shop'
+    assert show_plan(state(api), state(api | KARPENTER)).updates == [
+        "unless has_node_entry aws eksctl-KarpenterNodeRole-shop",
+        f"account=$(aws sts get-caller-identity {REGION} --query Account --output text)",
+        f"aws eks create-access-entry {EKS_CLUSTER} --type EC2_LINUX --principal-arn {role}",
+    ]
+    assert show_plan(state(api | KARPENTER), state(api | KARPENTER)) == NO_STEPS
 
 
 # Add-ons
@@ -265,13 +277,7 @@ CREATE, UPDATE = "eksctl create addon -f shop.yaml", "eksctl update addon -f sho
 PINNED = {"name": "coredns", "version": "v1.12.1-eksbuild.2"}
 TUNED = {"name": "coredns", "configurationValues": "replicaCount: 3"}
 RETUNED = {"name": "coredns", "configurationValues": "replicaCount: 4"}
-CLEAR = if_output(
-    f"aws eks describe-addon {EKS_CLUSTER} --addon-name coredns "
-    "--query 'addon.configurationValues || `\"{}\"`' --output text",
-    "\"$found\" != '{}'",
-    f"aws eks update-addon {EKS_CLUSTER} --addon-name coredns --configuration-values '{{}}' && "
-    f"aws eks wait addon-active {EKS_CLUSTER} --addon-name coredns",
-)
+CLEAR = "clear_addon_values coredns"
 
 
 @named_cases(
@@ -291,26 +297,26 @@ CLEAR = if_output(
     },
 )
 def test_addon_updates(exports, commands):
-    steps = plan(*(addons(*entries) for entries in exports))
+    steps = show_plan(*(addons(*entries) for entries in exports))
     assert steps == NO_STEPS._replace(updates=commands)
 
 
 def test_without_a_record_an_addon_may_be_missing_or_have_any_values():
-    updates = plan(addons("coredns"), history=History([])).updates
+    updates = show_plan(addons("coredns"), history=History([])).updates
     assert updates[-3:] == [CREATE, CLEAR, UPDATE]
 
 
 def test_a_record_of_only_the_whole_addon_gets_no_command_for_the_same_one():
     history = History()
-    plan(addons(TUNED), history=history)
+    show_plan(addons(TUNED), history=history)
     parts = ("installed add-on", "add-on values", "add-on settings")
     earlier = History(entry for entry in history.entries if entry.kind not in parts)
-    assert plan(addons(TUNED), history=earlier) == NO_STEPS
+    assert show_plan(addons(TUNED), history=earlier) == NO_STEPS
 
 
 def test_the_addons_of_each_config_are_applied_from_that_config():
     files = [ConfigFile(f"{name}.yaml", {"addons": [{"name": name}]}) for name in ("adot", "dns")]
-    assert plan(state(), state()._replace(files=files)).updates == [
+    assert show_plan(state(), state()._replace(files=files)).updates == [
         "eksctl create addon -f adot.yaml",
         "eksctl create addon -f dns.yaml",
     ]
@@ -324,46 +330,42 @@ def test_the_addons_of_each_config_are_applied_from_that_config():
     },
 )
 def test_a_removed_addon_is_deleted(name, changes):
-    lookup = f"aws eks describe-addon {EKS_CLUSTER} --addon-name {name}"
-    delete = if_found(lookup, f"eksctl delete addon {CLUSTER} --name {name}", "NotFound")
-    assert plan(addons(name, "adot"), addons("adot", changes=changes)).removals == [delete]
+    delete = [f"if has_eks_addon {name}", f"eksctl delete addon {CLUSTER} --name {name}"]
+    assert show_plan(addons(name, "adot"), addons("adot", changes=changes)).removals == delete
 
 
 @pytest.mark.parametrize("name", ["vpc-cni", "coredns", "kube-proxy"])
 def test_an_addon_that_eksctl_installs_by_default_is_not_deleted(name):
-    assert plan(addons(name), addons()) == NO_STEPS
+    assert show_plan(addons(name), addons()) == NO_STEPS
 
 
 # IAM roles of pods
 
-FIND_ASSOCIATION = (
-    f"aws eks list-pod-identity-associations {EKS_CLUSTER} --namespace dns "
-    "--service-account external-dns --query 'associations[].associationId' --output text"
-)
 ASSOCIATION = (
     f"podidentityassociation {CLUSTER} --namespace dns --service-account-name external-dns"
 )
 
 
-def test_a_new_association_gets_its_enabled_policies_unless_it_exists():
-    steps = plan(state(), state(iam={"podIdentityAssociations": [DNS_ROLE]}))
-    create = f"eksctl create {ASSOCIATION} --well-known-policies externalDNS,certManager"
-    assert steps.updates == [if_output(FIND_ASSOCIATION, IS_EMPTY, create)]
-
-
-def test_an_association_without_well_known_policies_is_not_created_with_an_empty_role():
+def test_a_new_association_is_created_as_the_config_states_it():
     own = {"namespace": "dns", "serviceAccountName": "own", "roleARN": "arn:aws:iam::1:role/own"}
-    assert plan(state(), state(iam={"podIdentityAssociations": [own]})) == NO_STEPS
+    states = (state(iam={"podIdentityAssociations": [DNS_ROLE, *more]}) for more in ([], [own]))
+    create = ["config=$(cat shop.yaml)", 'create_pod_identity dns own "$config"']
+    assert show_plan(*states) == NO_STEPS._replace(updates=create)
 
 
 def test_a_removed_association_is_deleted():
-    steps = plan(state(iam={"podIdentityAssociations": [DNS_ROLE]}), state())
-    assert steps.removals == [if_output(FIND_ASSOCIATION, HAS_TEXT, f"eksctl delete {ASSOCIATION}")]
+    steps = show_plan(state(iam={"podIdentityAssociations": [DNS_ROLE]}), state())
+    assert steps.removals == [
+        "if has_pod_identity dns external-dns",
+        f"eksctl delete {ASSOCIATION}",
+    ]
 
 
 def test_one_command_creates_all_new_irsa_roles():
     both = state(iam={"serviceAccounts": [DNS_ACCOUNT, {"metadata": {"name": "app"}}]})
-    assert plan(state(), both).updates == ["eksctl create iamserviceaccount -f shop.yaml --approve"]
+    assert show_plan(state(), both).updates == [
+        "eksctl create iamserviceaccount -f shop.yaml --approve"
+    ]
 
 
 @named_cases(
@@ -372,31 +374,45 @@ def test_one_command_creates_all_new_irsa_roles():
 )
 def test_a_removed_irsa_role_is_deleted(metadata, namespace):
     accounts = [{"metadata": {"name": "app", **metadata}}, DNS_ACCOUNT]
-    steps = plan(*(state(iam={"serviceAccounts": each}) for each in (accounts, [DNS_ACCOUNT])))
-    stack = f"eksctl-shop-addon-iamserviceaccount-{namespace}-app"
-    lookup = f"aws cloudformation describe-stacks {REGION} --stack-name {stack}"
+    steps = show_plan(*(state(iam={"serviceAccounts": each}) for each in (accounts, [DNS_ACCOUNT])))
+    lookup = f"if has_eksctl_stack addon-iamserviceaccount-{namespace}-app"
     delete = f"eksctl delete iamserviceaccount {CLUSTER} --namespace {namespace} --name app --wait"
-    assert steps == NO_STEPS._replace(removals=[if_found(lookup, delete, "'Stack with id'")])
+    assert steps == NO_STEPS._replace(removals=[lookup, delete])
 
 
 def test_the_oidc_provider_is_created():
-    steps = plan(state(iam={"withOIDC": False}), state(iam={"withOIDC": True}))
+    steps = show_plan(state(iam={"withOIDC": False}), state(iam={"withOIDC": True}))
     assert steps.updates == [f"eksctl utils associate-iam-oidc-provider {CLUSTER} --approve"]
 
 
-def test_only_the_oidc_provider_of_this_cluster_is_deleted_and_only_after_a_pause():
-    pause, *commands = plan(state(iam={"withOIDC": True}), state(iam={"withOIDC": False})).removals
-    assert not isinstance(pause, Command)
-    assert pause == "Once none of your pods uses IRSA, delete the cluster's IAM OIDC provider:"
-    assert commands == [
-        f'issuer=$({describe_cluster("cluster.identity.oidc.issuer")}) && [ -n "$issuer" ]',
-        if_output(
-            'aws iam list-open-id-connect-providers --query "OpenIDConnectProviderList'
-            "[?ends_with(Arn, '${issuer#https://}')].Arn\" --output text",
-            HAS_TEXT,
-            'aws iam delete-open-id-connect-provider --open-id-connect-provider-arn "$found"',
-        ),
-    ]
+def test_only_a_person_can_have_the_oidc_provider_deleted():
+    (step,) = plan(state(iam={"withOIDC": True}), state(iam={"withOIDC": False})).removals
+    assert step.parts[0].text.startswith("Once none of your pods uses IRSA")
+    assert (step.consent, step.mode, bool(step.once)) == (Consent.PERSON, Mode.OPTIONAL, True)
+    assert list_lines([step]) == ["delete_iam_oidc_provider"]
+
+
+def test_only_a_person_can_have_auto_mode_disabled():
+    (step,) = plan(state(AUTO_MODE), state()).removals
+    _, config, *command = step.calls[0].words
+    assert (step.consent, bool(step.once)) == (Consent.PERSON, True)
+    assert json.loads(config)["autoModeConfig"] == {"enabled": False}
+    assert command == ["eksctl", "update", "auto-mode-config", "-f", "-"]
+
+
+@named_cases(
+    "before, changes, guards",
+    {
+        "the last group": ({"nodeGroups": [group()]}, AUTO_MODE, ["volumes", "NodePools"]),
+        "the EBS driver": ({"addons": [{"name": "aws-ebs-csi-driver"}]}, AUTO_MODE, ["volumes"]),
+        "no Auto Mode": ({"addons": [{"name": "aws-ebs-csi-driver"}]}, {}, []),
+    },
+)
+def test_a_move_to_auto_mode_is_checked_before_the_deletion(before, changes, guards):
+    steps = plan(state(**before), state(changes))
+    assert [s.once.name for s in steps.removals[:-1] if s.once.lasts_whole_run] == guards
+    assert list_calls(steps.removals)[-1].startswith("eksctl delete")
+    assert steps.needs_kubectl == bool(guards)
 
 
 # Fargate and Karpenter
@@ -404,30 +420,25 @@ def test_only_the_oidc_provider_of_this_cluster_is_deleted_and_only_after_a_paus
 
 def test_a_renamed_fargate_profile_is_created_before_the_old_one_is_deleted():
     kept = {"name": "kept", "selectors": [{"namespace": "kept"}]}
-    steps = plan(*(state(fargateProfiles=[kept, each]) for each in (JOBS, JOBS | {"name": "new"})))
-    lookup = f"aws eks describe-fargate-profile {EKS_CLUSTER} --fargate-profile-name jobs"
+    steps = show_plan(
+        *(state(fargateProfiles=[kept, each]) for each in (JOBS, JOBS | {"name": "new"}))
+    )
     delete = f"eksctl delete fargateprofile {CLUSTER} --name jobs --wait"
     assert steps.updates == ["eksctl create fargateprofile -f shop.yaml"]
-    assert steps.removals == [if_found(lookup, delete, "NotFound")]
+    assert steps.removals == ["if has_fargate_profile jobs", delete]
 
 
 def read_annotations(patch_step):
-    words = shlex.split(patch_step.removesuffix("; fi"))
-    return json.loads(words[words.index("--patch") + 1])["spec"]["template"]["metadata"]
+    return json.loads(shlex.split(patch_step)[1])["spec"]["template"]["metadata"]
 
 
 def test_each_new_pod_network_makes_the_nodes_of_karpenter_drift():
     plain, prefixes = addons("vpc-cni", changes=KARPENTER), addons(PREFIX_CNI, changes=KARPENTER)
-    steps = plan(plain, prefixes)
-    connect, patch = steps.removals
-    assert list_calls([connect]) == ["aws eks update-kubeconfig"]
-    kubectl = 'kubectl --kubeconfig "${kubeconfig:?}"'
-    assert patch.startswith(
-        f"found=$({kubectl} get nodepools.karpenter.sh --output name) && "
-        f'if [ {HAS_TEXT} ]; then {kubectl} patch $(echo "$found") --type merge --patch '
-    )
+    steps = show_plan(plain, prefixes)
+    (patch,) = steps.removals
+    assert patch.startswith("patch_node_pools ")
     assert list(read_annotations(patch)["annotations"]) == ["k8s-advisor/pod-network"]
-    assert read_annotations(patch) != read_annotations(plan(prefixes, plain).removals[1])
+    assert read_annotations(patch) != read_annotations(show_plan(prefixes, plain).removals[0])
     assert [note.split(".")[0] for note in steps.notes] == [
         "A node keeps the pod subnet and the pod limit that it started with"
     ]
@@ -441,5 +452,5 @@ def test_each_new_pod_network_makes_the_nodes_of_karpenter_drift():
     },
 )
 def test_other_cni_changes_replace_no_nodes(cni, changes):
-    steps = plan(addons("vpc-cni", changes=changes), addons(cni, changes=changes))
+    steps = show_plan(addons("vpc-cni", changes=changes), addons(cni, changes=changes))
     assert steps == NO_STEPS._replace(updates=[UPDATE])

@@ -12,7 +12,7 @@ from advisor.formats.eksctl.planner.rollout import plan_rollout
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
 from advisor.formats.import_result import FileFinding, FilePosition, ImportResult
 from advisor.rules.rule import Finding, Refusal, Severity, State
-from tests.support.eksctl_changes import REGION, build_draft, group, list_calls
+from tests.support.eksctl_changes import REGION, build_draft, group, list_calls, list_lines
 from tests.support.tables import A, B, named_cases
 
 METADATA = {"name": "Shop-1", "region": "eu-central-1", "version": "1.34"}
@@ -44,7 +44,9 @@ def list_deleted(rollout):
 def test_an_edit_that_changes_nothing_in_the_cluster_has_no_steps():
     private = {"control_plane.endpoint.public": False, "control_plane.endpoint.private": True}
     files = config(**WEB, vpc={"id": "${VPC}"})
-    assert roll_out(files, files, (private, private)) == Rollout()
+    assert roll_out(files, files, (private, private))._replace(planned=None) == Rollout()
+    note, _ = roll_out(config(), config(**ADDON), (private, private)).steps
+    assert note == "The API endpoint is private, so continue on a host in 10.0.0.0/16."
 
 
 def test_access_is_granted_first_and_removed_last_under_the_name_in_the_file():
@@ -52,12 +54,12 @@ def test_access_is_granted_first_and_removed_last_under_the_name_in_the_file():
         {"network.api_client_cidrs": [cidr]} for cidr in ("192.168.0.0/24", "192.168.1.0/24")
     ]
     rollout = roll_out(config(), config(**ADDON), designs)
-    assert list_calls(rollout.commands) == [
+    assert list_calls(rollout.procedure.steps) == [
         "aws ec2 authorize-security-group-ingress",
         "eksctl create addon",
         "aws ec2 revoke-security-group-ingress",
     ]
-    assert set(re.findall(r"--name (\S+)", "\n".join(rollout.commands))) == {"Shop-1"}
+    assert "CLUSTER=Shop-1" in rollout.commands
 
 
 @named_cases(
@@ -95,7 +97,7 @@ FROM_STACK = {"cidr": "${VpcCidr}", "id": "${VpcId}"}
 def test_a_file_that_eksctl_cannot_read_gets_no_commands(keys, obstacle):
     rollout = roll_out(config(**keys), config(**keys, **ADDON))
     assert rollout.obstacle == obstacle
-    assert list_calls(rollout.commands) == ([] if obstacle else ["eksctl create addon"])
+    assert list_calls(rollout.procedure.steps) == ([] if obstacle else ["eksctl create addon"])
 
 
 def finding(rule, *refused_by):
@@ -120,7 +122,7 @@ TOLERATED, REJECTED = finding("EKSCTL-101"), finding("EKSCTL-002", Refusal("eksc
     },
 )
 def test_a_file_with_findings(findings, rollout):
-    assert roll_out(config(), config(**ADDON), findings=findings) == rollout
+    assert roll_out(config(), config(**ADDON), findings=findings)._replace(planned=None) == rollout
 
 
 LARGER = group(instanceType="m6i.xlarge")
@@ -135,10 +137,8 @@ LARGER = group(instanceType="m6i.xlarge")
 )
 def test_a_renamed_group_is_created_with_the_removal_of_the_old_one(after, replaced, notes):
     rollout = roll_out(config(**WEB), config(managedNodeGroups=[after]), replaced=replaced)
-    assert list_calls(rollout.commands) == [
-        "aws eks update-kubeconfig",
+    assert list_calls(rollout.procedure.steps) == [
         "eksctl create nodegroup",
-        "eksctl scale nodegroup",
         "eksctl delete nodegroup",
     ]
     assert "eksctl create nodegroup -f shop.yaml --include web-2" in rollout.commands
@@ -187,7 +187,7 @@ def test_a_replaced_group_with_local_disks_gets_only_its_successor():
     designs = (pools(db=DISKS), pools(**{"db-2": "i4i.xlarge"}))
     replaced = [NodeGroupReplacement("db", "db-2", ())]
     rollout = roll_out(groups("db"), groups("db-2"), designs, replaced=replaced)
-    assert list_calls(rollout.commands) == ["eksctl create nodegroup"]
+    assert list_calls(rollout.procedure.steps) == ["eksctl create nodegroup"]
     assert (rollout.groups_with_data, rollout.notes) == (("db",), ())
 
 
@@ -235,22 +235,24 @@ def stack(description):
 
 def test_an_edited_network_stack_is_reviewed_and_deployed_first():
     rollout = roll_out(stack("old") | config(), stack("new") | config(**ADDON))
-    ((position, review),) = rollout.pauses
-    preview, rest = rollout.commands[:position], rollout.commands[position:]
+    preview, execute, addon = rollout.procedure.steps
     where = f"--stack-name Shop-1-network {REGION}"
-    assert preview[0] == "unset CHANGE_SET"
-    assert f"--template-file aws/network.yaml {where} --no-execute-changeset" in preview[2]
-    assert review.startswith("Review the change set.")
-    assert list_calls(rest) == ["aws cloudformation execute-change-set", "eksctl create addon"]
+    lines = "\n".join(list_lines([preview]))
+    assert f"--template-file aws/network.yaml {where} --no-execute-changeset" in lines
+    assert execute.parts[0].text.startswith("Review the change set.")
+    assert list_calls([execute, addon]) == [
+        "aws cloudformation execute-change-set",
+        "eksctl create addon",
+    ]
 
 
 def test_an_unchanged_network_stack_is_not_deployed():
     rollout = roll_out(stack("old") | config(), stack("old") | config(**ADDON))
-    assert rollout == Rollout((CREATE_ADDON,))
+    assert rollout.steps == [CREATE_ADDON]
 
 
 def render(script, path):
-    return f"config=$({script} {path}) && printf '%s\\n' \"$config\" | eksctl create addon -f -"
+    return f"pipe_rendered_config {script} {path} eksctl create addon -f -"
 
 
 POD_SUBNET = {"addons": [{"name": "vpc-cni", "configurationValues": "id: ${PodSubnetA}"}]}
@@ -275,4 +277,4 @@ POD_SUBNET = {"addons": [{"name": "vpc-cni", "configurationValues": "id: ${PodSu
     },
 )
 def test_a_config_that_names_stack_outputs_is_rendered_first(file, command):
-    assert file.format_eksctl("create addon") == command
+    assert file.call_eksctl("create addon").format() == command
