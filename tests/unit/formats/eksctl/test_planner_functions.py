@@ -59,7 +59,7 @@ SUCCESSES = {
     "an IPv4 client": ("admit_api_client 10.1.0.0/16", ["sg-1", ""],
                        "FromPort=443,ToPort=443,IpRanges=[{CidrIp=10.1.0.0/16}]"),
     "an IPv6 client": ("admit_api_client fd00::/8", ["sg-1", ""], "Ranges=[{CidrIpv6=fd00::/8}]"),
-    "an IPv6 rule": ("has_api_client fd00::/8", ["sg-1", ""], "Ipv6=='fd00::/8' && FromPort==`443`"),
+    "IPv6 rules": ("has_api_client fd00::/8", ["sg-1", ""], "Ipv6=='fd00::/8' && FromPort==`443`"),
     "the rules of a client": ("revoke_api_client 10.1.0.0/16", ["sg-1", "sg-1", "a\tb", ""],
                               "--group-id sg-1 --security-group-rule-ids a b"),
     "add-on values": ("clear_addon_values dns", ["a: 1", "", ""], "dns --configuration-values {}"),
@@ -94,7 +94,7 @@ FAILURES = {
                               "eksctl delete cluster --name shop"),
     "no Karpenter": ("require_karpenter", [""], "Karpenter is missing"),
     "no address": ("admit_this_host text", ["!"], ""),
-    "a failed creation": ("set_endpoints_after '-a -b' eksctl", ["!", ""], "config -a -b --approve"),
+    "failed creation": ("set_endpoints_after '-a -b' eksctl", ["!", ""], "config -a -b --approve"),
     "a failed closing": ("set_endpoints_after -a eksctl", ["", "!"], "its API is still public"),
 }  # fmt: skip
 
