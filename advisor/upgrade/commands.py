@@ -1,29 +1,15 @@
-"""A shell command of an upgrade step, and the place where it runs."""
+"""Turn the stages of an upgrade step into self-contained commands, for pasting and for JSON."""
 
 from __future__ import annotations
 
-import math
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
-from enum import StrEnum
-from typing import Final
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
 
-from advisor.formats.exporting.step_kinds import Mode, Step
-from advisor.formats.exporting.steps import as_step, name_command
+from advisor.formats.steps.blocks import list_definitions, list_step_lines
+from advisor.formats.steps.calls import Call
 from advisor.formats.steps.lines import Command
-
-
-class Host(StrEnum):
-    """Where a command runs. Commands for several nodes are repeated for one node at a time."""
-
-    WORKSTATION = "workstation"
-    MANAGEMENT_CLUSTER = "management-cluster"
-    FIRST_CONTROL_PLANE_NODE = "first-control-plane-node"
-    OTHER_CONTROL_PLANE_NODES = "other-control-plane-nodes"
-    CONTROL_PLANE_NODES = "control-plane-nodes"
-    WORKER_NODES = "worker-nodes"
-    EACH_ETCD_INSTANCE = "workstation-for-each-etcd-instance"
-    EACH_WORKER = "workstation-for-each-worker-node"
+from advisor.formats.steps.step import Mode, Procedure, Prose, Step, list_calls
+from advisor.upgrade.stages import Host, Remark, Stage, Variables
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +17,6 @@ class UpgradeCommand:
     """A shell command with an optional comment."""
 
     line: str
-    """As a ``Command``, it can name its step in a script."""
     why: str = ""
     where: Host = Host.WORKSTATION
     ends_block: bool = False
@@ -40,42 +25,49 @@ class UpgradeCommand:
     """The prose above the block that it starts."""
     is_warning: bool = False
     """Whether the user must act on ``why``, so that a script asks before the command."""
+    subject: str = field(default="", kw_only=True)
+    """The program and subcommand that ``why`` is about."""
 
 
-_CHECK_NODES: Final = Step("Check the nodes", "kubectl get nodes", Mode.UNTIL_CONFIRMED)
-CHECK_NODES: Final = UpgradeCommand(
-    as_step(_CHECK_NODES, [Command(_CHECK_NODES.command)])[0],
-    "wait until every node is Ready and runs the new version",
-    ends_block=True,
-)
-
-
-def assign_step(step: Step, commands: Iterable[UpgradeCommand]) -> Iterator[UpgradeCommand]:
-    """Yield ``commands`` as parts of ``step``, apart from those that already have a step."""
-    for command in commands:
-        line = command.line if isinstance(command.line, Command) else Command(command.line)
-        yield replace(command, line=as_step(step, [line])[0])
-
-
-def convert_steps(steps: Iterable[str]) -> list[UpgradeCommand]:
-    """Return the commands of a planner's steps. Prose between them starts a new block."""
+def list_commands(stage: Stage, variables: Variables) -> list[UpgradeCommand]:
+    """Return the commands of a stage. Each function is defined before the first step to call it."""
     commands: list[UpgradeCommand] = []
-    prose: list[str] = []
-    for line in steps:
-        if isinstance(line, Command):
-            commands.append(UpgradeCommand(line, introduction=" ".join(prose)))
-            prose = []
+    blank = UpgradeCommand("", where=stage.where)
+    pending = replace(blank, introduction=" ".join(stage.warnings))
+    for part in _list_parts(stage.steps, Procedure(variables=variables)):
+        if isinstance(part, Command):
+            commands.append(replace(pending, line=part))
+            pending = blank
+        elif isinstance(part, Remark) and part.is_review:
+            commands[-1] = replace(_add_remark(commands[-1], part), ends_block=True)
+        elif isinstance(part, Remark):
+            pending = _add_remark(pending, part)
         else:
-            prose.append(line)
             commands[-1:] = [replace(last, ends_block=True) for last in commands[-1:]]
+            pending = replace(pending, introduction=f"{pending.introduction} {part.text}".strip())
     return commands
 
 
-def chain_commands(title: str, main: str, *lines: str, why: str = "") -> UpgradeCommand:
-    """Return one command that stops at the first failure, even if it is pasted with others."""
-    return UpgradeCommand(name_command(title, main, " && ".join(lines)), why)
+def _add_remark(command: UpgradeCommand, remark: Remark) -> UpgradeCommand:
+    return replace(command, why=remark.why, subject=remark.subject, is_warning=remark.is_warning)
 
 
-def choose_timeout(minutes: float) -> str:
-    """Return twice the estimated duration, in whole hours. PDBs and slow pods prolong a roll."""
-    return f"{math.ceil(2 * minutes / 60)}h"
+def _list_parts(steps: Sequence[Step], procedure: Procedure) -> Iterator[Command | Prose]:
+    defined: set[Command] = set()
+    for step in steps:
+        definitions = list_definitions(procedure, list(list_calls([step])))
+        for part in _format_calls(step):
+            if isinstance(part, Command | Remark):
+                yield from (each for each in definitions if each not in defined)
+                defined.update(definitions)
+            yield part
+        if step.mode is Mode.UNTIL_CONFIRMED:
+            yield Prose("")  # ends the block
+
+
+def _format_calls(step: Step) -> list[Command | Prose]:
+    if step.check:
+        return [
+            each if isinstance(each, Command) else Prose(each) for each in list_step_lines(step)
+        ]
+    return [Command(part.format()) if isinstance(part, Call) else part for part in step.parts]

@@ -3,33 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Final
 
 from advisor.formats.exporting.history import build_name_pattern
-from advisor.formats.exporting.steps import as_setup
-from advisor.model.shell import quote_shell_word
-from advisor.upgrade.commands import UpgradeCommand
+from advisor.formats.steps.calls import (
+    Call,
+    Word,
+    call_function,
+    expand_variable,
+)
+from advisor.formats.steps.library import Library
+from advisor.formats.steps.step import Step
 
-_FIND_FUNCTION: Final = r"""find_node_group() {
-  [ "$(echo "$DEPLOYED" | grep -cxE "$1")" = 1 ] && echo "$DEPLOYED" | grep -xE "$1" && return
-  echo "Expected exactly one node group that matches $1. Finish applying the latest export," \
-    "or plan the upgrade from the files that are deployed." >&2
-  return 1
-}"""
+_LIBRARY: Final = Library("advisor.upgrade", "shell/deployed_names.sh")
 
 
 def look_up_deployed_names(
-    listing: str, names: Iterable[str]
-) -> tuple[list[UpgradeCommand], dict[str, str]]:
-    """Return the lookups, and the shell word that then has the deployed name for each of ``names``.
+    listing: Call, names: Iterable[str]
+) -> tuple[list[Step], dict[str, Word]]:
+    """Return any lookup, and the word that then has the deployed name for each of ``names``.
 
-    ``listing`` prints one name on each line. Run the lookups before anything is changed.
+    ``listing`` prints one name on each line. Run the lookup before anything is changed.
     """
     variables = {name: f"GROUP_{number}" for number, name in enumerate(names, 1)}
-    lines = [f"DEPLOYED=$({listing})", _FIND_FUNCTION] if variables else []
-    lines += (
-        f"{variable}=$(find_node_group {quote_shell_word(build_name_pattern(name))})"
-        for name, variable in variables.items()
+    if not variables:
+        return [], {}
+    deployed = expand_variable("DEPLOYED")
+    calls = (
+        call_function(_LIBRARY, "find_deployed_name", deployed, build_name_pattern(name), into=into)
+        for name, into in variables.items()
     )
-    commands = [UpgradeCommand(as_setup(line)) for line in lines]
-    return commands, {name: f'"${v}"' for name, v in variables.items()}
+    lookup = Step("", [replace(listing, into="DEPLOYED"), *calls])
+    return [lookup], {name: expand_variable(variable) for name, variable in variables.items()}

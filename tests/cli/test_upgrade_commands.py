@@ -15,6 +15,7 @@ from advisor.model.document import write_design
 from tests.cli.test_terraform import MAIN
 from tests.support.running_clusters import KOPS_1_30
 from tests.support.step_scripts import read_scripts
+from tests.support.tool_models.bash import list_calls
 
 pytestmark = pytest.mark.slow
 
@@ -130,7 +131,7 @@ def test_commands_for_a_design_name_the_exported_node_groups(run):
     out = read_scripts(run("upgrade", "-v", "design.yaml").out)
     commands = printed(out, "eksctl")
     names = [each[each.index("--name") + 1] for each in commands if each[1] == "nodegroup"]
-    patterns = dict(re.findall(r"(\w+)=\$\(find_node_group '(.*)'\)", out))
+    patterns = dict(re.findall(r"(\w+)=\$\(find_deployed_name \S+\s+'(.*)'\)", out))
     for name, group in zip(names, exported["managedNodeGroups"], strict=True):
         assert re.fullmatch(patterns[name.removeprefix("$")], group["name"])
     assert not [each for each in commands if "-f" in each]
@@ -139,7 +140,7 @@ def test_commands_for_a_design_name_the_exported_node_groups(run):
 def test_cluster_api_upgrades_the_control_plane_before_the_workers(run):
     run("export", "capa", "ha-kops", "-o", "capi.yaml")
     step = json.loads(run("upgrade", "capi.yaml", "--format", "json").out)["steps"][0]
-    patch, wait, read, apply = map(shlex.split, step["commands"][:4])
+    patch, wait, read, _, apply = map(shlex.split, list_calls(step["commands"])[:5])
     version = f"v{step['version']}"
     assert json.loads(patch[-1]) == {"spec": {"version": version}}
     assert f"--for=jsonpath={{.status.version}}={version}" in wait
@@ -200,7 +201,10 @@ def plan_template(run, version, node_group):
 
 def test_from_overrides_the_default_of_a_stack_parameter(run):
     step = plan_template(run, "!Ref Release", "Version: !Ref Release")["steps"][0]
-    assert "--parameter-overrides Release=1.35 --no-execute-changeset" in step["commands"][2]
+    assert (
+        "--parameter-overrides Release=1.35 --no-execute-changeset"
+        in list_calls(step["commands"])[2]
+    )
 
 
 def test_template_values_that_cannot_be_edited_are_manual_steps(run):
@@ -213,7 +217,7 @@ def test_karpenter_is_upgraded_only_after_its_cluster_is_selected_and_its_crds_a
     karpenter = "iam: {withOIDC: true}\nkarpenter: {version: 1.6.0}\n"
     Path("shop.yaml").write_text(EKSCTL % "shop" + karpenter, "utf-8")
     data = json.loads(run("upgrade", "shop.yaml", "--to", "1.35", "--format", "json").out)
-    select, *_, crds, chart = data["steps"][0]["commands"][0].split(" && ")
+    select, *_, crds, chart = data["steps"][0]["commands"][:5]
     assert select.startswith("aws eks update-kubeconfig --name shop ")
     assert crds.startswith("kubectl apply --server-side ")
     assert "--reset-then-reuse-values" in chart

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.tool_models.bash import list_calls, run_in_shell
 from tests.support.tool_models.eks import EksCluster
-from tests.support.tool_models.shell import Shell
 
 CLUSTER = """\
 provider "aws" {
@@ -104,7 +104,7 @@ def test_self_managed_group_gets_a_new_ami_and_an_instance_refresh(plan):
     data = plan(CLUSTER + AUTO_SCALING_GROUP % '"$Latest"')
     step = data["steps"][0]
     assert "optimized-ami/1.34/" in step["diff"]
-    lookup, refresh = step["commands"][2:4]
+    lookup, refresh = list_calls(step["commands"])[3:5]
     assert "--arg address aws_autoscaling_group.edge " in lookup
     assert refresh.startswith(
         'aws autoscaling start-instance-refresh --auto-scaling-group-name "$GROUP"'
@@ -251,9 +251,8 @@ resource "aws_eks_addon" "ebs" {
     data, name = plan(CLUSTER + addon), "aws-ebs-csi-driver"
     assert "+  addon_version            = null" in data["steps"][0]["diff"]
     cluster = EksCluster("shop", "eu-west-1", 35, addons={name: 33}, addon_roles={name: "arn:ebs"})
-    shell = Shell(cluster.execute)
-    for line in data["steps"][1]["commands"][2:]:
-        shell.run(line)
+    done = run_in_shell(cluster.execute, data["steps"][1]["commands"][2:])
+    assert done.code == 0, done.output
     assert (cluster.addons, list_manual(data)) == ({name: 35}, set())
 
 

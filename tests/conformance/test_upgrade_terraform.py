@@ -13,7 +13,8 @@ from advisor import api
 from advisor.actions.upgrade.steps import apply_step
 from advisor.store.designs import DesignStore
 from tests.support.opentofu import run_opentofu
-from tests.support.tool_models.shell import Shell, parse_flags, parse_minor
+from tests.support.tool_models.bash import run_in_shell
+from tests.support.tool_models.shell import parse_flags, parse_minor
 
 pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
 
@@ -108,9 +109,8 @@ def test_three_steps_upgrade_the_cluster_its_node_groups_and_its_addons(tmp_path
             result = api.plan_upgrade(cluster, to="1.35")
             assert not result.plan.manual_steps
             apply_step(cluster, result, 1, DesignStore())
-            shell = Shell(execute)
-            for command in result.commands(0):
-                shell.run(command.line)
+            done = run_in_shell(execute, [command.line for command in result.commands(0)])
+            assert done.code == 0, done.output
             versions = read_versions(eks)
             assert versions == dict.fromkeys(versions, minor)
         assert len(versions) == 10

@@ -33,9 +33,12 @@ from advisor.errors import AdvisorError, DesignError, DocumentError, ExportError
 from advisor.evaluate import Evaluation
 from advisor.formats import writing
 from advisor.formats.exporting.shell import format_command
-from advisor.formats.exporting.steps import name_command
 from advisor.formats.import_result import ValueOrigin
 from advisor.formats.input_files import InputFile
+from advisor.formats.steps.calls import (
+    call_program,
+)
+from advisor.formats.steps.step import Procedure, Step
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
@@ -48,11 +51,12 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import ApiDns, Tool
 from advisor.upgrade import RemovedApiUsage, UpgradePlan
-from advisor.upgrade.commands import UpgradeCommand
+from advisor.upgrade.commands import UpgradeCommand, list_commands
 from advisor.upgrade.evidence import BreakWithEvidence, Documents
 from advisor.upgrade.exported_addons import ExportedAddon, read_exported_addons
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.planning import resolve_target_version, validate_version
+from advisor.upgrade.stages import Stage, build_procedure, explain_call, group_into_stages
 from advisor.upgrade.tools import select_tool_upgrade
 from advisor.upgrade.tools.base import Deployment, StepChange, ToolUpgrade
 from advisor.versions import minor_version, parse_major_minor
@@ -116,7 +120,7 @@ class UpgradeResult:
     @property
     def inspection_commands(self) -> list[str]:
         """The commands in ``plan.ask``, with the names of this input and cluster filled in."""
-        cluster = quote_shell_word(self.cluster_name) + self.tool.deployment.aws_options
+        cluster = format_command(self.cluster_name, *self.tool.deployment.aws_options)
         return [
             each.replace("k8s-advisor upgrade FILE", self.upgrade_command()).replace(
                 "-name NAME", f"-name {cluster}"
@@ -136,20 +140,22 @@ class UpgradeResult:
 
     def commands(self, index: int) -> tuple[UpgradeCommand, ...]:
         """Return the commands that perform ``plan.steps[index]``."""
+        stages, variables = self._list_stages(index), self.tool.variables
+        return tuple(command for stage in stages for command in list_commands(stage, variables))
+
+    def build_procedure(self, index: int) -> Procedure:
+        """Return the steps of a script that performs ``plan.steps[index]``."""
+        return build_procedure(self._list_stages(index), self.tool.variables)
+
+    def _list_stages(self, index: int) -> list[Stage]:
         change, copies = self.changes[index], self.copies[index] if self.copies else {}
-        consent = self.tool.require_consent_to_erase(change.step)
+        first: list[Step | Stage] = [*self.tool.require_consent_to_erase(change.step)]
         if not self.source.files:  # the tool can read the copy of a single file where it is
             files = {copies.get(name, name): text for name, text in change.files.items()}
-            return (*consent, *self.tool.build_commands(replace(change, files=files)))
-        install = (
-            UpgradeCommand(
-                name_command("Copy the files of this step", "cp", format_command("cp", copy, name)),
-                "overwrites edits made since this plan",
-                is_warning=True,
-            )
-            for name, copy in copies.items()
-        )
-        return (*consent, *install, *self.tool.build_commands(change))
+            change = replace(change, files=files)
+        elif copies:
+            first.append(_install_copies(copies))
+        return list(group_into_stages([*first, *self.tool.build_steps(change)]))
 
     def diff(self, index: int, *, hide_free_text: bool = False) -> str | None:
         """Return the file changes of ``plan.steps[index]``, or ``None`` without editable files."""
@@ -245,6 +251,12 @@ def plan_design_upgrade(
     _set_running_version(evaluation.design, source, None)
     deployment = _describe_deployment(evaluation, catalog, source, to)
     return replace(_plan_steps(evaluation, parameters, source, deployment), target=to)
+
+
+def _install_copies(copies: Mapping[str, str]) -> Step:
+    first, *others = (call_program("cp", copy, name) for name, copy in copies.items())
+    parts = explain_call(first, "cp", "overwrites edits made since this plan", is_warning=True)
+    return Step("Copy the files of this step", [*parts, *others], "cp")
 
 
 def _set_running_version(design: Design, source: UpgradeSource, start: str | None) -> Design:

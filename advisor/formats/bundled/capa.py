@@ -102,6 +102,6 @@ class CapaFormat(ManifestFormat):
         return list(find_capa_replacements(before, after))
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.capa.changes import plan_rollout
+        from advisor.formats.capa.planner.own_files import plan_rollout
 
         return plan_rollout(edit)

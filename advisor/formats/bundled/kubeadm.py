@@ -92,6 +92,6 @@ class KubeadmFormat(ManifestFormat):
         return split_into_files(changed, before)
 
     def plan_rollout(self, edit: EditedFiles) -> Rollout:
-        from advisor.formats.kubeadm.changes import plan_rollout
+        from advisor.formats.kubeadm.planner.own_files import plan_rollout
 
         return plan_rollout(edit)

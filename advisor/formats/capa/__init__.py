@@ -49,8 +49,8 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
     """
     # Imported here, because reading a file does not need them.
     from advisor.formats.bundle.files import complete_export
-    from advisor.formats.capa.changes import plan_change
     from advisor.formats.capa.instructions import build_header, build_title, list_delete_steps
+    from advisor.formats.capa.planner.folder import plan_change
 
     manifests = build_manifests(design, catalog)
     draft = CapaDraft(design, catalog, WRITTEN_FOR)

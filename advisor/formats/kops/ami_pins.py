@@ -9,20 +9,17 @@ would undo an upgrade that was made elsewhere.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path, PurePath
+from pathlib import Path
 from typing import Any, Final
 
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
-from advisor.formats.exporting.steps import name_command
 from advisor.formats.kops.draft import KopsExportContext
 from advisor.formats.kops.specs import index_instance_groups
-from advisor.formats.steps.lines import Command
 from advisor.model.design import Design, is_imported
 
 PIN_SCRIPT: Final = "pin-amis.sh"
-KEEP_AMIS: Final = "Keep the running AMIs"
 _ABOUT: Final = "Records each instance group's AMI in the state store; --refresh takes the latest"
 
 
@@ -35,16 +32,6 @@ def has_floating_amis(documents: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether kops would look up the latest AMI for any instance group."""
     images = (spec.get("image") for spec in index_instance_groups(documents).values())
     return any(not image or str(image).startswith("ssm:") for image in images)
-
-
-def pin_amis_if_exported(manifest: str, *, refresh: bool = False) -> Command:
-    """Return the command that runs the script beside ``manifest``, if that is part of an export."""
-    script = quote_shell_word(f"{PurePath(manifest).parent}/{PIN_SCRIPT}")
-    call = script + " --refresh" * refresh
-    title = "Take the latest AMIs" if refresh else KEEP_AMIS
-    return name_command(
-        f"{title}, in an exported folder", call, f"if [ -f {script} ]; then {call}; fi"
-    )
 
 
 def render_pin_script(

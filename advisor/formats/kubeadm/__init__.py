@@ -53,13 +53,13 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
     """
     # Imported here, because reading a file does not need them.
     from advisor.formats.bundle.files import complete_export
-    from advisor.formats.kubeadm.changes import plan_change
     from advisor.formats.kubeadm.instructions import (
         DELETE_STEPS,
         build_header,
         build_title,
         describe_deployment,
     )
+    from advisor.formats.kubeadm.planner.folder import plan_change
 
     main, further = build_documents(design, catalog)
     draft = KubeadmDraft(design, catalog)

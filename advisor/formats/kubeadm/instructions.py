@@ -11,15 +11,12 @@ from advisor.formats.bundle.ami_updates import AmiUpdate
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.conditional_commands import RANDOM_KEY, pipe_on_success
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kubeadm import cluster as etcd
 from advisor.formats.kubeadm.cluster import (
     AUDIT_POLICY,
     ENCRYPTION,
-    OIDC_ISSUER_PLACEHOLDER,
-    uses_oidc_login,
 )
 from advisor.formats.kubeadm.deployment import (
     describe_kubeadm_deployment,
@@ -34,7 +31,21 @@ from advisor.formats.kubeadm.draft import (
     list_joinable_node_groups,
 )
 from advisor.formats.kubeadm.nodes import PATCHES, POOL_PATCH, build_node_group_kubelet_patch
+from advisor.formats.kubeadm.planner.folder import USE_ADMIN_KUBECONFIG
+from advisor.formats.kubeadm.planner.node_files import (
+    NODE_CONFIG,
+    create_encryption_key,
+    install_audit_policy,
+    install_etcd_config,
+    prepare_main_config,
+)
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import (
+    Call,
+    call_program,
+)
 from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.step import Procedure, Step
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, Tool
 from advisor.plan.node_groups import place_desired_nodes
 
@@ -47,7 +58,6 @@ _NO_INFRASTRUCTURE: Final = (
     "volumes separately, or export to cloudformation for a stack that creates them and runs "
     "kubeadm."
 )
-NODE_CONFIG = "/etc/kubernetes/kubeadm.yaml"
 _JOIN = "'$TOKEN $CA_CERT_HASH $CERTIFICATE_KEY'"
 
 
@@ -76,7 +86,7 @@ def list_creation_steps(draft: KubeadmDraft) -> list[str]:
             "/etc/kubernetes/admin.conf from the first control plane node into this folder, on a "
             "host that can reach the API and has AWS credentials:"
         ),
-        Command('export KUBECONFIG="$PWD/admin.conf"'),
+        Command(USE_ADMIN_KUBECONFIG.format()),
     ]
 
 
@@ -176,7 +186,7 @@ def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
         f"install -D -m 0644 {quote_shell_word(draft.file('etcd-kubelet'))} {unit}/kubelet.conf"
     )
     yield Command("systemctl daemon-reload && systemctl restart kubelet")
-    yield build_etcd_config_command(draft)
+    yield from _list_commands(install_etcd_config(draft))
     config = f"--config {NODE_CONFIG}"
     for certificate in ("etcd-server", "etcd-peer", "etcd-healthcheck-client"):
         yield Command(f"kubeadm init phase certs {certificate} {config}")
@@ -193,52 +203,23 @@ def _build_etcd_steps(draft: KubeadmDraft) -> Iterator[str]:
 
 def _build_first_control_plane_steps(draft: KubeadmDraft) -> Iterator[str]:
     yield f"On the first control plane node ({list_control_plane_nodes(draft.design)[0].name}):"
-    yield from build_audit_policy_install_command(draft)
+    yield from _list_commands(*install_audit_policy(draft))
     if draft.design.security.secrets_encryption:
-        yield from build_encryption_key_commands(draft)
+        yield from _list_commands(create_encryption_key(draft))
     yield from _build_init_commands(draft)
 
 
-def _build_init_commands(draft: KubeadmDraft) -> Iterator[Command]:
+def _build_init_commands(draft: KubeadmDraft) -> list[str]:
     preparation, main = prepare_main_config(draft)
-    yield from preparation
-    yield Command(f"kubeadm config validate --config {main}")
-    yield Command(f"kubeadm init --config {main} --upload-certs")
+    return _list_commands(
+        *preparation,
+        call_program("kubeadm", "config", "validate", "--config", main),
+        call_program("kubeadm", "init", "--config", main, "--upload-certs"),
+    )
 
 
-def build_etcd_config_command(draft: KubeadmDraft) -> Command:
-    """Return the command that writes an etcd node's configuration to ``NODE_CONFIG``."""
-    member = f"{quote_shell_word(draft.design.name)}-MEMBER.yaml"
-    if all(node.address for node in list_etcd_nodes(draft.design)):
-        return Command(f"cp {member} {NODE_CONFIG}")
-    address = "addresses=$(hostname -I) && ADDRESS=${addresses%% *}"
-    return Command(f"{address} envsubst '$ADDRESS' < {member} > {NODE_CONFIG}")
-
-
-def build_encryption_key_commands(draft: KubeadmDraft) -> Iterator[Command]:
-    """Yield the commands that generate the key for Secrets and install it on a node."""
-    fill = f"envsubst '$ENCRYPTION_KEY' < {quote_shell_word(draft.file('encryption'))}"
-    yield Command(f"ENCRYPTION_KEY=$(set -o pipefail; {RANDOM_KEY}) && export ENCRYPTION_KEY")
-    yield pipe_on_success(fill, f"install -D -m 0600 /dev/stdin {ENCRYPTION}")
-
-
-def prepare_main_config(draft: KubeadmDraft) -> tuple[list[Command], str]:
-    """Return the commands that fill in the main file, and the shell word for the result."""
-    main = quote_shell_word(draft.file())
-    if not uses_oidc_login(draft.design):
-        return [], main
-    url = "${OIDC_ISSUER_URL:?set it to the URL of your identity provider}"
-    return [
-        Command(f'sed "s|{OIDC_ISSUER_PLACEHOLDER}|{url}|" {main} > {NODE_CONFIG}')
-    ], NODE_CONFIG
-
-
-def build_audit_policy_install_command(draft: KubeadmDraft) -> Iterator[str]:
-    """Yield the command that installs the audit policy on a node, if the design has one."""
-    if draft.design.security.audit_log:
-        yield Command(
-            f"install -D -m 0600 {quote_shell_word(draft.file('audit-policy'))} {AUDIT_POLICY}"
-        )
+def _list_commands(*calls: Call) -> list[str]:
+    return list_pasted_lines(Procedure([Step("", calls)]))
 
 
 def _build_control_plane_join_steps(draft: KubeadmDraft) -> Iterator[str]:
@@ -265,7 +246,7 @@ def _build_control_plane_join_steps(draft: KubeadmDraft) -> Iterator[str]:
         yield Detail(
             f"Copy {ENCRYPTION} from the first control plane node. All nodes need the same key."
         )
-    yield from build_audit_policy_install_command(draft)
+    yield from _list_commands(*install_audit_policy(draft))
     yield Command(
         f"envsubst {_JOIN} < {quote_shell_word(draft.file('control-plane'))} > {NODE_CONFIG}"
     )

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.actions.upgrade.plan import UpgradeResult
-from advisor.formats.exporting.conditional_commands import run_for_each
 from advisor.formats.exporting.shell import format_option
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import Tool
@@ -15,6 +14,17 @@ from advisor.versions import parse_major_minor
 
 _MINUTES_PER_VOLUME = (15, 30)
 _FIRST_WITH_BACKUPS = "1.12"
+_SNAPSHOT_ETCD_VOLUMES = (
+    (
+        "found=$(aws ec2 describe-volumes --query 'Volumes[].VolumeId' --output text "
+        "--filters Name=tag-key,Values=k8s.io/etcd/main,k8s.io/etcd/events)"
+    ),
+    # zsh does not split $found. In parentheses, exit ends only the loop.
+    (
+        '(for volume in $(echo "$found"); do '
+        'aws ec2 create-snapshot --volume-id "$volume" || exit; done)'
+    ),
+)
 _DELETION_NOTES = {
     Tool.TERRAFORM: "Run this in the old root module, with its variables. Then apply it.",
     Tool.KUBEADM: "Run this on each node. Then delete the instances, volumes and load balancers.",
@@ -157,12 +167,7 @@ def _build_risk_and_backup_phases(
     saved = ["kubectl get all,cm,secret,pvc,pv,ing,sa -A -o yaml > before.yaml"]
     if plan.kops:
         saved = [
-            run_for_each(
-                "volume",
-                "aws ec2 describe-volumes --query 'Volumes[].VolumeId' --output text "
-                "--filters Name=tag-key,Values=k8s.io/etcd/main,k8s.io/etcd/events",
-                'aws ec2 create-snapshot --volume-id "$volume"',
-            ),
+            *_SNAPSHOT_ETCD_VOLUMES,
             *saved,
             f"kops get --name {quote_shell_word(cluster)} -o yaml > cluster-before.yaml",
         ]

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from advisor.formats.exporting.command_blocks import format_block, separate_blocks
-from advisor.formats.exporting.steps import ListedStep
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.summary import ListedStep
 from advisor.report.check.ci_results import strip_control_characters
 from advisor.report.document import Block, CodeBlock, ListBlock, Section
 

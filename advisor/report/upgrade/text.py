@@ -8,19 +8,20 @@ from functools import partial
 from pathlib import PurePath
 
 from advisor.actions.upgrade.plan import UpgradeResult
-from advisor.formats.exporting.step_script import (
-    ENTER_OWN_FOLDER,
-    check_account,
-    quote_script_path,
-    render_step_script,
-)
-from advisor.formats.exporting.steps import needs_script, summarize_steps
+from advisor.formats.exporting.script_setup import ENTER_OWN_FOLDER, check_account
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.scripts import render_single_script
+from advisor.formats.steps.summary import (
+    list_notice_texts,
+    needs_script,
+    quote_script_path,
+    summarize_steps,
+)
 from advisor.report.document import CodeBlock, ListBlock, Section
 from advisor.report.document_markdown import render_section
 from advisor.report.layout.details import append_details, omit_repeats
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style
-from advisor.report.upgrade.commands import list_script_lines, list_shown_steps, list_steps
+from advisor.report.upgrade.commands import list_shown_steps, list_steps
 from advisor.report.upgrade.migration import list_migration_phases
 from advisor.report.upgrade.overview import summarize_upgrade
 from advisor.report.upgrade.preparation import build_preparation_sections
@@ -71,11 +72,11 @@ def render_step_folder(result: UpgradeResult, stems: Sequence[str]) -> dict[str,
     preparation += check_account(result.plan.design)
 
     def show(position: int) -> Iterable[str]:
-        lines, name = list(list_script_lines(result.commands(position))), f"{stems[position]}.sh"
-        if not needs_script(lines):
+        procedure, path = result.build_procedure(position), PurePath(f"{stems[position]}.sh")
+        if not needs_script(procedure):
             return _list_blocks(result, position)
-        scripts[PurePath(name).name] = render_step_script(lines, preparation)
-        return summarize_steps(lines, quote_script_path(PurePath(name)))
+        scripts[path.name] = render_single_script(procedure, preparation)
+        return [*list_notice_texts(procedure), *summarize_steps(procedure, quote_script_path(path))]
 
     readme = _render_markdown(result, show)
     return {**scripts, "README.md": readme}

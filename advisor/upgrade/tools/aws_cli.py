@@ -7,14 +7,23 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from advisor.formats.aws.default_ami import LAST_AL2_VERSION
-from advisor.formats.exporting.steps import as_setup, name_command
+from advisor.formats.exporting.cluster_steps.common import COMMON
 from advisor.formats.reader_context import get_nested
-from advisor.model.shell import quote_shell_word
+from advisor.formats.steps.calls import (
+    Call,
+    Expansion,
+    call_function,
+    expand_variable,
+)
+from advisor.formats.steps.step import Step
 from advisor.upgrade.addons import choose_addon_build
-from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.inventory import Component, ComponentKind
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+    Variables,
+)
 from advisor.upgrade.tools.base import (
     AL2023_AMI_TYPES,
     REPLACES_AL2_AND_LIMITS_IMDS,
@@ -28,6 +37,11 @@ _Arguments = Mapping[str, Any]
 
 _STACK_TAG: Final = "aws:cloudformation:stack-name"
 _LATEST: Final = "$Latest"
+_NEW_VERSION: Final = "TEMPLATE_VERSION"
+_SET_POLICY_VERSION: Final = (
+    ".AutoScalingGroups[0].MixedInstancesPolicy | "
+    ".LaunchTemplate.LaunchTemplateSpecification |= {LaunchTemplateId, Version: $version}"
+)
 _AL2023_SUFFIX: Final = "-al2023"
 _MAX_NAME_LENGTH: Final = 63
 _ASK_FOR_AMI: Final = (
@@ -42,7 +56,11 @@ class AwsCliUpgrade(ToolUpgrade):
         super().__init__(deployment)
         self._cluster = next(iter(self._list("aws_eks_cluster")), {})
         name = self._cluster.get("name", deployment.name)
-        self._eks = EksCommands(quote_shell_word(name), deployment.aws_options)
+        self._eks = EksCommands(name, deployment.aws_options)
+
+    @property
+    def variables(self) -> Variables:
+        return {"CLUSTER": self._eks.cluster, **super().variables}
 
     def _list(self, resource_type: str) -> list[_Arguments]:
         resources = self.deployment.design.origin.resources
@@ -83,13 +101,13 @@ class AwsCliUpgrade(ToolUpgrade):
             name, version = addon["addon_name"], addon.get("addon_version", "")
             yield Component(ComponentKind.ADDON, name, "Each step updates it.", version)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         step, eks = change.step, self._eks
         minor = step.rung.end
         if step.number == 1:
             yield from self._step_vpc_cni(step)
         if not step.rung.stop:
-            yield from eks.upgrade_control_plane(minor)
+            yield eks.upgrade_control_plane(minor)
         for group in self._list("aws_eks_node_group"):
             if not self.has_local_data(group["node_group_name"]):
                 yield from self._upgrade_managed_group(group, step)
@@ -97,14 +115,14 @@ class AwsCliUpgrade(ToolUpgrade):
             is_manual = not group.get("launch_template") or self.has_local_data(group["name"])
             if not (is_manual or step.rung.stop):
                 yield from self._upgrade_auto_scaling_group(group, step)
-        for addon in () if step.rung.stop else self._list("aws_eks_addon"):
-            has_role = "service_account_role_arn" in addon
-            yield from eks.upgrade_addon(addon["addon_name"], minor, has_role=has_role)
+        addons = () if step.rung.stop else self._list("aws_eks_addon")
+        roles = {each["addon_name"]: "service_account_role_arn" in each for each in addons}
+        yield from eks.upgrade_addons(roles, minor)
         if self._list("aws_eks_fargate_profile"):
-            yield from eks.restart_fargate_pods()
+            yield eks.restart_fargate_pods()
         yield CHECK_NODES
 
-    def _step_vpc_cni(self, step: Step) -> Iterator[UpgradeCommand]:
+    def _step_vpc_cni(self, step: PlanStep) -> Iterator[Step]:
         minor = step.rung.start
         for addon in self._list("aws_eks_addon"):
             name, installed = addon["addon_name"], addon.get("addon_version", "")
@@ -113,21 +131,20 @@ class AwsCliUpgrade(ToolUpgrade):
                 has_role = "service_account_role_arn" in addon
                 yield from self._eks.step_vpc_cni(installed, newest, minor, has_role=has_role)
 
-    def _upgrade_managed_group(self, group: _Arguments, step: Step) -> Iterator[UpgradeCommand]:
+    def _upgrade_managed_group(self, group: _Arguments, step: PlanStep) -> Iterator[Step]:
         name, minor = group["node_group_name"], step.rung.end
         if _is_replaceable(group) and self.deployment.is_al2_replaced_by(step.rung):
             yield from self._upgrade_al2_group(group, step)
         elif group.get("ami_type") == "CUSTOM" and group.get("launch_template"):
             if not step.rung.stop:
-                yield from self._create_template_version(name, group["launch_template"], step)
-                template = quote_shell_word(group["launch_template"]["id"])
-                yield from self._eks.upgrade_node_group(
-                    name, f'--launch-template id={template},version="$TEMPLATE_VERSION"'
-                )
+                yield self._create_template_version(name, group["launch_template"], step)
+                prefix = f"id={group['launch_template']['id']},version="
+                template = expand_variable(_NEW_VERSION, prefix)
+                yield self._eks.upgrade_node_group(name, "--launch-template", template)
         elif group.get("version") != minor and _has_ami(group, minor):
-            yield from self._eks.upgrade_node_group(name, f"--kubernetes-version {minor}")
+            yield self._eks.upgrade_node_group(name, "--kubernetes-version", minor)
 
-    def _upgrade_al2_group(self, group: _Arguments, step: Step) -> Iterator[UpgradeCommand]:
+    def _upgrade_al2_group(self, group: _Arguments, step: PlanStep) -> Iterator[Step]:
         old = group["node_group_name"]
         new = old[: _MAX_NAME_LENGTH - len(_AL2023_SUFFIX)] + _AL2023_SUFFIX
         # If the control plane is already past Amazon Linux 2, the group is replaced in the stop.
@@ -137,55 +154,47 @@ class AwsCliUpgrade(ToolUpgrade):
                 AL2023_AMI_TYPES[group["ami_type"]],
                 group["scaling_config"]["max_size"],
             )
-            yield from self._eks.replace_node_group(
-                old, new, ami_type, size, self.deployment.catalog
-            )
+            yield self._eks.replace_node_group(old, new, ami_type, size, self.deployment.catalog)
         else:
-            yield from self._eks.upgrade_node_group(new, f"--kubernetes-version {step.rung.end}")
+            yield self._eks.upgrade_node_group(new, "--kubernetes-version", step.rung.end)
 
-    def _upgrade_auto_scaling_group(
-        self, group: _Arguments, step: Step
-    ) -> Iterator[UpgradeCommand]:
-        name, template = quote_shell_word(group["name"]), group["launch_template"]
-        yield from self._create_template_version(group["name"], template, step)
+    def _upgrade_auto_scaling_group(self, group: _Arguments, step: PlanStep) -> Iterator[Step]:
+        name, template = group["name"], group["launch_template"]
+        yield self._create_template_version(name, template, step)
         if template.get("version") != _LATEST:
-            new = f'LaunchTemplateId={quote_shell_word(template["id"])},Version="$TEMPLATE_VERSION"'
-            option = f"--launch-template {new}"
-            if group.get("mixed_instances_policy"):
-                # The whole policy is sent back, so that its instance types stay as they are.
-                lookup = as_setup(
-                    "GROUP=$(aws autoscaling describe-auto-scaling-groups "
-                    f"--auto-scaling-group-names {name}{self._eks.options} --output json) && "
-                    'POLICY=$(printf %s "$GROUP" | jq '
-                    '--arg version "$TEMPLATE_VERSION" '
-                    "'.AutoScalingGroups[0].MixedInstancesPolicy | "
-                    ".LaunchTemplate.LaunchTemplateSpecification |= "
-                    "{LaunchTemplateId, Version: $version}')"
-                )
-                yield UpgradeCommand(lookup)
-                option = '--mixed-instances-policy "$POLICY"'
-            main = f"aws autoscaling update-auto-scaling-group --auto-scaling-group-name {name}"
-            update = f"{main} {option}{self._eks.options}"
-            yield UpgradeCommand(name_command("Use the new launch template version", main, update))
-        yield from self._eks.refresh_instances(name)
+            main = "aws autoscaling update-auto-scaling-group"
+            yield Step(f"Use that version for {name}", self._use_new_version(group), main)
+        yield self._eks.refresh_instances(name)
 
-    def _create_template_version(
-        self, group: str, template: _Arguments, step: Step
-    ) -> Iterator[UpgradeCommand]:
+    def _use_new_version(self, group: _Arguments) -> list[Call]:
+        name, call_aws = group["name"], self._eks.call_aws
+        update = ("autoscaling update-auto-scaling-group", "--auto-scaling-group-name", name)
+        if not group.get("mixed_instances_policy"):
+            prefix = f"LaunchTemplateId={group['launch_template']['id']},Version="
+            return [call_aws(*update, "--launch-template", expand_variable(_NEW_VERSION, prefix))]
+        # The whole policy is sent back, so that its instance types stay as they are.
+        describe = ("autoscaling describe-auto-scaling-groups", "--auto-scaling-group-names", name)
+        edit = ("jq", "--arg", "version", expand_variable(_NEW_VERSION), _SET_POLICY_VERSION)
+        return [
+            call_aws(*describe, "--output", "json", into="GROUP"),
+            call_function(COMMON, "pipe_text", expand_variable("GROUP"), *edit, into="POLICY"),
+            call_aws(*update, "--mixed-instances-policy", expand_variable("POLICY")),
+        ]
+
+    def _create_template_version(self, group: str, template: _Arguments, step: PlanStep) -> Step:
         # Every step copies the version that is in use today, because only its AMI changes.
-        source = quote_shell_word(str(template.get("version", "$Default")))
+        source = str(template.get("version", "$Default"))
         # The name includes the version, so that the AMI of the previous step is not used again.
         ami = re.sub(r"[^A-Z0-9]", "_", f"AMI_{group}_{step.rung.end}".upper())
-        create = name_command(
-            f"Create a launch template version for {group}",
-            "aws ec2 create-launch-template-version",
-            "TEMPLATE_VERSION=$(aws ec2 create-launch-template-version --launch-template-id "
-            f"{quote_shell_word(template['id'])} --source-version {source} "
-            f'--launch-template-data ImageId="${{{ami}:?set it to the new AMI ID}}"'
-            f"{self._eks.options} "
-            "--query LaunchTemplateVersion.VersionNumber --output text)",
+        command = "ec2 create-launch-template-version"
+        create = self._eks.call_aws(
+            *(command, "--launch-template-id", template["id"], "--source-version", source),
+            "--launch-template-data",
+            Expansion(f'ImageId="${{{ami}:?set it to the new AMI ID}}"'),
+            query="LaunchTemplateVersion.VersionNumber",
+            into=_NEW_VERSION,
         )
-        yield UpgradeCommand(create)
+        return Step(f"Create a launch template version for {group}", [create], f"aws {command}")
 
 
 def _is_replaceable(group: _Arguments) -> bool:

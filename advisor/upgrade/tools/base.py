@@ -17,20 +17,19 @@ from advisor.formats.aws.default_ami import (
     LAST_AL2_VERSION,
     is_default_ami_unknown,
 )
+from advisor.formats.exporting.cluster_steps.guards import require_erasing_consent
 from advisor.formats.exporting.local_volumes import (
-    REQUIRE_CONSENT,
     describe_erased_volumes,
     list_groups_with_volumes,
 )
-from advisor.formats.exporting.shell import format_option
 from advisor.formats.input_files import InputFile
+from advisor.formats.steps.step import Step
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.upgrade.addons import has_known_builds
-from advisor.upgrade.commands import UpgradeCommand, convert_steps
 from advisor.upgrade.evidence import Documents, Place
 from advisor.upgrade.exported_addons import ExportedAddon, describe_exported_addon
 from advisor.upgrade.inventory import (
@@ -42,7 +41,11 @@ from advisor.upgrade.inventory import (
     match_pool_name,
 )
 from advisor.upgrade.local_disks import find_disk_losses, mark_manual_groups
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    Stage,
+    Variables,
+)
 from advisor.upgrade.version_path import UpgradeHop
 from advisor.versions import parse_major_minor
 
@@ -94,11 +97,16 @@ class Deployment:
     """What the install script beside the input installs."""
 
     @property
-    def aws_options(self) -> str:
-        """The AWS CLI options that select the account and, if the input states it, the Region."""
-        known = not is_assumed(self.design.origin.assumed, "placement.region")
-        region = format_option("region", self.design.placement.region if known else "")
-        return region + format_option("profile", self.aws_profile)
+    def region(self) -> str:
+        """The cluster's Region; empty if the input does not set it."""
+        is_known = not is_assumed(self.design.origin.assumed, "placement.region")
+        return self.design.placement.region if is_known else ""
+
+    @property
+    def aws_options(self) -> tuple[str, ...]:
+        """The AWS CLI options that select the account and any Region."""
+        region = ("--region", self.region) if self.region else ()
+        return (*region, "--profile", self.aws_profile) if self.aws_profile else region
 
     @property
     def outlives_al2(self) -> bool:
@@ -128,7 +136,7 @@ class Deployment:
 class StepChange:
     """What one step does to the tool's configuration."""
 
-    step: Step
+    step: PlanStep
     before: Documents = ()
     after: Documents = ()
     files: Mapping[str, str] = field(default_factory=dict)
@@ -199,10 +207,11 @@ class ToolUpgrade(ABC):
         left_out -= {match_pool_name(design, name) for name in self.explain_forced_replacements()}
         return [name for name in groups if name not in left_out]
 
-    def require_consent_to_erase(self, step: Step) -> list[UpgradeCommand]:
-        """Return the command that stops a step that erases local volumes; none for other steps."""
+    def require_consent_to_erase(self, step: PlanStep) -> list[Stage]:
+        """Return the guard of a step that erases local volumes; none for other steps."""
         groups = self.list_erased_groups() if step.rung.nodes else []
-        return convert_steps([*describe_erased_volumes(groups), REQUIRE_CONSENT]) if groups else []
+        warnings = describe_erased_volumes(groups)
+        return [Stage([require_erasing_consent()], warnings=warnings)] if groups else []
 
     def estimate_rollout_minutes(self, group: str) -> float:
         """Return how long it takes to replace the nodes of an EKS group; 0 if that is unknown."""
@@ -230,12 +239,12 @@ class ToolUpgrade(ABC):
         """List the node groups, add-ons and charts that the tool manages."""
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterable[DocumentEdit]:
         """List the edits that set the step's versions. ``al2023`` replaces Amazon Linux 2 too."""
         return ()
 
-    def edit_files(self, steps: Sequence[Step]) -> Iterable[Mapping[str, str]]:
+    def edit_files(self, steps: Sequence[PlanStep]) -> Iterable[Mapping[str, str]]:
         """List the text of the files after each step, for a tool whose files are not YAML.
 
         Raises:
@@ -243,13 +252,21 @@ class ToolUpgrade(ABC):
         """
         return ()
 
-    def list_risks(self, step: Step) -> Iterable[str]:
+    def list_risks(self, step: PlanStep) -> Iterable[str]:
         """List the effects of a step from ``edit_files`` that its diff does not show."""
         return ()
 
+    @property
+    def variables(self) -> Variables:
+        """What the library functions of the steps read."""
+        return {"REGION": self.deployment.region, "CLI_PROFILE": self.deployment.aws_profile}
+
     @abstractmethod
-    def build_commands(self, change: StepChange) -> Iterable[UpgradeCommand]:
-        """List the commands that roll out a step whose edits have been made."""
+    def build_steps(self, change: StepChange) -> Iterable[Step | Stage]:
+        """List what rolls out a step whose edits have been made.
+
+        A ``Step`` outside any ``Stage`` runs on the workstation.
+        """
 
 
 def set_value(place: Place, value: Any) -> DocumentEdit:

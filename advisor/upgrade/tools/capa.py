@@ -4,28 +4,31 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from typing import Any, Final
 
-from advisor.formats.capa.changes import APPLY_MANIFESTS, describe_cluster, remove_replaced_groups
-from advisor.formats.capa.worker_changes import (
-    WORKER_KINDS,
-    apply_manifests,
-    format_eks_name,
-    list_kept_groups,
-)
-from advisor.formats.exporting.shell import format_option
-from advisor.formats.exporting.steps import as_step, name_command
+from advisor.formats.capa.planner.own_files import list_chosen_counts, plan_edit
+from advisor.formats.capa.planner.steps import ClusterState, build_variables, wait_for_machines
+from advisor.formats.capa.planner.worker_groups import WORKER_KINDS, find_eks_name
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.calls import (
+    Expansion,
+    Word,
+    call_program,
+    format_word,
+)
+from advisor.formats.steps.step import Step
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
-from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import Host, UpgradeCommand, convert_steps
 from advisor.upgrade.deployed_names import look_up_deployed_names
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents
 from advisor.upgrade.inventory import Component, ComponentKind
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    Host,
+    Stage,
+    Variables,
+)
 from advisor.upgrade.tools.base import (
     AL2023_AMI_TYPES,
     MINOR_VERSION,
@@ -42,9 +45,11 @@ _Object = Mapping[str, Any]
 
 _CONTROL_PLANES: Final = ("KubeadmControlPlane", "AWSManagedControlPlane")
 _MANAGED_POOL: Final = "AWSManagedMachinePool"
-_LIST_MACHINE_POOLS: Final = (
-    "kubectl get machinepools --no-headers --output custom-columns=NAME:.metadata.name"
+_LIST_MACHINE_POOLS: Final = call_program(
+    *("kubectl", "get", "machinepools", "--no-headers"),
+    *("--output", "custom-columns=NAME:.metadata.name"),
 )
+_UNKNOWN_CLUSTER: Final = Expansion('"${CLUSTER:?set it to the EKS cluster}"')
 _NEW_TEMPLATE: Final = "apply it together with the version. An AWSMachineTemplate needs a new name"
 
 
@@ -88,7 +93,7 @@ class ClusterApiUpgrade(ToolUpgrade):
         return describe_pinned_addon(name, pinned, setting, is_raised=True)
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
         minor = step.rung.end
         # Machines need a full version. EKS ignores the patch number.
@@ -111,14 +116,17 @@ class ClusterApiUpgrade(ToolUpgrade):
                 if build := choose_addon_build(name, pinned, minor, self.deployment.catalog):
                     yield set_value((i, "spec", "addons", j, "version"), build)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        for command in self._build_management_commands(change):
-            yield replace(command, where=Host.MANAGEMENT_CLUSTER)
-        if any(each.get("kind") == "AWSFargateProfile" for each in change.after):
-            cluster = format_eks_name(change.after)
-            yield from EksCommands(cluster, self.deployment.aws_options).restart_fargate_pods()
+    @property
+    def variables(self) -> Variables:
+        return {**build_variables(self.deployment.documents), **super().variables}
 
-    def _build_management_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step | Stage]:
+        yield Stage(list(self._build_management_steps(change)), Host.MANAGEMENT_CLUSTER)
+        if any(each.get("kind") == "AWSFargateProfile" for each in change.after):
+            cluster = find_eks_name(change.after) or _UNKNOWN_CLUSTER
+            yield EksCommands(cluster, self.deployment.aws_options).restart_fargate_pods()
+
+    def _build_management_steps(self, change: StepChange) -> Iterator[Step]:
         pairs = [
             (old, new) for old, new in zip(change.before, change.after, strict=True) if old != new
         ]
@@ -129,29 +137,18 @@ class ClusterApiUpgrade(ToolUpgrade):
         # Applying all objects at once would let a MachinePool start nodes that are too new.
         for old, new in pairs:
             if new["kind"] in _CONTROL_PLANES and not change.step.rung.stop:
-                yield _build_patch_command(old, new)
-                yield _build_wait_command(new)
+                yield _patch_object(old, new)
+                yield _wait_for_version(new)
         if change.files:
-            files = list(map(quote_shell_word, change.files))
-            kept = list_kept_groups(change.before, change.after)
-            *reading, apply = as_step(APPLY_MANIFESTS, apply_manifests(files, kept))
-            yield from convert_steps(reading)
-            yield UpgradeCommand(apply, "upgrades the workers and add-ons")
-        else:
-            for old, new in pairs:
-                if new["kind"] in WORKER_KINDS:
-                    yield _build_patch_command(old, new, deployed.get(_get_name(new), ""))
-        deployment = self.deployment
-        yield UpgradeCommand(
-            describe_cluster(deployment.name, change.after),
-            "wait until every machine is ready and up to date",
-            ends_block=True,
-        )
-        yield from convert_steps(
-            remove_replaced_groups(
-                change.before, change.after, deployment.catalog, deployment.aws_options
-            )
-        )
+            chosen = list_chosen_counts(change.before, change.after)
+            state = ClusterState(change.after, list(change.files), chosen)
+            plan = plan_edit(change.before, state, self.deployment.catalog)
+            yield from (*plan.apply, *plan.clean_up)
+            return
+        for old, new in pairs:
+            if new["kind"] in WORKER_KINDS:
+                yield _patch_object(old, new, deployed.get(_get_name(new), ""))
+        yield wait_for_machines(self.deployment.name, change.after)
 
 
 def _build_ami_edits(index: int, spec: _Object, *, al2023: bool) -> Iterator[DocumentEdit]:
@@ -191,25 +188,22 @@ def _has_custom_ami(owner: _Object, documents: Documents) -> bool:
     )
 
 
-def _format_namespace(document: _Object) -> str:
-    return format_option("namespace", str(get_nested(document, "metadata", "namespace") or ""))
-
-
-def _format_object(document: _Object, name_word: str = "") -> str:
+def _select_object(document: _Object, name: Word = "") -> tuple[Word, ...]:
     """Name an object with the API version of its manifest, which decides the shape of a patch."""
     group, _, version = str(document.get("apiVersion")).partition("/")
-    resource = quote_shell_word(f"{document['kind'].lower()}s.{version}.{group}/")
-    name = name_word or quote_shell_word(_get_name(document))
-    return resource + name + _format_namespace(document)
+    resource = format_word(f"{document['kind'].lower()}s.{version}.{group}/")
+    subject = Expansion(resource + format_word(name or _get_name(document)))
+    namespace = get_nested(document, "metadata", "namespace")
+    return (subject, "--namespace", str(namespace)) if namespace else (subject,)
 
 
-def _build_patch_command(old: _Object, new: _Object, name_word: str = "") -> UpgradeCommand:
+def _patch_object(old: _Object, new: _Object, name: Word = "") -> Step:
     # Add-on builds for the new version can be installed only after the control plane runs it.
     specs = ({**each.get("spec", {}), "addons": None} for each in (old, new))
-    patch = quote_shell_word(json.dumps({"spec": _compute_merge_patch(*specs)}))
-    main = f"kubectl patch {_format_object(new, name_word)}"
+    patch = json.dumps({"spec": _compute_merge_patch(*specs)})
+    main = call_program("kubectl", "patch", *_select_object(new, name))
     title = f"Upgrade {new['kind']} {_get_name(new)}"
-    return UpgradeCommand(name_command(title, main, f"{main} --type merge -p {patch}"))
+    return Step(title, [main.extend("--type", "merge", "-p", patch)], main.format())
 
 
 def _compute_merge_patch(old: Any, new: Any) -> Any:
@@ -220,12 +214,10 @@ def _compute_merge_patch(old: Any, new: Any) -> Any:
     return {key: _compute_merge_patch(old.get(key), new.get(key)) for key in changed}
 
 
-def _build_wait_command(control_plane: _Object) -> UpgradeCommand:
+def _wait_for_version(control_plane: _Object) -> Step:
     version = control_plane["spec"]["version"]
     if control_plane["kind"] == "AWSManagedControlPlane":
         version = minor_version(version)  # as EKS reports it, for a patch number of 0
-    wait = (
-        f"kubectl wait {_format_object(control_plane)} "
-        f"--for=jsonpath='{{.status.version}}'={version} --timeout=90m"
-    )
-    return UpgradeCommand(name_command("Wait for the control plane", "kubectl wait", wait))
+    options = (f"--for=jsonpath={{.status.version}}={version}", "--timeout=90m")
+    wait = call_program("kubectl", "wait", *_select_object(control_plane), *options)
+    return Step("Wait for the control plane", [wait], "kubectl wait")

@@ -11,34 +11,34 @@ from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.resources import AwsResource
-from advisor.formats.aws.writing.change_sets import (
-    CLUSTER_STACK,
-    Stack,
-    find_changed_defaults,
-    look_up_stack,
-)
-from advisor.formats.cloudformation.changes import (
-    describe_review,
-    preview_update,
+from advisor.formats.aws.writing.stack_steps import CLUSTER_STACK, Stack, look_up_stack
+from advisor.formats.cloudformation.planner.template_update import (
+    plan_template_edit,
     replaces_own_instances,
 )
 from advisor.formats.cloudformation.reading.template import TemplateSet
+from advisor.formats.cloudformation.stack_update import find_changed_defaults
 from advisor.formats.cloudformation.version_sources import (
     find_image_sources,
     find_value_sources,
 )
-from advisor.formats.exporting.steps import as_setup
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.calls import (
+    Expansion,
+    expand_variable,
+)
+from advisor.formats.steps.step import Step
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand, convert_steps
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents, Place
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import FOLLOWS_CLUSTER
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+)
 from advisor.upgrade.tools.base import (
     AL2023_AMI_TYPES,
     MINOR_VERSION,
@@ -66,7 +66,7 @@ class CloudFormationUpgrade(ToolUpgrade):
         self._cluster = self._templates.find_by_type(EKS_CLUSTER)[0]
         self._options = deployment.aws_options
         name = _get_fixed_name(self._cluster, "Name")
-        self._eks = EksCommands(quote_shell_word(name) if name else '"$CLUSTER"', self._options)
+        self._eks = EksCommands(name or expand_variable("CLUSTER"), self._options)
 
     def list_components(self) -> Iterator[Component]:
         templates, deployment = self._templates, self.deployment
@@ -132,7 +132,7 @@ class CloudFormationUpgrade(ToolUpgrade):
         groups = self._templates.find_by_type(NODEGROUP, AUTO_SCALING_GROUP)
         return {_name_group(g): FOLLOWS_CLUSTER for g in groups if self._shares_version(g)}
 
-    def _is_unchanged_by(self, step: Step, logical_id: str) -> bool:
+    def _is_unchanged_by(self, step: PlanStep, logical_id: str) -> bool:
         """Return whether ``step`` is a stop that a node group is known not to need."""
         return step.rung.stop and any(
             set(_list_minor_versions(self._templates, group)) == {step.rung.end}
@@ -141,7 +141,7 @@ class CloudFormationUpgrade(ToolUpgrade):
         )
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
         templates, minor = _read_templates(documents), step.rung.end
         cluster = templates.find_by_type(EKS_CLUSTER)[0]
@@ -176,29 +176,28 @@ class CloudFormationUpgrade(ToolUpgrade):
                 yield DocumentEdit(EditOperation.REMOVE, version.stated)
         yield from _build_value_edits(documents, values)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         templates, first = _read_templates(change.after), self._cluster.document
         addons = [each for each in templates.find_by_type(_ADDON) if not each.get("AddonVersion")]
         has_fargate = bool(templates.find_by_type(_FARGATE_PROFILE))
         vpc_cni = list(self._step_vpc_cni(change))
         if cluster_name := _get_fixed_name(self._cluster, "Name"):
-            yield UpgradeCommand(look_up_stack(cluster_name, self._options))
+            yield Step("", [look_up_stack(cluster_name, self._options)])
         elif addons or has_fargate or vpc_cni:
-            yield self._build_lookup_command("CLUSTER", self._cluster)
+            yield self._look_up_name("CLUSTER", self._cluster)
         yield from vpc_cni
         for index in sorted(range(len(change.after)), key=lambda each: each != first):
             if change.before[index] != change.after[index] or index == first:
-                yield from self._build_deploy_commands(change, index)
+                yield from self._deploy_template(change, index)
         yield from self._refresh_instances(templates, change.step)
-        for addon in () if change.step.rung.stop else addons:
-            if name := addon.get("AddonName").nonempty_text():
-                minor = change.step.rung.end
-                yield from self._eks.upgrade_addon(name, minor, has_role=_has_role(addon))
+        roles = {name: _has_role(a) for a in addons if (name := a.get("AddonName").nonempty_text())}
+        if not change.step.rung.stop:
+            yield from self._eks.upgrade_addons(roles, change.step.rung.end)
         if has_fargate:
-            yield from self._eks.restart_fargate_pods()
+            yield self._eks.restart_fargate_pods()
         yield CHECK_NODES
 
-    def _refresh_instances(self, templates: TemplateSet, step: Step) -> Iterator[UpgradeCommand]:
+    def _refresh_instances(self, templates: TemplateSet, step: PlanStep) -> Iterator[Step]:
         for group in templates.find_by_type(AUTO_SCALING_GROUP):
             if (
                 replaces_own_instances(group.tree)
@@ -207,10 +206,10 @@ class CloudFormationUpgrade(ToolUpgrade):
             ):
                 continue
             if _find_node_version_sources(templates, group) is not None:
-                yield self._build_lookup_command("GROUP", group)
-                yield from self._eks.refresh_instances('"$GROUP"')
+                yield self._look_up_name("GROUP", group)
+                yield self._eks.refresh_instances(expand_variable("GROUP"))
 
-    def _step_vpc_cni(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def _step_vpc_cni(self, change: StepChange) -> Iterator[Step]:
         minor = change.step.rung.start
         for addon in _read_templates(change.before).find_by_type(_ADDON):
             pinned = addon.get("AddonVersion").nonempty_text() or ""
@@ -225,24 +224,23 @@ class CloudFormationUpgrade(ToolUpgrade):
     def _name_stack(self, document: int) -> Stack:
         """Return a template's stack. An unset variable stops its commands."""
         variable = f"STACK_{document + 1}"
-        other = f'"${{{variable}:?set {variable} to the stack of this template}}"'
+        other = Expansion(f'"${{{variable}:?set {variable} to the stack of this template}}"')
         return Stack(CLUSTER_STACK if document == self._cluster.document else other, self._options)
 
-    def _build_lookup_command(self, variable: str, resource: AwsResource) -> UpgradeCommand:
-        lookup = self._name_stack(resource.document).run(
-            "describe-stack-resource",
-            f"--logical-resource-id {quote_shell_word(resource.name)} "
-            "--query StackResourceDetail.PhysicalResourceId --output text",
+    def _look_up_name(self, variable: str, resource: AwsResource) -> Step:
+        lookup = self._name_stack(resource.document).call(
+            *("describe-stack-resource", "--logical-resource-id", resource.name),
+            *("--query", "StackResourceDetail.PhysicalResourceId", "--output", "text"),
+            into=variable,
         )
-        return UpgradeCommand(as_setup(f"{variable}=$({lookup})"))
+        return Step("", [lookup])
 
-    def _build_deploy_commands(self, change: StepChange, index: int) -> list[UpgradeCommand]:
+    def _deploy_template(self, change: StepChange, index: int) -> list[Step]:
         stack, template = self._name_stack(index), change.after[index]
-        files = [(quote_shell_word(name), text) for name, text in change.files.items()]
+        files = list(change.files.items())
         file = files[min(index, len(files) - 1)] if files else None
         values = self._find_parameter_overrides(change, index)
-        preview = preview_update(stack, change.before[index], template, values, file)
-        return convert_steps([*preview, describe_review(template), stack.execute()])
+        return plan_template_edit(stack, change.before[index], template, values, file)
 
     def _find_parameter_overrides(self, change: StepChange, index: int) -> dict[str, str]:
         """Return the parameters whose default the step changes, and that of the cluster version."""

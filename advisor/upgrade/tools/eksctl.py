@@ -10,27 +10,29 @@ from typing import Any, Final
 from advisor.formats.eksctl.node_group_files import adds_node_groups
 from advisor.formats.eksctl.planner.node_groups import plan_replacement
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
-from advisor.formats.exporting.conditional_commands import run_if_missing, run_if_present
-from advisor.formats.exporting.step_kinds import Step as ScriptStep
-from advisor.formats.exporting.steps import name_command
 from advisor.formats.reader_context import get_nested
-from advisor.formats.steps.blocks import list_pasted_lines
-from advisor.formats.steps.step import Procedure
+from advisor.formats.steps.calls import (
+    Call,
+    call_function,
+    call_program,
+)
+from advisor.formats.steps.step import Prose, Step
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
-from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build
 from advisor.upgrade.charts import choose_karpenter_version, describe_karpenter
-from advisor.upgrade.commands import (
-    CHECK_NODES,
-    UpgradeCommand,
-    assign_step,
-    choose_timeout,
-)
 from advisor.upgrade.deployed_names import look_up_deployed_names
-from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
+from advisor.upgrade.eks_commands import EKS_UPGRADE, EksCommands, describe_fargate_profile
 from advisor.upgrade.evidence import Documents
 from advisor.upgrade.inventory import CORE_ADDONS, Component, ComponentKind
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+    Variables,
+    choose_timeout,
+    explain_call,
+    explain_step,
+    review_output,
+)
 from advisor.upgrade.tools.base import (
     REPLACES_AL2,
     Deployment,
@@ -74,7 +76,11 @@ class EksctlUpgrade(ToolUpgrade):
         self._config = deployment.documents[self._index]
         region = deployment.design.placement.region
         self._cluster = RunningCluster(deployment.name, region)
-        self._eks = EksCommands(quote_shell_word(deployment.name), f" --region {region}")
+        self._eks = EksCommands(deployment.name, ("--region", region))
+
+    @property
+    def variables(self) -> Variables:
+        return {"CLUSTER": self.deployment.name, "REGION": self.deployment.design.placement.region}
 
     def list_components(self) -> Iterator[Component]:
         for key in (_MANAGED, _SELF_MANAGED):
@@ -123,7 +129,7 @@ class EksctlUpgrade(ToolUpgrade):
         return Component(kind, name, how, manual=True)
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
         config, minor, catalog = documents[self._index], step.rung.end, self.deployment.catalog
         yield set_value((self._index, "metadata", "version"), minor)
@@ -165,7 +171,7 @@ class EksctlUpgrade(ToolUpgrade):
                 taken.add(name)
                 yield set_value((*place, "name"), name)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         before, after = change.before[self._index], change.after[self._index]
         minor, original = change.step.rung.end, next((f.name for f in self.deployment.files), "")
         file = ConfigFile(next(iter(change.files), ""), after, original)
@@ -191,62 +197,49 @@ class EksctlUpgrade(ToolUpgrade):
         yield from self._upgrade_in_place(file, rolled, minor)
         if renamed:
             yield from self._replace_node_groups(file._replace(config=before), file, renamed)
-        addons = self._build_addon_commands(file, minor)
-        yield from assign_step(ScriptStep("Upgrade the add-ons", "eksctl update addon"), addons)
+        if addons := list(self._upgrade_addons(file, minor)):
+            yield Step("Upgrade the add-ons", addons, "eksctl update addon")
         if after.get("fargateProfiles"):
-            yield from self._eks.restart_fargate_pods()
+            yield self._eks.restart_fargate_pods()
         yield CHECK_NODES
 
     def _upgrade_in_place(
         self, file: ConfigFile, groups: Mapping[str, _Config], minor: str
-    ) -> Iterator[UpgradeCommand]:
-        """Yield the commands for the control plane, and then for some managed node groups."""
-        cluster = self._cluster
-        upgrade = f"eksctl upgrade cluster --name {self._eks.cluster}{self._eks.options}"
-        upgrade = (
-            file.call_eksctl("upgrade cluster").format()
-            if file.path
-            else f"{upgrade} --version {minor}"
-        )
-        listing = cluster.call_eks("list-nodegroups", query="nodegroups[].[@]").format()
+    ) -> Iterator[Step]:
+        """Yield the steps for the control plane, and then for some managed node groups."""
+        cluster, main = self._cluster, call_program("eksctl", "upgrade", "cluster")
+        if file.path:
+            upgrade = file.call_eksctl("upgrade cluster")
+        else:
+            upgrade = main.extend(
+                "--name", self._eks.cluster, *self._eks.options, "--version", minor
+            )
+        listing = cluster.call_eks("list-nodegroups", query="nodegroups[].[@]")
         lookups, words = look_up_deployed_names(
             listing, () if self.deployment.has_files else groups
         )
-        main = "eksctl upgrade cluster"
-        preview = name_command("Preview the upgrade", main, upgrade)
-        yield UpgradeCommand(preview, "preview the changes", ends_block=True)
+        preview = Step("Preview the upgrade", [upgrade], main.format())
+        yield review_output(preview, "preview the changes")
         yield from lookups
-        approve = f"{upgrade} --approve"
-        yield UpgradeCommand(
-            name_command("Upgrade the control plane", f"{main} --approve", approve)
-        )
+        approve = upgrade.extend("--approve")
+        yield Step("Upgrade the control plane", [approve], main.extend("--approve").format())
         for name, group in groups.items():
             timeout = _list_timeout(self.estimate_rollout_minutes(name), _UPGRADE_WAIT_MINUTES)
-            options = (
-                words.get(name, quote_shell_word(name)),
-                "--kubernetes-version",
-                minor,
-                *timeout,
-            )
-            roll = " ".join((cluster.call_eksctl("upgrade nodegroup", "--name").format(), *options))
-            yield UpgradeCommand(
-                name_command(f"Upgrade node group {name}", "eksctl upgrade nodegroup", roll),
-                "fails if its launch template sets an AMI" * ("launchTemplate" in group),
+            options = ("--name", words.get(name, name), "--kubernetes-version", minor, *timeout)
+            roll = cluster.call_eksctl("upgrade nodegroup", *options)
+            yield explain_step(
+                Step(f"Upgrade node group {name}", [roll], "eksctl upgrade nodegroup"),
+                "fails if its launch template sets an AMI" if "launchTemplate" in group else "",
             )
 
     def _replace_node_groups(
         self, before: ConfigFile, after: ConfigFile, renamed: Mapping[str, str]
-    ) -> Iterator[UpgradeCommand]:
-        timeout = _list_timeout(
-            max(map(self.estimate_rollout_minutes, renamed)), _DRAIN_WAIT_MINUTES
-        )
-        cluster, catalog = self._cluster, self.deployment.catalog
-        steps = plan_replacement(cluster, before, after, renamed, catalog, options=timeout)
-        variables = {"CLUSTER": cluster.name, "REGION": cluster.region}
-        commands = list_pasted_lines(Procedure(steps, (), variables))
-        return map(UpgradeCommand, commands)
+    ) -> list[Step]:
+        minutes = max(map(self.estimate_rollout_minutes, renamed))
+        catalog, timeout = self.deployment.catalog, _list_timeout(minutes, _DRAIN_WAIT_MINUTES)
+        return plan_replacement(self._cluster, before, after, renamed, catalog, options=timeout)
 
-    def _step_vpc_cni(self, config: _Config, step: Step) -> Iterator[UpgradeCommand]:
+    def _step_vpc_cni(self, config: _Config, step: PlanStep) -> Iterator[Step]:
         minor = step.rung.start
         for _, addon in list_mappings(config.get("addons") if self.deployment.has_files else ()):
             pinned = _get_version(addon)
@@ -254,11 +247,11 @@ class EksctlUpgrade(ToolUpgrade):
             if addon.get("name") == "vpc-cni" and newest:
                 yield from self._eks.step_vpc_cni(pinned, newest, minor, has_role=True)
 
-    def _build_addon_commands(self, file: ConfigFile, minor: str) -> Iterator[UpgradeCommand]:
-        config, cluster = file.config, self._cluster
+    def _upgrade_addons(self, file: ConfigFile, minor: str) -> Iterator[Call | Prose]:
+        config = file.config
         listed = [str(addon.get("name")) for _, addon in list_mappings(config.get("addons"))]
         if listed and file.path:
-            yield UpgradeCommand(file.call_eksctl("update addon").format())
+            yield file.call_eksctl("update addon")
         # Without a config file, eksctl rejects an add-on that has Pod Identity associations.
         has_identities = get_nested(config, "addonsConfig", "autoApplyPodIdentityAssociations")
         for name in () if file.path else listed:
@@ -267,18 +260,13 @@ class EksctlUpgrade(ToolUpgrade):
             if has_identities and name == "vpc-cni":
                 yield from self._eks.upgrade_addon(name, minor, has_role=True)
                 continue
-            # An older cluster lacks the add-on, or has it as plain Kubernetes objects.
-            lookup = cluster.call_eks("describe-addon", "--addon-name", name).format()
-            update = cluster.call_eksctl(
-                "update addon", "--name", name, "--version", _LATEST
-            ).format()
+            update = call_function(EKS_UPGRADE, "upgrade_default_addon", name)
             if name in _SELF_MANAGED_ADDON_COMMANDS:
                 command, warning = _SELF_MANAGED_ADDON_COMMANDS[name]
-                fallback = cluster.call_eksctl(f"utils {command}", "--approve").format()
-                line = run_if_missing(lookup, fallback, otherwise=update)
-                yield UpgradeCommand(line, warning, is_warning=bool(warning))
+                subject = f"eksctl utils {command}"
+                yield from explain_call(update.extend(command), subject, warning, is_warning=True)
             else:
-                yield UpgradeCommand(run_if_present(lookup, update))
+                yield update
 
 
 def _get_version(section: Any) -> str:

@@ -3,26 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any, Final
 
-from advisor.formats.exporting.step_kinds import Step as ScriptStep
-from advisor.formats.exporting.steps import name_command
-from advisor.formats.kops.ami_pins import has_floating_amis, pin_amis_if_exported, pins_amis
-from advisor.formats.kops.commands import (
+from advisor.formats.kops.ami_pins import has_floating_amis, pins_amis
+from advisor.formats.kops.planner.commands import (
     FIRST_WITH_PRUNE,
     KopsCluster,
-    find_state_store,
-    index_instance_groups,
+    pin_amis_if_exported,
 )
+from advisor.formats.kops.specs import find_state_store, index_instance_groups
 from advisor.formats.reader_context import get_nested
+from advisor.formats.steps.calls import (
+    Call,
+    Expansion,
+    Word,
+    call_program,
+)
+from advisor.formats.steps.step import Consent, Prose, Step
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.model.assumed_fields import is_assumed
-from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import ApiDns
-from advisor.upgrade.commands import UpgradeCommand, assign_step, convert_steps
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind, list_design_addons
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    explain_call,
+    explain_step,
+    review_output,
+)
 from advisor.upgrade.tools.base import Deployment, StepChange, ToolUpgrade, set_value
 from advisor.versions import parse_major_minor
 
@@ -48,8 +57,9 @@ _PINS: Final = {
 
 The image of Cluster Autoscaler is not among them, because the first step removes it.
 """
-_SET_VERSION: Final = ScriptStep("Set the version", "kops edit cluster")
-_MOVE_TO_NLB: Final = ScriptStep("Move the API to an NLB", "kops update cluster --yes")
+_CHECK_RELEASE: Final = Step(
+    "Check the kops release", [call_program("kops", "version")], "kops version"
+)
 
 
 class KopsUpgrade(ToolUpgrade):
@@ -77,87 +87,94 @@ class KopsUpgrade(ToolUpgrade):
                 yield Component(ComponentKind.ADDON, name, "kops installs a matching version.")
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
         if not step.rung.stop:
             for place, _ in find_path_in_documents(documents, "Cluster.spec.kubernetesVersion"):
                 yield set_value(place, step.version)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         step, cluster = change.step, self._cluster
         assert step.rung.release is not None, "every kops step has a release"
         release = parse_major_minor(step.rung.release.kops)
-        version = name_command("Check the kops release", "kops version", "kops version")
-        yield UpgradeCommand(version, f"must be {step.rung.release.patch}", ends_block=True)
+        yield review_output(_CHECK_RELEASE, f"must be {step.rung.release.patch}")
         new_load_balancer = _is_changed(change, "api", "loadBalancer", "class")
         if _is_changed(change, "topology", "dns", "type"):
-            yield from self._apply(release, "first moves the workers off gossip DNS")
-        yield from assign_step(_SET_VERSION, self._store_version(change, release))
+            yield self._apply(release, "first moves the workers off gossip DNS")
+        yield from self._store_version(change, release)
         yield from self._refresh_amis(change)
-        yield UpgradeCommand(cluster.preview(), "preview the changes", ends_block=True)
+        yield review_output(cluster.preview(), "preview the changes")
         if new_load_balancer:
-            yield from assign_step(_MOVE_TO_NLB, self._build_load_balancer_commands(release))
-        yield from self._apply(release, "rolls the control plane, then the nodes")
-        leftover = "; then delete the Classic Load Balancer" * (
-            new_load_balancer and release < FIRST_WITH_PRUNE
-        )
-        why = f"must pass before the next step{leftover}"
-        yield UpgradeCommand(cluster.validate(10), why, is_warning=bool(leftover))
+            parts = list(self._move_to_nlb(release))
+            yield Step("Move the API to an NLB", parts, "kops update cluster --yes")
+        yield self._apply(release, "rolls the control plane, then the nodes")
+        why = "must pass before the next step"
+        if has_leftover := new_load_balancer and release < FIRST_WITH_PRUNE:
+            why += "; then delete the Classic Load Balancer"
+        yield explain_step(cluster.validate(10), why, is_warning=has_leftover)
 
-    def _store_version(
-        self, change: StepChange, release: tuple[int, int]
-    ) -> Iterator[UpgradeCommand]:
+    def _store_version(self, change: StepChange, release: tuple[int, int]) -> Iterator[Step]:
         step, cluster = change.step, self._cluster
         if change.files and (change.before != change.after or not step.rung.stop):
-            yield UpgradeCommand(cluster.replace(map(quote_shell_word, change.files)))
+            yield cluster.replace(change.files)
         elif not change.files and not step.rung.stop:
-            setting = f"spec.kubernetesVersion={step.version}"
+            setting, main = f"spec.kubernetesVersion={step.version}", "kops edit cluster"
             if release >= _FIRST_WITH_EDIT_SET:
-                yield UpgradeCommand(cluster.run("edit cluster", f"--set {setting}"))
+                parts: list[Call | Prose] = [cluster.call("edit cluster", "--set", setting)]
             else:
-                yield UpgradeCommand(cluster.run("edit cluster"), f"set {setting}")
+                parts = explain_call(cluster.call("edit cluster"), main, f"set {setting}")
+            yield Step("Set the version", parts, main)
 
-    def _refresh_amis(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def _refresh_amis(self, change: StepChange) -> Iterator[Step]:
         if change.files and has_floating_amis(change.after):
-            yield UpgradeCommand(pin_amis_if_exported(next(iter(change.files)), refresh=True))
+            yield pin_amis_if_exported(next(iter(change.files)), refresh=True)
         elif not change.files and pins_amis(self.deployment.design):
             why = "If the cluster is from an exported folder, continue there, to refresh its AMIs:"
-            yield from convert_steps([why, pin_amis_if_exported(".", refresh=True)])
+            step = pin_amis_if_exported(".", refresh=True)
+            yield replace(step, parts=[Prose(why, Consent.PERSON), *step.parts])
 
-    def _apply(self, release: tuple[int, int], why: str) -> Iterator[UpgradeCommand]:
+    def _apply(self, release: tuple[int, int], why: str) -> Step:
         groups = self._select_groups_without_data()
-        for command in self._cluster.apply(release, groups):
-            if groups and f"--instance-group {groups}" in command:
-                yield UpgradeCommand(command, "leaves out the groups with local disks")
-            else:
-                yield UpgradeCommand(command, "" if command.startswith("kops update") else why)
+        step, roll = self._cluster.apply(release, groups), self._cluster.roll(groups)
+        if groups:
+            why += ", but leaves out the groups with local disks"
+        return explain_step(step, why, main=roll if roll in step.calls else None)
 
     def list_erased_groups(self) -> list[str]:
         return []  # without their names, the commands ask for the other groups
 
-    def _select_groups_without_data(self) -> str:
-        """Return the shell word for the instance groups to replace; empty for all."""
+    def _select_groups_without_data(self) -> Word:
+        """Return the instance groups to replace, with commas; empty for all."""
         if not self.disk_losses:
             return ""
         names = list(index_instance_groups(self.deployment.documents))
         others = ",".join(name for name in names if not self.has_local_data(name))
         if others and any(map(self.has_local_data, names)):
-            return quote_shell_word(others)
-        return '"${INSTANCE_GROUPS:?set it to the groups without local data, with commas}"'
+            return others
+        return Expansion(
+            '"${INSTANCE_GROUPS:?set it to the groups without local data, with commas}"'
+        )
 
-    def _build_load_balancer_commands(self, release: tuple[int, int]) -> Iterator[UpgradeCommand]:
-        run = self._cluster.run
-        yield UpgradeCommand(run("update cluster", "--yes"), "creates the NLB")
+    def _move_to_nlb(self, release: tuple[int, int]) -> Iterator[Call | Prose]:
+        call = self._cluster.call
+        yield from explain_call(
+            call("update cluster", "--yes"), "kops update cluster", "creates the NLB"
+        )
         if self.deployment.design.control_plane.dns in (ApiDns.GOSSIP, ApiDns.NONE):
             role = "control-plane" if release >= _FIRST_WITH_CONTROL_PLANE_ROLE else "Master"
-            yield UpgradeCommand(
-                run("rolling-update cluster", f"--instance-group-roles {role} --cloudonly --yes"),
+            yield from explain_call(
+                call(
+                    "rolling-update cluster", "--instance-group-roles", role, "--cloudonly", "--yes"
+                ),
+                "kops rolling-update cluster",
                 "adds the NLB to the API certificate; the API is down meanwhile",
                 is_warning=True,
             )
-        export = "kubeconfig" if release >= _FIRST_WITH_EXPORT_KUBECONFIG else "kubecfg"
-        yield UpgradeCommand(
-            run(f"export {export}", "--admin"), "repeat on every client", is_warning=True
+        export = (
+            "export kubeconfig" if release >= _FIRST_WITH_EXPORT_KUBECONFIG else "export kubecfg"
+        )
+        yield from explain_call(
+            call(export, "--admin"), f"kops {export}", "repeat on every client", is_warning=True
         )
 
 

@@ -2,29 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from pathlib import PurePath
 from typing import Any, Final
 
 from advisor.changes import Loss
-from advisor.formats.exporting.node_replacement import DRAIN_OPTIONS, NODE
-from advisor.formats.kubeadm.changes import UPLOAD_PHASES, upload_config
+from advisor.formats.exporting.cluster_steps.older_nodes import DRAIN_OPTIONS, NODE
 from advisor.formats.kubeadm.nodes import PATCHES
+from advisor.formats.kubeadm.planner.steps import UPLOAD_PHASES, run_init_phase
+from advisor.formats.steps.calls import (
+    Call,
+    Expansion,
+    call_program,
+)
+from advisor.formats.steps.step import Mode, Prose, Step
 from advisor.formats.yaml.merge import DocumentEdit
-from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import EtcdTopology
-from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+    Host,
+    Stage,
+    explain_call,
+)
 from advisor.upgrade.tools.base import StepChange, ToolUpgrade, set_value
 from advisor.versions import parse_major_minor
 
-_DRAIN: Final = f"kubectl drain {NODE} {DRAIN_OPTIONS}"
-_ADMIN: Final = "sudo {} --kubeconfig /etc/kubernetes/admin.conf"
-_APT_SOURCES: Final = "/etc/apt/sources.list.d/*"
+_SUDO: Final = call_program("sudo")
+_UPGRADE_NODE: Final = call_program("kubeadm", "upgrade", "node")
+_APT_SOURCES: Final = Expansion("/etc/apt/sources.list.d/*")
 """The file name of the repository depends on who set up the node."""
 
 
@@ -68,83 +77,95 @@ class KubeadmUpgrade(ToolUpgrade):
             yield Component(ComponentKind.ADDON, name, "kubeadm upgrades it if it is installed.")
 
     def build_edits(
-        self, documents: Documents, step: Step, *, al2023: bool
+        self, documents: Documents, step: PlanStep, *, al2023: bool
     ) -> Iterator[DocumentEdit]:
         for place, _ in find_path_in_documents(documents, "ClusterConfiguration.kubernetesVersion"):
             yield set_value(place, f"v{step.version}")
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        yield from self.build_control_plane_commands(change)
-        commands = [
-            *_build_kubeadm_install_commands(change.step),
-            *self._build_worker_upgrade_commands(),
-            *_build_kubelet_commands(change.step.version, "{}"),
+    def build_steps(self, change: StepChange) -> Iterator[Step | Stage]:
+        yield from self.upgrade_control_plane(change)
+        parts = [
+            *_install_kubeadm(change.step),
+            *self._upgrade_worker_config(),
+            *_upgrade_kubelet(change.step.version, call_program("kubectl")),
         ]
-        yield from (replace(command, where=Host.WORKER_NODES) for command in commands)
+        yield _run_on(Host.WORKER_NODES, "Upgrade the worker nodes", parts, _UPGRADE_NODE.format())
         yield CHECK_NODES
 
-    def build_control_plane_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        """Yield the commands that upgrade the control plane nodes in place."""
+    def upgrade_control_plane(self, change: StepChange) -> Iterator[Stage]:
+        """Yield the stages that upgrade the control plane nodes in place."""
         version = change.step.version
-        install_kubeadm = [*_build_kubeadm_install_commands(change.step)]
-        stages = {
-            Host.FIRST_CONTROL_PLANE_NODE: [
-                *install_kubeadm,
-                *_build_upload_commands(change),
-                UpgradeCommand(f"sudo kubeadm upgrade plan v{version}"),
-                UpgradeCommand(f"sudo kubeadm upgrade apply v{version}"),
+        yield _run_on(
+            Host.FIRST_CONTROL_PLANE_NODE,
+            "Upgrade the first control plane node",
+            [
+                *_install_kubeadm(change.step),
+                *_upload_settings(change),
+                _SUDO.extend("kubeadm", "upgrade", "plan", f"v{version}"),
+                _SUDO.extend("kubeadm", "upgrade", "apply", f"v{version}"),
             ],
-            Host.OTHER_CONTROL_PLANE_NODES: [
-                *install_kubeadm,
-                UpgradeCommand("sudo kubeadm upgrade node"),
-            ],
-            Host.CONTROL_PLANE_NODES: [*_build_kubelet_commands(version, _ADMIN)],
-        }
-        for where, commands in stages.items():
-            yield from (replace(command, where=where) for command in commands)
-
-    def _build_worker_upgrade_commands(self) -> Iterator[UpgradeCommand]:
-        if all(pool.max_pods is None for pool in self.deployment.design.nodes.pools):
-            yield UpgradeCommand("sudo kubeadm upgrade node")
-            return
-        yield UpgradeCommand(f"sudo mkdir -p {PATCHES}")
-        yield UpgradeCommand(
-            f"sudo kubeadm upgrade node --patches {PATCHES}", "keeps the node group's maxPods"
+            "kubeadm upgrade apply",
+        )
+        yield _run_on(
+            Host.OTHER_CONTROL_PLANE_NODES,
+            "Upgrade the other control plane nodes",
+            [*_install_kubeadm(change.step), _SUDO.extend(*_UPGRADE_NODE.words)],
+            _UPGRADE_NODE.format(),
+        )
+        as_admin = ("--kubeconfig", "/etc/kubernetes/admin.conf")
+        yield _run_on(
+            Host.CONTROL_PLANE_NODES,
+            "Upgrade the kubelets of the control plane",
+            _upgrade_kubelet(version, _SUDO.extend("kubectl"), *as_admin),
+            "systemctl restart kubelet",
         )
 
-
-def _build_kubeadm_install_commands(step: Step) -> Iterator[UpgradeCommand]:
-    yield UpgradeCommand(
-        f"sudo sed -i -E 's|:/v1\\.[0-9]+/deb|:/v{step.rung.end}/deb|' {_APT_SOURCES}",
-        "each minor version has its own repository",
-    )
-    yield UpgradeCommand("sudo apt-get update")
-    yield from _build_install_commands(step.version, "kubeadm")
-
-
-def _build_kubelet_commands(version: str, kubectl_format: str) -> Iterator[UpgradeCommand]:
-    yield UpgradeCommand(kubectl_format.format(_DRAIN))
-    yield from _build_install_commands(version, "kubelet", "kubectl")
-    yield UpgradeCommand("sudo systemctl daemon-reload")
-    yield UpgradeCommand("sudo systemctl restart kubelet")
-    yield UpgradeCommand(kubectl_format.format(f"kubectl uncordon {NODE}"))
+    def _upgrade_worker_config(self) -> list[Call | Prose]:
+        upgrade = _SUDO.extend(*_UPGRADE_NODE.words)
+        if all(pool.max_pods is None for pool in self.deployment.design.nodes.pools):
+            return [upgrade]
+        patched = upgrade.extend("--patches", PATCHES)
+        return [
+            _SUDO.extend("mkdir", "-p", PATCHES),
+            *explain_call(patched, _UPGRADE_NODE.format(), "keeps the node group's maxPods"),
+        ]
 
 
-def _build_install_commands(version: str, *packages: str) -> Iterator[UpgradeCommand]:
-    pinned = " ".join(f"'{name}={version}-*'" for name in packages)
-    yield UpgradeCommand(f"sudo apt-get install -y --allow-change-held-packages {pinned}")
-    yield UpgradeCommand(f"sudo apt-mark hold {' '.join(packages)}")
+def _run_on(nodes: Host, title: str, parts: Iterable[Call | Prose], command: str) -> Stage:
+    return Stage([Step(title, list(parts), command, mode=Mode.MANUAL)], nodes)
 
 
-def _build_upload_commands(change: StepChange) -> Iterator[UpgradeCommand]:
-    """Yield the commands that upload the settings which the step changes besides the version."""
+def _install_kubeadm(step: PlanStep) -> Iterator[Call | Prose]:
+    script = rf"s|:/v1\.[0-9]+/deb|:/v{step.rung.end}/deb|"
+    switch = _SUDO.extend("sed", "-i", "-E", script, _APT_SOURCES)
+    yield from explain_call(switch, "sed", "each minor version has its own repository")
+    yield _SUDO.extend("apt-get", "update")
+    yield from _install_packages(step.version, "kubeadm")
+
+
+def _upgrade_kubelet(version: str, kubectl: Call, *options: str) -> Iterator[Call]:
+    yield kubectl.extend("drain", NODE, *DRAIN_OPTIONS, *options)
+    yield from _install_packages(version, "kubelet", "kubectl")
+    yield _SUDO.extend("systemctl", "daemon-reload")
+    yield _SUDO.extend("systemctl", "restart", "kubelet")
+    yield kubectl.extend("uncordon", NODE, *options)
+
+
+def _install_packages(version: str, *packages: str) -> Iterator[Call]:
+    pinned = (f"{name}={version}-*" for name in packages)
+    yield _SUDO.extend("apt-get", "install", "-y", "--allow-change-held-packages", *pinned)
+    yield _SUDO.extend("apt-mark", "hold", *packages)
+
+
+def _upload_settings(change: StepChange) -> Iterator[Call | Prose]:
+    """Yield the calls that upload the settings which the step changes besides the version."""
     for kind, phase in UPLOAD_PHASES.items():
         if _get_settings(change.before, kind) == _get_settings(change.after, kind):
             continue
         file = next(name for name, text in change.files.items() if kind in text)
-        yield UpgradeCommand(
-            f"sudo {upload_config(phase, quote_shell_word(PurePath(file).name))}",
-            "copy the edited file to the node first",
+        upload = _SUDO.extend(*run_init_phase(PurePath(file).name, "upload-config", phase).words)
+        yield from explain_call(
+            upload, "kubeadm init phase", "copy the edited file to the node first"
         )
 
 

@@ -5,31 +5,42 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
-from typing import Any
+from typing import Any, Final
 
 from advisor.changes import Loss
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.change_sets import (
-    Stack,
-)
-from advisor.formats.aws.writing.stack_template import BUCKET_OPTION, to_stack_name
-from advisor.formats.cloudformation.changes import (
-    describe_review,
-)
-from advisor.formats.cloudformation.node_counts import keep_live_counts, list_scaled_groups
+from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.cloudformation.planner.template_update import plan_exported_update
 from advisor.formats.cloudformation.self_managed import build_template
 from advisor.formats.cloudformation.tags import ALARM_TOPIC
+from advisor.formats.exporting.cluster_steps.older_nodes import (
+    replace_each_node,
+    terminate_instance,
+)
 from advisor.formats.exporting.comments import strip_comments
-from advisor.formats.exporting.node_replacement import replace_node, terminate_instance
-from advisor.formats.exporting.steps import name_command
+from advisor.formats.steps.calls import (
+    Call,
+    Expansion,
+    call_program,
+)
+from advisor.formats.steps.step import Mode, Prose, Step
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import EtcdTopology
-from advisor.upgrade.commands import CHECK_NODES, Host, UpgradeCommand, convert_steps
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import find_disk_losses
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+    Host,
+    Stage,
+    explain_call,
+    explain_step,
+)
 from advisor.upgrade.tools.base import StepChange
 from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
+
+_TERMINATE: Final = "aws autoscaling terminate-instance-in-auto-scaling-group"
 
 
 class SelfManagedStackUpgrade(KubeadmUpgrade):
@@ -56,44 +67,29 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
     def _has_external_etcd(self) -> bool:
         return self.deployment.design.etcd.topology == EtcdTopology.DEDICATED
 
-    def _quote_stack_name(self) -> str:
-        return quote_shell_word(to_stack_name(self.deployment.design.name))
-
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step | Stage]:
+        stack = Stack(to_stack_name(self.deployment.design.name), self.deployment.aws_options)
         # Older stacks keep their CAs elsewhere, so replaced instances would never start.
-        main = "aws cloudformation describe-stack-resource"
-        check = (
-            f"{main} --stack-name {self._quote_stack_name()} "
-            f"--logical-resource-id {ALARM_TOPIC}{self.deployment.aws_options}"
+        check = Step(
+            "Check that the stack can be updated",
+            [stack.call("describe-stack-resource", "--logical-resource-id", ALARM_TOPIC)],
+            "aws cloudformation describe-stack-resource",
         )
-        yield UpgradeCommand(
-            name_command("Check that the stack can be updated", main, check),
-            "fails for a stack from an older export, which cannot be updated",
-        )
-        yield from self.build_control_plane_commands(change)
-        yield from self._build_stack_update(change)
+        yield explain_step(check, "fails for a stack from an older export, which cannot be updated")
+        yield from self.upgrade_control_plane(change)
+        yield from self._update_stack(stack, change.step.rung.end)
         if self._has_external_etcd():
-            yield from (replace(c, where=Host.EACH_ETCD_INSTANCE) for c in self._replace_etcd())
-        yield from (replace(c, where=Host.EACH_WORKER) for c in self._replace_worker())
+            yield Stage([self._replace_etcd()], Host.EACH_ETCD_INSTANCE)
+        yield Stage([self._replace_workers()], Host.EACH_WORKER)
         yield CHECK_NODES
 
-    def _build_stack_update(self, change: StepChange) -> Iterator[UpgradeCommand]:
-        name = self.deployment.design.name
-        folder = '"${FOLDER:?set FOLDER to the exported folder}"'
-        design = f'"${{DESIGN:?set DESIGN to the design, at Kubernetes {change.step.rung.end}}}"'
-        main = "k8s-advisor export cloudformation"
-        yield UpgradeCommand(
-            name_command("Export the design", main, f"{main} {design} -o {folder}")
-        )
-        stack = Stack(self._quote_stack_name(), self.deployment.aws_options)
-        template = self._build_template()
-        groups = [group for group in list_scaled_groups(template).values() if group.parameter]
-        lookups, overrides = keep_live_counts(stack, template, groups, {})
-        flags = f" --capabilities CAPABILITY_NAMED_IAM {BUCKET_OPTION}"
-        preview = stack.preview_file(f'"$FOLDER"/{quote_shell_word(name)}.yaml', flags, overrides)
-        yield from convert_steps(
-            [*stack.begin_update(), *lookups, *preview, describe_review(template), stack.execute()]
-        )
+    def _update_stack(self, stack: Stack, minor: str) -> Iterator[Step]:
+        folder = Expansion('"${FOLDER:?set FOLDER to the exported folder}"')
+        design = Expansion(f'"${{DESIGN:?set DESIGN to the design, at Kubernetes {minor}}}"')
+        export = call_program("k8s-advisor", "export", "cloudformation")
+        yield Step("Export the design", [export.extend(design, "-o", folder)], export.format())
+        file = Expansion(f'"$FOLDER"/{quote_shell_word(self.deployment.design.name)}.yaml')
+        yield from plan_exported_update(stack, self._build_template(), file)
 
     def _build_template(self) -> Mapping[str, Any]:
         """Return the deployed template, or else the one that the design exports."""
@@ -107,18 +103,27 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
         except ExportError:
             return {}  # the step's export reports it
 
-    def _replace_etcd(self) -> Iterator[UpgradeCommand]:
-        instance = '"${INSTANCE:?set INSTANCE to the instance ID}"'
-        yield UpgradeCommand(
-            terminate_instance(instance, self.deployment.aws_options),
-            "continue when sudo k8s-machine wait-until-ready succeeds on its replacement",
+    def _replace_etcd(self) -> Step:
+        instance = Expansion('"${INSTANCE:?set INSTANCE to the instance ID}"')
+        step = Step(
+            "Replace the etcd instances",
+            [terminate_instance(instance, self.deployment.aws_options)],
+            _TERMINATE,
+            mode=Mode.FOR_EACH,
+            variables=("INSTANCE",),
+        )
+        return explain_step(
+            step, "continue when sudo k8s-machine wait-until-ready succeeds on its replacement"
         )
 
-    def _replace_worker(self) -> Iterator[UpgradeCommand]:
+    def _replace_workers(self) -> Step:
         groups = printable(", ".join(self.disk_losses), 200)
-        lookup, drain, terminate = replace_node(self.deployment.aws_options)
-        yield UpgradeCommand(lookup)
-        yield UpgradeCommand(
-            drain, f"skip the nodes of {groups}; see the manual steps" if groups else ""
-        )
-        yield UpgradeCommand(terminate, "continue when its replacement is Ready")
+        exception = f"skip the nodes of {groups}; see the manual steps" if groups else ""
+        step = replace_each_node("", self.deployment.aws_options)
+        lookup, drain, terminate = step.calls
+        parts: list[Call | Prose] = [
+            lookup,
+            *explain_call(drain, "kubectl drain", exception),
+            *explain_call(terminate, _TERMINATE, "continue when its replacement is Ready"),
+        ]
+        return replace(step, parts=parts)

@@ -14,7 +14,15 @@ from functools import cached_property
 from typing import Final
 
 from advisor.changes import EditFacts, Loss, LossKind, Timeout, list_losses
-from advisor.formats.exporting.steps import as_setup
+from advisor.formats.exporting.cluster_steps.common import COMMON
+from advisor.formats.steps.calls import (
+    call_function,
+    expand_variable,
+)
+from advisor.formats.steps.step import (
+    Step,
+    list_calls,
+)
 from advisor.formats.terraform.editing.hcl_edits import NotEditableError, TextEdit
 from advisor.formats.terraform.editing.node_group_updates import (
     DEFAULT_TIMEOUT_MINUTES,
@@ -30,19 +38,21 @@ from advisor.formats.terraform.editing.version_inventory import (
     list_versions,
 )
 from advisor.formats.terraform.editing.version_pins import Configuration, Pin
+from advisor.formats.terraform.planner.plans import plan_and_apply
 from advisor.formats.terraform.reading.documents import parse_terraform_files
 from advisor.formats.terraform.references import strip_instance_key
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.terraform.unit_addresses import find_unit
-from advisor.formats.terraform.writing.changes import plan_and_apply
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.model.shell import quote_shell_word
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
-from advisor.upgrade.commands import CHECK_NODES, UpgradeCommand, convert_steps
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import FOLLOWS_CLUSTER
-from advisor.upgrade.planning import Step
+from advisor.upgrade.planning import Step as PlanStep
+from advisor.upgrade.stages import (
+    CHECK_NODES,
+    explain_step,
+)
 from advisor.upgrade.tools.base import (
     MINOR_VERSION,
     REPLACE_DEFAULT_AMI,
@@ -263,7 +273,7 @@ class TerraformUpgrade(ToolUpgrade):
 
     # Edits
 
-    def edit_files(self, steps: Sequence[Step]) -> Iterator[Mapping[str, str]]:
+    def edit_files(self, steps: Sequence[PlanStep]) -> Iterator[Mapping[str, str]]:
         config = self._config
         for step in steps:
             before, config = config, self._edit(config, step.rung)
@@ -279,7 +289,7 @@ class TerraformUpgrade(ToolUpgrade):
             self._states[step.rung] = self._list_versions(before), versions
             yield {name: file.text for name, file in config.files.items() if file.editable}
 
-    def list_risks(self, step: Step) -> Iterator[str]:
+    def list_risks(self, step: PlanStep) -> Iterator[str]:
         before, after = self._states[step.rung]
         for old, new in zip(before.node_groups, after.node_groups, strict=False):
             if _is_replaced(old, new):
@@ -326,19 +336,20 @@ class TerraformUpgrade(ToolUpgrade):
 
     # Commands
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         hop, root, versions = change.step.rung, self.deployment.root, self._versions
         name = self._config.get_value(self._address, "name")
         eks = EksCommands(
-            quote_shell_word(name) if isinstance(name, str) else '"$CLUSTER"',
+            name if isinstance(name, str) else expand_variable("CLUSTER"),
             self.deployment.aws_options,
         )
         old, new = self._states.get(hop, (versions, versions))
-        before = list(self._build_preparing_commands(eks, hop, old, new))
-        after = list(self._build_follow_up_commands(eks, hop, old, new))
+        before = list(self._build_preparing_steps(eks, hop, old, new))
+        after = list(self._build_follow_up_steps(eks, hop, old, new))
         if versions.fargate_profiles and hop.nodes:
-            after += eks.restart_fargate_pods()
-        if not isinstance(name, str) and any(eks.cluster in each.line for each in before + after):
+            after.append(eks.restart_fargate_pods())
+        names_cluster = any(eks.cluster in call.words for call in list_calls(before + after))
+        if names_cluster and not isinstance(name, str):
             yield self._build_name_lookup("CLUSTER", self._address)
         yield from before
         for folder in (root.folder, *self._list_dependent_units()):
@@ -346,9 +357,9 @@ class TerraformUpgrade(ToolUpgrade):
         yield from after
         yield CHECK_NODES
 
-    def _build_preparing_commands(
+    def _build_preparing_steps(
         self, eks: EksCommands, hop: UpgradeHop, old: VersionInventory, new: VersionInventory
-    ) -> Iterator[UpgradeCommand]:
+    ) -> Iterator[Step]:
         was, now = ({c.name: c.installed for c in each.charts} for each in (old, new))
         if now.get("karpenter") != was.get("karpenter") and "karpenter-crd" not in now:
             yield eks.upgrade_karpenter(now["karpenter"], with_chart=False)
@@ -360,9 +371,9 @@ class TerraformUpgrade(ToolUpgrade):
                     pinned, newest or pinned, hop.start, has_role=addon.has_role
                 )
 
-    def _build_follow_up_commands(
+    def _build_follow_up_steps(
         self, eks: EksCommands, hop: UpgradeHop, old: VersionInventory, new: VersionInventory
-    ) -> Iterator[UpgradeCommand]:
+    ) -> Iterator[Step]:
         for group in old.node_groups if hop.nodes else ():
             is_manual = group.custom_ami or group.fixed_template or self.has_local_data(group.name)
             if group.managed or is_manual:
@@ -371,12 +382,12 @@ class TerraformUpgrade(ToolUpgrade):
                 continue  # it is not behind the control plane
             yield self._build_name_lookup("GROUP", group.auto_scaling_group)
             if group.refreshes:  # Terraform starts the refresh, but does not wait for it
-                yield eks.wait_for_instance_refresh('"$GROUP"')
+                yield eks.wait_for_instance_refresh(expand_variable("GROUP"))
             else:
-                yield from eks.refresh_instances('"$GROUP"')
-        for addon in () if hop.stop else new.addons:
-            if not addon.build and not addon.lookup:
-                yield from eks.upgrade_addon(addon.name, hop.end, has_role=addon.has_role)
+                yield eks.refresh_instances(expand_variable("GROUP"))
+        if not hop.stop:
+            roles = {a.name: a.has_role for a in new.addons if not a.build and not a.lookup}
+            yield from eks.upgrade_addons(roles, hop.end)
 
     def _list_dependent_units(self) -> list[str]:
         """Return the other Terragrunt units that hold node groups, add-ons or charts."""
@@ -387,22 +398,18 @@ class TerraformUpgrade(ToolUpgrade):
         owners = {find_unit(units, address) for address in versioned}
         return [unit.folder for unit in units[1:] if unit in owners]
 
-    def _build_name_lookup(self, variable: str, address: str) -> UpgradeCommand:
+    def _build_name_lookup(self, variable: str, address: str) -> Step:
         root = self.deployment.root
         if unit := find_unit(self._config.units, address):
             root, address = replace(root, folder=unit.folder), address.removeprefix(unit.prefix)
-        lookup = as_setup(
-            f"state=$({root.command('show -json')}) && "
-            f"{variable}=$(printf '%s' \"$state\" | jq -er --arg address "
-            f"{quote_shell_word(address)} '.. | select(.address? == $address) | .values.name')"
-        )
-        return UpgradeCommand(lookup)
+        query = ".. | select(.address? == $address) | .values.name"
+        select = ("jq", "-er", "--arg", "address", address, query)
+        name = call_function(COMMON, "pipe_text", expand_variable("state"), *select, into=variable)
+        return Step("", [root.call("show", "-json", into="state"), name])
 
 
-def _plan_and_apply(
-    root: TerraformRoot, deployment: Deployment, hop: UpgradeHop
-) -> list[UpgradeCommand]:
-    return convert_steps(plan_and_apply(root, "step", deployment.design, replaces_nodes=hop.nodes))
+def _plan_and_apply(root: TerraformRoot, deployment: Deployment, hop: UpgradeHop) -> list[Step]:
+    return plan_and_apply(root, "step", deployment.design, replaces_nodes=hop.nodes)
 
 
 def _refers_to_cluster_version(pin: Pin) -> bool:
@@ -459,9 +466,9 @@ class TerraformDesignUpgrade(ToolUpgrade):
         )
         yield Component(ComponentKind.CONFIGURATION, "root module", how, manual=True)
 
-    def build_commands(self, change: StepChange) -> Iterator[UpgradeCommand]:
+    def build_steps(self, change: StepChange) -> Iterator[Step]:
         hop = change.step.rung
         plan, apply = _plan_and_apply(self.deployment.root, self.deployment, hop)
-        yield replace(plan, why=f"after setting version {hop.end}")
+        yield explain_step(plan, f"after setting version {hop.end}")
         yield apply
         yield CHECK_NODES

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from pathlib import Path
@@ -32,3 +33,8 @@ def run_in_shell(
         toolbox.tools |= {name: partial(answer, name) for name in toolbox.tools if name != "sleep"}
         script = " &&\n".join(f"{{ {command}\n}}" for command in commands)
         return toolbox.run([shell, "-c", script], folder, variables or {})
+
+
+def list_calls(commands: Iterable[str]) -> list[str]:
+    """Return ``commands`` without those that define a function or a constant."""
+    return [each for each in commands if not re.match(r"\w+\(\) \{|[A-Z_]+=(\(.*|\S*)$", each)]

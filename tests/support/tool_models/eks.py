@@ -154,8 +154,8 @@ class EksCluster:
             return f"v{release[1] if release else newest}.0-eksbuild.1"
         self.require_target(flags.get("--name") or flags["--cluster-name"], flags.get("--region"))
         match operation:
-            case "list-nodegroups":
-                return "\n".join(name for name, group in self.groups.items() if group.managed)
+            case "describe-cluster" | "list-nodegroups":
+                return self._describe_cluster(flags["--query"])
             case "describe-nodegroup":
                 _require_found(flags["--nodegroup-name"] in self.groups)
                 return '{"nodegroup": {}}'
@@ -182,6 +182,12 @@ class EksCluster:
             case _:
                 self._call_node_group_operation(operation, flags)
         return "update-1"
+
+    def _describe_cluster(self, query: str) -> str:
+        names = [name for name, group in self.groups.items() if group.managed]
+        if wanted := re.fullmatch(r"contains\(nodegroups, '(.+)'\)", query):
+            return str(wanted[1] in names).lower()
+        return f"1.{self.minor}" if query == "cluster.version" else "\n".join(names)
 
     def _call_node_group_operation(self, operation: str, flags: dict[str, str]) -> None:
         name = flags["--nodegroup-name"]

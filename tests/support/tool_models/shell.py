@@ -1,4 +1,4 @@
-"""The part of a shell that upgrade commands use: variables, substitution, lists and polling."""
+"""What the models share: reading arguments, and running plain commands without a real shell."""
 
 from __future__ import annotations
 
@@ -8,10 +8,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 _VARIABLE = re.compile(r"\$\{([A-Z_]+):\?[^}]*\}|\$([A-Z_]+)")
-_IF_SET = re.compile(r"\$\{([A-Z_]+):\+([^}]*)\}")
-_ASSIGNMENT = re.compile(r"([A-Z_]+)=\$\((.*)\)")
-_POLLING = re.compile(r"while (STATUS=.*) && echo .*; do sleep \d+; done; .* = (\w+) \]")
-_LIST = re.compile(r"""((?:"[^"]*"|'[^']*'|[^"'])*?) (&&|\|\|) (.*)""")
 
 
 class CommandError(AssertionError):
@@ -54,25 +50,6 @@ class Shell:
     variables: dict[str, str] = field(default_factory=dict)
 
     def run(self, line: str) -> str:
-        if line == "true":
-            return ""
-        if polling := _POLLING.fullmatch(line):
-            self.run(polling[1])
-            require(self.variables["STATUS"] == polling[2], f"status {self.variables['STATUS']}")
-            return ""
-        if assignment := _ASSIGNMENT.fullmatch(line):
-            self.variables[assignment[1]] = self.run(assignment[2])
-            return ""
-        if parts := _LIST.fullmatch(line):
-            first, operator, rest = parts.groups()
-            try:
-                output = self.run(first)
-            except CommandError:
-                if operator == "&&":
-                    raise
-                return self.run(rest)
-            return self.run(rest) if operator == "&&" else output
-        line = _IF_SET.sub(lambda found: found[2] if self.variables[found[1]] else "", line)
         return self.execute(shlex.split(_VARIABLE.sub(self._expand, line))) or ""
 
     def _expand(self, found: re.Match[str]) -> str:

@@ -5,23 +5,32 @@ from decimal import Decimal
 
 from advisor.availability import Parameters
 from advisor.catalog import bundled
+from advisor.formats.steps.step import Mode
 from advisor.upgrade import plan_upgrade
-from advisor.upgrade.commands import Host
+from advisor.upgrade.stages import Host, group_into_stages
 from advisor.upgrade.tools.base import Deployment, StepChange
 from advisor.upgrade.tools.eksctl import EksctlUpgrade
+from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
 from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
 from tests.support.dates import TODAY
 from tests.support.eksctl_changes import group, list_calls
 from tests.support.tables import EKSCTL, KUBEADM_STACK, build_design, named_cases
 
 
-def list_commands(tool, changes, before, after):
-    """Return the commands that take a cluster from 1.34 to 1.35, and its file to ``after``."""
+def list_stages(tool, changes, before, after):
+    """Return the stages that take a cluster from 1.34 to 1.35, and its file to ``after``."""
     design, catalog = build_design(changes | {"kubernetes.version": "1.34"}), bundled()
     today, cost = TODAY, Decimal(100)
     *_, step = plan_upgrade(design, (), catalog, today, "1.35", cost, Parameters.bundled()).steps
     upgrade = tool(Deployment(design, catalog, "shop", "1.34", "1.35", [before], has_files=True))
-    return list(upgrade.build_commands(StepChange(step, [before], [after], {"step.yaml": ""})))
+    return group_into_stages(
+        upgrade.build_steps(StepChange(step, [before], [after], {"step.yaml": ""}))
+    )
+
+
+def list_commands(*arguments):
+    stages = list_stages(*arguments)
+    return [(s.where, call.format()) for s in stages for step in s.steps for call in step.calls]
 
 
 def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_is_ready():
@@ -29,7 +38,7 @@ def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_i
         {"kind": "ClusterConfig", "managedNodeGroups": [group()], "nodeGroups": [group(name)]}
         for name in ("jobs", "jobs-1-35")
     )
-    lines = [each.line for each in list_commands(EksctlUpgrade, EKSCTL, before, after)]
+    lines = [line for _, line in list_commands(EksctlUpgrade, EKSCTL, before, after)]
     assert [call for call in list_calls(lines) if call.endswith(("cluster", "nodegroup"))] == [
         "eksctl upgrade cluster",  # a preview
         "eksctl upgrade cluster",
@@ -58,6 +67,20 @@ WORKER = [(Host.EACH_WORKER, "kubectl drain"), (Host.EACH_WORKER, "terminate-ins
 def test_a_self_managed_stack_terminates_instances_only_after_its_update(topology, steps):
     template, changes = {"Resources": {}}, KUBEADM_STACK | {"etcd.topology": topology}
     commands = list_commands(SelfManagedStackUpgrade, changes, template, template)
-    pattern = re.compile("execute-change-set|^kubectl drain|terminate-instance")
-    update, *found = [(c.where, match[0]) for c in commands if (match := pattern.search(c.line))]
-    assert (update[1], found) == ("execute-change-set", steps)
+    pattern = re.compile("execute_change_set|^kubectl drain|terminate-instance")
+    update, *found = [(where, match[0]) for where, c in commands if (match := pattern.search(c))]
+    assert (update[1], found) == ("execute_change_set", steps)
+
+
+def test_a_command_for_nodes_never_runs_once_on_the_workstation():
+    template, changes = {"Resources": {}}, KUBEADM_STACK | {"etcd.topology": "dedicated"}
+    found = {
+        (stage.where, step.mode)
+        for tool in (KubeadmUpgrade, SelfManagedStackUpgrade)
+        for stage in list_stages(tool, changes, template, template)
+        for step in stage.steps
+        if stage.where is not Host.WORKSTATION
+    }
+    repeated = (Host.EACH_ETCD_INSTANCE, Host.EACH_WORKER)
+    hosts = set(Host) - {Host.WORKSTATION, Host.MANAGEMENT_CLUSTER}
+    assert found == {(host, Mode.FOR_EACH if host in repeated else Mode.MANUAL) for host in hosts}

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from advisor.formats.capa.eks_control_plane import ADDON_VERSION_PLACEHOLDER
-from advisor.formats.capa.instructions import build_encryption_key_commands
+from advisor.formats.capa.instructions import format_key_generation
 from advisor.formats.capa.reading.api_values import API_VALUES
 from advisor.formats.capa.reading.context import get_object_spec
 from advisor.formats.capa.reading.objects import (
@@ -117,7 +117,7 @@ def _check_missing_secrets(plane: DocumentView, known: set[str]) -> Iterator[Dia
             cluster = labels or name.removesuffix("-encryption")
             remedy = (
                 f"Create the Secret in the management cluster first: "
-                f"{' && '.join(build_encryption_key_commands(name, cluster))}"
+                f"{format_key_generation(name, cluster)}"
             )
         yield Diagnostic(
             "CAPA-003",

@@ -1,5 +1,7 @@
 """The commands of the Cluster API README."""
 
+import re
+
 import pytest
 import yaml
 
@@ -36,7 +38,8 @@ def find_command(exported, text):
 
 
 @pytest.mark.slow
-def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path):
+@pytest.mark.parametrize("layout", [r"\g<0>", r'"\g<0>" '], ids=["exported", "reformatted"])
+def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path, layout):
     folder = ExportedFolder(tmp_path, "capa", answer_preset("eks-standard"))
     versions = [
         {"addonVersion": "v2.0.0-eksbuild.1", "compatibilities": [{"defaultVersion": False}]},
@@ -46,8 +49,9 @@ def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path):
         "addons": [{"addonVersions": versions}]
     }
     exported = export_preset("eks-standard")
-    manifest = (folder.path / exported.file).read_text()
-    commands = [find_command(exported, text) for text in ("versions=$(", "kubectl apply")]
+    manifest = re.sub(r"VERSION-OF-[\w-]+", layout, (folder.path / exported.file).read_text())
+    (folder.path / exported.file).write_text(manifest)
+    commands = [each for each in exported.commands if re.search("fill_addon|pipe_text", each)]
     run = folder.run_shell(join_block(["export AWS_REGION=eu-central-1", *commands]))
     assert run.code == 0, run.output
     (plane,) = [o for o in folder.toolbox.kubectl.objects if o["kind"] == "AWSManagedControlPlane"]

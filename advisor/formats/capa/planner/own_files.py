@@ -1,0 +1,92 @@
+"""Read the state for an edit of the user's manifests. Those before it count as the only export."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from advisor.catalog import Catalog
+from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.capa.planner.steps import ClusterState, plan_steps
+from advisor.formats.capa.planner.worker_groups import (
+    Documents,
+    WorkerGroup,
+    identify,
+    list_worker_groups,
+)
+from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
+from advisor.formats.exporting.change_plan import ChangePlan
+from advisor.formats.exporting.history import History
+from advisor.formats.exporting.node_replacement import changes_pod_addresses
+from advisor.formats.steps.step import Procedure
+from advisor.model.text import printable
+
+
+def plan_rollout(edit: EditedFiles) -> Rollout:
+    """Return the steps that apply an edit of the user's manifests."""
+    before, after = edit.parse_documents()
+    if rejection := _reject_immutable_changes(before, after) or reject_templates(after):
+        return rejection
+    transition = edit.transition
+    knows_network = transition.is_known("network.vpc_cidr")
+    state = ClusterState(
+        after,
+        [edit.get_path_word(path) for path in edit.changed],
+        list_chosen_counts(before, after),
+        edit.region,
+        api_notes=describe_api_host(transition.after) if knows_network else (),
+        may_replace_nodes=transition.replaces_nodes,
+        changes_pod_addresses=changes_pod_addresses(transition),
+    )
+    plan = plan_edit(before, state, transition.catalog)
+    return Rollout.from_procedure(
+        Procedure([*plan.apply, *plan.clean_up], plan.notes, plan.variables)
+    )
+
+
+def plan_edit(before: Documents, state: ClusterState, catalog: Catalog) -> ChangePlan:
+    """Return the steps from the manifests ``before`` to ``state``."""
+    earlier = _track_groups(before, History())
+    plan_steps(replace(state, documents=before), earlier, catalog)
+    return plan_steps(state, _track_groups(state.documents, History(earlier.entries)), catalog)
+
+
+def list_chosen_counts(before: Documents, after: Documents) -> list[str]:
+    """Return the groups that get their replicas, because that number or the group is new."""
+    old, new = list_worker_groups(before), list_worker_groups(after)
+    # A successor is scaled to the pods that it takes, which a retry must not undo.
+    only_adds = old.keys() <= new.keys()
+    return [
+        name
+        for name, group in new.items()
+        if (_changes_replicas(old[name], group) if name in old else only_adds)
+    ]
+
+
+def _changes_replicas(old: WorkerGroup, new: WorkerGroup) -> bool:
+    """A number that only follows the new limits is not a choice."""
+    if old.replicas is None or new.limits is None:
+        return old.replicas != new.replicas
+    low, high = new.limits
+    return new.replicas not in (old.replicas, min(max(old.replicas, low), high))
+
+
+def _track_groups(documents: Documents, history: History) -> History:
+    """Templates are never retired, because the user's other clusters can share them."""
+    for group in list_worker_groups(documents).values():
+        history.track(group.kind, group.name)
+    return history
+
+
+def _reject_immutable_changes(before: Documents, after: Documents) -> Rollout | None:
+    old = {identify(each): each.get("spec") for each in before}
+    for document in after:
+        kind, name = key = identify(document)
+        if kind in ("AWSMachineTemplate", "AWSFargateProfile") and old.get(key) not in (
+            None,
+            document.get("spec"),
+        ):
+            return Rollout(
+                obstacle=f'CAPA rejects changes to {kind} "{printable(name)}". Give it a new '
+                "name, also where it is referenced, and run kubectl apply"
+            )
+    return None
