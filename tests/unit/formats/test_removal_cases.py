@@ -2,19 +2,16 @@
 
 import re
 
-import pytest
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 
-from advisor.catalog import bundled
-from advisor.formats.capa.changes import remove_replaced_groups
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.change_steps import add_steps, get_own_files
-from advisor.formats.exporting.history import NODE_GROUP, History
+from advisor.formats.exporting.change_steps import add_steps
+from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Export
 from advisor.formats.steps.lines import Command
-from advisor.formats.writing import export
 from tests.support.eksctl_changes import KARPENTER, REGION, build_draft, if_found
-from tests.support.tables import CAPA, EKS, EKSCTL, build_design, named_cases, workers
+from tests.support.retired_resources import plan_after
+from tests.support.tables import EKS, EKSCTL, build_design, named_cases, workers
 
 DRAIN = "--ignore-daemonsets --delete-emptydir-data"
 TERMINATE = (
@@ -28,75 +25,7 @@ def list_commands(steps):
     return [s for s in steps if isinstance(s, Command) and not re.match(r"\w+\(\) \{", s)]
 
 
-def plan_after(target, changes, *retired):
-    """Return the plan for a design, after the same export with more kinds and names in it."""
-    exported, first = export(target, build_design(changes), bundled()), History()
-    exported.plan_change(get_own_files(exported), first)
-    for kind, name in retired:
-        first.track(kind, name, "earlier")
-    return exported.plan_change(get_own_files(exported), History(first.entries))
-
-
 # Node groups
-
-
-@named_cases(
-    "target, changes, kind, deletion",
-    {
-        "kops": ("kops", {}, NODE_GROUP, r"kops delete instancegroup (\S+)"),
-        "Cluster API": ("capa", CAPA, "MachineDeployment", r"delete machinedeployment (\S+)"),
-    },
-)
-def test_a_later_export_deletes_only_the_retired_group(target, changes, kind, deletion):
-    plan = plan_after(target, changes, (kind, "old"))
-    assert re.findall(deletion, "\n".join([*plan.apply, *plan.clean_up])) == ["old"]
-
-
-def test_cluster_api_waits_and_drains_before_it_deletes_a_group():
-    def documents(*names):
-        cluster = {"kind": "Cluster", "metadata": {"name": "shop", "namespace": "prod"}}
-        group = {"kind": "MachineDeployment", "spec": {"replicas": 3}}
-        return [cluster, *(group | {"metadata": {"name": name}} for name in names)]
-
-    steps = remove_replaced_groups(
-        documents("old", "kept"), documents("new", "kept"), bundled(), ""
-    )
-    assert list_commands(steps) == [
-        "needed=$(count_needed_nodes machinedeployment/old max=3)",
-        'wait_for_nodes machinedeployment/new "$needed"',
-        "drain_nodes machinedeployment/old",
-        "kubectl delete machinedeployment old --ignore-not-found --namespace prod",
-    ]
-
-
-def test_cluster_api_uninstalls_a_retired_autoscaler_and_deletes_a_retired_endpoint():
-    retired = [("release", "cluster-autoscaler"), ("VPC endpoint", "sts")]
-    plan = plan_after("capa", CAPA | {"autoscaling.engine": "none"}, *retired)
-    uninstall, delete = plan.clean_up
-    assert uninstall == if_found(
-        "helm status shop-autoscaler", "helm uninstall shop-autoscaler", "'release: not found'"
-    )
-    assert re.findall(r"amazonaws\S+|delete-vpc-endpoints", delete) == [
-        "amazonaws.eu-central-1.sts",
-        "delete-vpc-endpoints",
-    ]
-
-
-def test_kubeadm_drains_a_retired_node_once_another_is_ready():
-    changes = {"provisioner.tool": "kubeadm"} | workers(kind="self-managed")
-    plan = plan_after("kubeadm", changes, ("workers", "old"))
-    *_, wait, drain, delete = list_commands(plan.apply)
-    assert wait.startswith('kubectl wait --for=condition=Ready --timeout=15m "node/${NEW_NODE:?')
-    assert drain == f'kubectl drain "${{NODE:?set NODE to the node name}}" {DRAIN}'
-    assert delete == 'kubectl delete node "$NODE"'
-
-
-@pytest.mark.parametrize(("mode", "deletions"), [("off", 1), ("iptables", 0)])
-def test_kubeadm_deletes_kube_proxy_only_if_the_cni_replaces_it(mode, deletions):
-    changes = {"provisioner.tool": "kubeadm", "network.kube_proxy": mode}
-    plan = plan_after("kubeadm", changes | workers(kind="self-managed"), ("setting", "kube-proxy"))
-    found = re.findall(r"delete daemonset .*", "\n".join([*plan.apply, *plan.clean_up]))
-    assert found == ["delete daemonset kube-proxy --ignore-not-found"] * deletions
 
 
 @named_cases(

@@ -13,7 +13,6 @@ from advisor.upgrade.tools.eksctl import EksctlUpgrade
 from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
 from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
 from tests.support.dates import TODAY
-from tests.support.eksctl_changes import group, list_calls
 from tests.support.tables import EKSCTL, KUBEADM_STACK, build_design, named_cases
 
 
@@ -35,11 +34,15 @@ def list_commands(*arguments):
 
 def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_is_ready():
     before, after = (
-        {"kind": "ClusterConfig", "managedNodeGroups": [group()], "nodeGroups": [group(name)]}
+        {
+            "kind": "ClusterConfig",
+            "managedNodeGroups": [{"name": "web"}],
+            "nodeGroups": [{"name": name, "maxSize": 6}],
+        }
         for name in ("jobs", "jobs-1-35")
     )
     lines = [line for _, line in list_commands(EksctlUpgrade, EKSCTL, before, after)]
-    assert [call for call in list_calls(lines) if call.endswith(("cluster", "nodegroup"))] == [
+    assert re.findall(r"eksctl \w+ (?:cluster|nodegroup)", "\n".join(lines)) == [
         "eksctl upgrade cluster",  # a preview
         "eksctl upgrade cluster",
         "eksctl upgrade nodegroup",
@@ -47,7 +50,9 @@ def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_i
         "eksctl scale nodegroup",
         "eksctl delete nodegroup",
     ]
-    wait = lines.index('wait_for_nodes alpha.eksctl.io/nodegroup-name=jobs-1-35 "$needed"')
+    wait = lines.index(
+        'wait_for_nodes get_labeled_nodes alpha.eksctl.io/nodegroup-name=jobs-1-35 "$needed"'
+    )
     assert re.findall(r"delete nodegroup .* --name (\S+)", lines[wait + 1]) == ["jobs"]
 
 
