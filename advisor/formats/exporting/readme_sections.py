@@ -88,10 +88,9 @@ def _describe_change(export: Export) -> Iterator[str]:
 
 def _describe_steps(procedure: Procedure) -> Iterator[str]:
     """Only the cluster knows which of the edits are pending, so their steps are left out."""
-    yield "If you want only the configuration files, these are the main commands of a creation:"
+    yield "A creation has these steps. If you want only the configuration, use their main commands:"
     creation = procedure.select_steps(Phase.CREATION)
     yield from list_numbered_steps(creation)
-    change = [s for s in procedure.steps if s.phase is Phase.CHANGE and not (s.once or s.deletes)]
-    if listed := list(list_numbered_steps([step for step in change if step.command])):
-        yield "A change uses these, and any that the edit needs:"
-        yield from listed
+    change = procedure.select_steps(Phase.CHANGE)
+    yield "A change has these steps, and any others that its edits need:"
+    yield from list_numbered_steps([step for step in change if not (step.once or step.deletes)])

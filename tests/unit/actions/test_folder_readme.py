@@ -44,10 +44,11 @@ def test_the_cost_changes_only_with_the_design(tmp_path):
     assert "Another price." in (tmp_path / "README.md").read_text()
 
 
-@pytest.mark.parametrize("preset", ["dev", "ha-kops"])
-def test_the_scripts_demand_only_the_programs_that_they_use(preset):
+@pytest.mark.parametrize(("preset", "has_charts"), [("dev", True), ("2016-single-master", False)])
+def test_the_scripts_demand_only_the_programs_that_they_use(preset, has_charts):
     files = list_text(export("kops", answer_preset(preset), bundled()))
     scripts = "\n".join(text for name, text in files.items() if name.endswith(".sh"))
+    assert ("helm pull" in scripts) == has_charts
     for program, use in (("helm", "helm pull"), ("curl", "curl --")):
         assert bool(re.search(f"check_(tools|version).* {program}", scripts)) == (use in scripts)
 

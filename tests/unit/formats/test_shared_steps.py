@@ -9,6 +9,7 @@ import pytest
 from advisor.actions.editing.rollout import guard_rollout
 from advisor.catalog import bundled
 from advisor.changes.guards import build_transition
+from advisor.formats.bundle.protection_stacks import WEB_ACL_OUTPUT
 from advisor.formats.editing.rollout import Rollout
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import add_steps, get_own_files
@@ -19,9 +20,9 @@ from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.step import Phase, Procedure, Step
 from advisor.formats.writing import export
+from tests.support.eksctl_changes import KARPENTER
 from tests.support.tables import EKSCTL, build_design, named_cases, workers
 
-KARPENTER = workers(kind="karpenter")
 APPLY, CLEAN_UP = (Step(name, [call_program(name)]) for name in ("apply", "clean-up"))
 CONFIRM_DRAIN = 'test "${OLD_NODES_DRAINED-}" = yes'
 STANDBY = {"regions.mode": "warm-standby", "regions.additional": ["us-west-2"]}
@@ -114,9 +115,9 @@ def test_retired_stacks_are_deleted_unless_they_hold_a_key_or_subnets():
     retirement = exported.plan_change(get_own_files(exported), History(first.entries)).retirement
     backups, web_acl = retirement.deletions
     assert (backups.deletes, web_acl.deletes) == (("stack", "backups"), ("stack", "web ACL"))
-    assert [call.words[:2] for call in (*backups.calls, *web_acl.calls)] == [
+    assert [(call.words[0], call.words[2]) for call in (*backups.calls, *web_acl.calls)] == [
         ("delete_stack", "shop-backups"),
-        ("detach_web_acl", "shop-web-acl"),
+        ("detach_web_acl", WEB_ACL_OUTPUT),
         ("delete_stack", "shop-web-acl"),
     ]
     teardown = retirement.scripts["teardown.sh"].partition("stacks of earlier exports")[2]
