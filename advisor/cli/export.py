@@ -27,11 +27,7 @@ from advisor.cli.options import (
     tool_version_option,
     verbose_option,
 )
-from advisor.cli.output import (
-    detect_screen,
-    print_report,
-    print_status,
-)
+from advisor.cli.output import detect_screen, print_report, print_status
 from advisor.errors import ExitCode
 
 if TYPE_CHECKING:
@@ -183,7 +179,7 @@ def _plan_write_back(
 
 def _save_write_back(cluster: api.Cluster, write_back: WriteBack, *, dry_run: bool) -> int:
     from advisor.actions.editing.saving import save_export_write_back
-    from advisor.formats.exporting.command_blocks import format_steps
+    from advisor.formats.steps.command_blocks import format_steps
     from advisor.report.changes.design_update import describe_design_update, describe_no_edits
     from advisor.report.changes.edit_effects import list_rollout_steps
     from advisor.report.changes.notice import build_edit_notice, format_notice

@@ -236,7 +236,7 @@ def _print_step(
     cluster: api.Cluster, result: api.UpgradeResult, number: int, *, in_place: bool
 ) -> int:
     from advisor.actions.upgrade.steps import apply_step, select_step
-    from advisor.formats.exporting.command_blocks import format_steps
+    from advisor.formats.steps.command_blocks import format_steps
     from advisor.report.changes.notice import format_notice
     from advisor.report.changes.upgrade_notice import build_step_notice
     from advisor.report.export import format_edit_risks

@@ -175,7 +175,7 @@ class AdvisorApp(StartingApp):
         sys.stderr.writelines(f"{note}\n" for note in self._export_notes)  # the screen is gone
         written = self.work.storage.describe_written_folder()
         if written and self.opening.exports_to_terminal:
-            from advisor.formats.exporting.command_blocks import format_steps
+            from advisor.formats.steps.command_blocks import format_steps
 
             sys.stderr.writelines(
                 f"{line}\n" for line in format_steps(written, lambda line: [line])
@@ -188,7 +188,7 @@ class AdvisorApp(StartingApp):
         """Return the steps that apply what was written to the files of clusters, in order."""
         if not self._rollouts:  # the engine may still be loading
             return ""
-        from advisor.formats.exporting.command_blocks import format_steps
+        from advisor.formats.steps.command_blocks import format_steps
 
         lines: list[str] = []
         for name, rollouts in self._rollouts:

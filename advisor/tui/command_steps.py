@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from advisor.formats.exporting.command_blocks import format_block, separate_blocks
+from advisor.formats.steps.command_blocks import format_block, separate_blocks
 from advisor.formats.steps.lines import Command, Heading
 
 if TYPE_CHECKING:

@@ -10,8 +10,8 @@ import pytest
 
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
-from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.exporting.steps import UNTITLED
+from advisor.formats.steps.command_blocks import format_steps
 from advisor.formats.terraform.takeover.instructions import build_header
 from advisor.formats.writing import export
 from advisor.model.document import write_design

@@ -19,7 +19,7 @@ import pytest
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.folder import CHANGE_SCRIPT
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from tests.conformance.sample_sizes import FULL
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215

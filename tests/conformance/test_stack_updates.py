@@ -11,8 +11,8 @@ from advisor import api
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.steps import summarize_steps
+from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
 from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import ExportedFolder, answer_preset

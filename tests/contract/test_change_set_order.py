@@ -7,14 +7,14 @@ from pathlib import Path
 
 import jmespath
 import pytest
+from advisor.formats.cloudformation.changes import preview_update
+from advisor.formats.cloudformation.earlier_change_sets import TWO_UPDATES
 
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.aws.writing.change_sets import Stack
-from advisor.formats.cloudformation.changes import preview_update
-from advisor.formats.cloudformation.earlier_change_sets import TWO_UPDATES
-from advisor.formats.exporting.command_blocks import format_block
+from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
 from advisor.formats.yaml.documents import parse_documents
 from tests.support.exported_folders import answer_preset

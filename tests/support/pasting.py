@@ -11,7 +11,7 @@ from shutil import which
 from tempfile import mkdtemp
 from typing import NamedTuple
 
-from advisor.formats.exporting.command_blocks import format_block
+from advisor.formats.steps.command_blocks import format_block
 from tests.conformance.sample_sizes import FULL
 from tests.support.step_scripts import open_terminal
 

@@ -63,7 +63,7 @@ async def test_exports_are_downloaded(
 @pytest.mark.slow
 async def test_a_patch_comes_with_its_script(delivered, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("advisor.formats.exporting.steps.MAX_PASTED_COMMANDS", 1)
+    monkeypatch.setattr("advisor.formats.steps.summary.MAX_PASTED_COMMANDS", 1)
     design = answer_preset("eks-standard", {"nodes.pools[workers].group_per_zone": False})
     Path("main.tf").write_text(export("terraform", design, bundled()).text)
     context = api.Context.create(at=TODAY, home=tmp_path / "home", environment="production")

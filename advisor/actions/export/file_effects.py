@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.exporting.addon_versions import read_addon_versions
-from advisor.formats.exporting.folder import REGIONS_FOLDER
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.written_resources import WrittenGroup, WrittenResources, read_written_resources
 from advisor.model.design import Design
 from advisor.model.text import printable

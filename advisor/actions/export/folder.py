@@ -8,14 +8,8 @@ from dataclasses import replace
 from pathlib import Path, PurePosixPath
 from typing import Final, NamedTuple
 
-from advisor.actions.export.design_file import (
-    DesignPlace,
-    FolderEditsError,
-    plan_design_file,
-)
-from advisor.actions.export.file_effects import (
-    FileEffects,
-)
+from advisor.actions.export.design_file import DesignPlace, FolderEditsError, plan_design_file
+from advisor.actions.export.file_effects import FileEffects
 from advisor.actions.export.folder_files import (
     EXPORT,
     adapt_export,
@@ -28,21 +22,15 @@ from advisor.actions.export_history.changes import (
     ExportChanges,
     restrict_to_new_cluster,
 )
-from advisor.actions.export_history.earlier_export import (
-    EarlierExport,
-    read_earlier_state,
-)
+from advisor.actions.export_history.earlier_export import EarlierExport, read_earlier_state
 from advisor.actions.export_history.kept_ingress import keep_ingress_settings
 from advisor.actions.export_history.placeholders import was_never_created
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
 from advisor.catalog.snapshot import bundled
-from advisor.formats.exporting.folder import (
-    OVERRIDES_FOLDER,
-    README,
-    REGIONS_FOLDER,
-)
+from advisor.formats.exporting.folder import OVERRIDES_FOLDER, README
 from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
 from advisor.model.text import printable

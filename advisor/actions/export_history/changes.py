@@ -27,10 +27,11 @@ from advisor.formats.exporting.change_steps import (
     get_own_files,
 )
 from advisor.formats.exporting.erased_volumes import track_local_volumes
-from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
+from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import list_groups_with_volumes
 from advisor.formats.exporting.result import Export, ExportFile
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.model import paths
 from advisor.model.design import Design

@@ -14,8 +14,9 @@ from advisor.actions.export_history.record import ExportRecord, parse_record
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.formats import writing
-from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
+from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.model.design import Design
 from advisor.store.folder_transaction import is_inside_folder
 from advisor.store.output_folder import (

@@ -13,7 +13,7 @@ from pathlib import PurePosixPath
 from typing import Final
 
 from advisor.actions.export_history.record import ExportRecord
-from advisor.formats.exporting.folder import CHANGE_SCRIPT
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from advisor.formats.exporting.history import HistoryEntry
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs

@@ -11,7 +11,8 @@ from advisor.formats.aws.writing.features import ComputeForm
 from advisor.formats.aws.writing.karpenter import get_karpenter_custom_ami
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import is_windows_pool
-from advisor.formats.exporting.folder import CHANGE_SCRIPT, INSTALL
+from advisor.formats.exporting.folder import INSTALL
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT

@@ -19,8 +19,9 @@ from advisor.formats.coverage import (
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.folder import README, REGIONS_FOLDER
+from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.steps.lines import Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Consent, Notice, Prose

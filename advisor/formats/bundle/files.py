@@ -58,10 +58,11 @@ from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.bundle_model.secrets_key import KEY_STACK_FILE
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner, Retirement
 from advisor.formats.exporting.change_steps import add_first_steps
-from advisor.formats.exporting.folder import REGIONS_FOLDER, list_files_with_readme
+from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.script_setup import check_account, check_folder
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.steps.blocks import list_step_lines
 from advisor.formats.steps.calls import Word
 from advisor.formats.steps.step import Consent, Notice, Prose, Step

@@ -10,7 +10,6 @@ from advisor.formats.aws.writing.added_cidrs import plan_cidr_wait, track_added_
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.marked_lines import adapt_notices, adapt_steps
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Heading
 from advisor.formats.steps.step import Once, Phase, Procedure, Step
@@ -42,10 +41,6 @@ def plan_network_first(
 ) -> ChangePlan:
     """Return the target's plan, preceded by the steps that create or update the network."""
     plan, step = plan_change(files, history), deployment.network_step
-    own = adapt_steps(plan.apply)
-    notes = [*adapt_notices(plan.notes), *own.notices]
-    clean_up = adapt_steps([Step("", []), *plan.clean_up]).steps[1:]
-    plan = replace(plan, apply=own.steps, clean_up=clean_up, notes=notes)
     if step is None:
         return plan
     parts, texts = step.apply, [file.text for file in step.files]

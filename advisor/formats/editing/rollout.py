@@ -8,13 +8,13 @@ from typing import NamedTuple
 
 from advisor.changes.transition import Transition
 from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
-from advisor.formats.exporting.marked_lines import adapt_steps
 from advisor.formats.import_result import ImportResult
 from advisor.formats.importing.placeholders import find_placeholders, iter_scalars
 from advisor.formats.input_files import InputFile
 from advisor.formats.steps.blocks import list_pasted_lines
-from advisor.formats.steps.calls import Expansion, Word, format_word
+from advisor.formats.steps.calls import Expansion, Word
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.plugin_lines import convert_lines
 from advisor.formats.steps.step import Consent, Notice, Procedure, Prose
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.formats.yaml.documents import Tree, parse_documents
@@ -45,10 +45,6 @@ class EditedFiles(NamedTuple):
         if any(file.is_stream and file.name == path for file in self.inputs):
             return Expansion('"${FILE:?set FILE to the edited file}"')
         return path
-
-    def format_path(self, path: str) -> str:
-        """Return ``get_path_word`` as it is typed."""
-        return format_word(self.get_path_word(path))
 
     def parse_documents(self) -> tuple[list[Tree], list[Tree]]:
         """Return the YAML documents of all files, before and after."""
@@ -100,7 +96,7 @@ class Rollout(NamedTuple):
     @property
     def procedure(self) -> Procedure:
         """The steps, with a notice for each note."""
-        procedure = self.planned or adapt_steps(self.steps)
+        procedure = self.planned or convert_lines(self.steps)
         known = list_notice_texts(procedure)
         added = [Notice(Prose(note, Consent.PERSON)) for note in self.notes if note not in known]
         return replace(procedure, notices=[*added, *procedure.notices])

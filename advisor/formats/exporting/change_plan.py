@@ -11,15 +11,6 @@ from advisor.formats.steps.calls import Call, Word
 from advisor.formats.steps.step import Lifecycle, Notice, Procedure, Prose, Resource, Step
 
 
-class CreationGuard(NamedTuple):
-    """Keeps a command that creates a cluster from updating an earlier one instead."""
-
-    command: str
-    """A part of the commands to guard that no other has."""
-    check: str
-    """A shell command that succeeds only if there is no earlier cluster."""
-
-
 @dataclass(frozen=True, slots=True)
 class Retirement:
     """What follows from the stacks and add-ons that only earlier exports had."""
@@ -43,11 +34,8 @@ class ChangePlan:
     """The steps that remove what was replaced, once its successor runs."""
     files: Mapping[str, str] = field(default_factory=dict)
     """The new text of each file in which a resource was renamed."""
-    guard: CreationGuard | None = None
     notes: Sequence[Notice] = field(default=(), kw_only=True)
     """What to know before the first command."""
-    kubectl: str = "kubectl"
-    """The command that reaches the exported cluster."""
     fixed_fields: tuple[str, ...] = ()
     """The fields that need a new cluster because an earlier release exported them otherwise."""
     undrained_groups: Sequence[str] = ()

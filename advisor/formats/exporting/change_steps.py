@@ -17,7 +17,7 @@ from advisor.formats.exporting.node_pools import (
     wait_for_node_pools,
 )
 from advisor.formats.exporting.result import Export
-from advisor.formats.exporting.standbys import STANDBY, create_standbys
+from advisor.formats.exporting.standbys import create_standbys
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.scripts import MARK_CREATION
@@ -34,8 +34,12 @@ from advisor.formats.steps.step import (
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.model.design import Design
 
-_NEVER_DELETED: Final = frozenset({"setting", "field", "record", "successor", "installed", STANDBY})
-"""The kinds of history entries that no step deletes. They would only lengthen the script."""
+_DELETED_KINDS: Final = frozenset({
+    "access policy", "add-on", "API client", "EC2NodeClass", "Fargate profile", "identity provider",
+    "IRSA role", "Kubernetes groups", "node group", "NodeClass", "NodePool", "Pod Identity", "role",
+    "IAMIdentityMapping", "stack", "VPC endpoint",
+})  # fmt: skip
+"""The kinds of history entries that ``apply.sh`` deletes. It lists the current names of each."""
 _INGRESS_DOWNTIME: Final = (
     "Plan for downtime if the cluster has another ingress controller, or another type or scheme of "
     "load balancer. Its applications are unreachable from when the old load balancer is deleted "
@@ -55,6 +59,8 @@ def add_steps(export: Export, plan: ChangePlan, history: History) -> Export:
     """Return ``export`` with all steps that bring a cluster to its state."""
     pasted = procedure = _build_procedure(export, plan, history)
     if plan.lifecycle:
+        kinds = {step.deletes.kind for step in procedure.steps if step.deletes}
+        assert kinds <= _DELETED_KINDS, "the receipt of another kind would never end"
         steps = [*procedure.steps, *create_standbys(export.regions, history)]
         procedure = replace(procedure, steps=steps)
         pasted = replace(pasted, steps=[step for step in pasted.steps if step is not MARK_CREATION])
@@ -62,7 +68,7 @@ def add_steps(export: Export, plan: ChangePlan, history: History) -> Export:
     current = [
         Resource(entry.kind, entry.name)
         for entry in history.entries
-        if entry.is_current and entry.kind not in _NEVER_DELETED
+        if entry.is_current and entry.kind in _DELETED_KINDS
     ]
     return replace(
         export,

@@ -47,13 +47,13 @@ def render_comment(lines: Sequence[str]) -> str:
 
 def render_comment_lines(lines: Sequence[str], width: int = _WIDTH) -> list[str]:
     """Render header lines as wrapped comments, keeping list items indented."""
-    from advisor.formats.exporting.command_blocks import format_block  # `check` exports nothing
+    from advisor.formats.steps.command_blocks import format_block  # `check` exports nothing
     from advisor.formats.steps.lines import Command, Detail, Heading
 
     found: list[str] = []
     for kind, group in groupby(lines, type):
         if kind is Command:
-            first, *rest = format_block(group, compact=True)
+            first, *rest = format_block(group)
             found += [f"#   $ {first}", *(f"#     {line}" for line in rest)]
             continue
         for text in map(collapse_to_one_line, group):

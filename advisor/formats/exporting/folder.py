@@ -7,15 +7,15 @@ from itertools import groupby, takewhile
 from typing import Final
 
 from advisor.formats.coverage import Coverage, State, merge_shared_steps
-from advisor.formats.exporting import folder_scripts, standbys
 from advisor.formats.exporting.change_steps import add_first_steps
-from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment
 from advisor.formats.exporting.folder_scripts import render_folder_scripts
 from advisor.formats.exporting.network_limits import describe_network_limits
 from advisor.formats.exporting.readme_sections import list_readme_lines
 from advisor.formats.exporting.result import Export, ExportFile
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.summary import ListedStep
 from advisor.model.document import write_design
@@ -25,7 +25,6 @@ from advisor.plan.address_table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HE
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"
-CHANGE_SCRIPT: Final = folder_scripts.CHANGE_SCRIPT
 INSTALL: Final = "addons/install.sh"
 VALUES_FOLDER: Final = "addons/values/"
 OVERRIDES_FOLDER: Final = "addons/overrides/"
@@ -34,7 +33,6 @@ EXAMPLES_FOLDER: Final = "addons/examples/"
 GITOPS_FOLDER: Final = "addons/gitops/"
 COMMITTED_FOLDER: Final = "clusters/"
 """Where the install script writes the GitOps objects, as they belong in the Git repository."""
-REGIONS_FOLDER: Final = standbys.REGIONS_FOLDER
 
 _FOLDERS: Final = {
     VALUES_FOLDER: "Helm values of each add-on",

@@ -39,6 +39,12 @@ def list_definitions(procedure: Procedure, calls: Sequence[Call]) -> list[Comman
     return [Command(text) for text in (*variables, *functions)]
 
 
+def _make_command(step: Step, text: str) -> Command:
+    command = Command(text)
+    command.step = step
+    return command
+
+
 def list_step_lines(step: Step) -> Iterator[str]:
     """Yield the prose and the commands of one step."""
     if step.check:
@@ -58,7 +64,9 @@ def _list_checked_lines(step: Step, check: Call) -> Iterator[str]:
     for prose, calls in split_parts(step.parts):
         yield from (each.text for each in prose)
         if body := " &&\n  ".join(call.format() for call in calls):
-            yield Command(f'{lookup}if [ "$is_present" = {pending} ]; then\n  {body}\nfi')
+            yield _make_command(
+                step, f'{lookup}if [ "$is_present" = {pending} ]; then\n  {body}\nfi'
+            )
             lookup = ""
 
 

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from advisor.formats.steps.step import Step
 
 
 class Command(str):
     """A shell command in an export header. It is never wrapped or escaped, so it can be copied."""
 
-    step: Any = None
-    """The step of a change that it belongs to."""
+    step: Step | None = None
+    """The step that it was made from, if any."""
 
 
 class Detail(str):

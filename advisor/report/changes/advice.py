@@ -17,9 +17,9 @@ from advisor.actions.fix.migrate import MigrationResult
 from advisor.changes.losses import describe_other_losses
 from advisor.decisions.field_titles import generalize_path
 from advisor.formats.base import FieldEdit
-from advisor.formats.exporting.command_blocks import format_steps
 from advisor.formats.input_files import Role
 from advisor.formats.registry import get_reader
+from advisor.formats.steps.command_blocks import format_steps
 from advisor.model import paths
 from advisor.model.text import printable
 from advisor.report.changes.edit_effects import describe_edit_effects, list_rollout_steps

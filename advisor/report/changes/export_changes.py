@@ -14,11 +14,12 @@ from advisor.actions.export_history.changes import (
     read_difference,
 )
 from advisor.actions.loading.workload_gaps import join_names
-from advisor.formats.exporting.command_blocks import format_steps
-from advisor.formats.exporting.folder import CHANGE_SCRIPT, README, REGIONS_FOLDER
-from advisor.formats.exporting.folder_scripts import get_folder_plan
+from advisor.formats.exporting.folder import README
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, get_folder_plan
 from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.formats.steps.command_blocks import format_steps
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE
 from advisor.formats.steps.summary import list_notice_texts, quote_script_path, summarize_steps

@@ -15,7 +15,7 @@ from typing import Final
 from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.formats.exporting.command_blocks import format_block
+from advisor.formats.steps.command_blocks import format_block
 from advisor.model.markdown import escape_markdown
 from advisor.model.vocabulary import ApplicationVolume
 from advisor.report.wording.gaps import describe_design_gaps

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from advisor.formats.exporting.command_blocks import format_block, separate_blocks
+from advisor.formats.steps.command_blocks import format_block, separate_blocks
 from advisor.formats.steps.lines import Command
 from advisor.formats.steps.summary import ListedStep
 from advisor.report.check.ci_results import strip_control_characters

@@ -11,9 +11,9 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.formats.exporting.command_blocks import CONTINUE_ON_SUCCESS, format_steps
-from advisor.formats.exporting.steps import ListedStep
+from advisor.formats.steps.command_blocks import CONTINUE_ON_SUCCESS, format_steps
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.summary import ListedStep
 from advisor.report.changes.export_changes import ApplyCommand
 from advisor.tui.command_steps import CommandBlock, list_block_titles, name_block, split_blocks
 from advisor.tui.screens.export_rows import join_lines

@@ -12,7 +12,7 @@ from advisor.actions.opened.cluster import FilesChangedError
 from advisor.actions.opened.pending_edits import overlaps
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import list_changed_values
-from advisor.formats.exporting.folder import CHANGE_SCRIPT
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from advisor.formats.steps.summary import needs_script, summarize_steps
 from advisor.model.text import printable
 from advisor.report.changes.write_back import list_write_warnings

@@ -21,11 +21,11 @@ from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.coverage import fields
 from advisor.formats.exporting.change_steps import add_steps, get_own_files
-from advisor.formats.exporting.command_blocks import format_block
 from advisor.formats.exporting.comments import collapse_to_one_line
 from advisor.formats.exporting.folder import README, list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import quote_shell_word
+from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.writing import Command, Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace

@@ -4,14 +4,11 @@ import re
 
 from advisor.formats.terraform.writing.group_removal import create_successors_first
 
-from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.change_steps import add_steps
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.result import Export
 from advisor.formats.steps.lines import Command
-from tests.support.eksctl_changes import KARPENTER, REGION, build_draft, if_found
+from tests.support.eksctl_changes import REGION, build_draft
 from tests.support.retired_resources import plan_after
-from tests.support.tables import EKS, EKSCTL, build_design, named_cases, workers
+from tests.support.tables import EKS, named_cases, workers
 
 DRAIN = "--ignore-daemonsets --delete-emptydir-data"
 TERMINATE = (

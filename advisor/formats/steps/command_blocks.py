@@ -4,7 +4,7 @@ The commands are joined with ``&&``. ``set -e`` would close the user's shell, an
 lose the variables that later blocks need. A block has no comments, because an interactive zsh
 passes them to the command as arguments.
 
-Each command must itself fail if any part of it does. See ``conditional_commands``.
+Each command must itself fail if any part of it does. One that has ``;`` or ``||`` needs braces.
 """
 
 from __future__ import annotations
@@ -13,25 +13,17 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import groupby
 from typing import Final
 
-from advisor.formats.exporting.shell_layout import lay_out_compound, split_and_list
-from advisor.formats.exporting.steps import ListedStep
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.summary import ListedStep
 
 CONTINUE_ON_SUCCESS: Final = "Continue only if that block succeeded."
 _MAIN_COMMAND_INDENT: Final = " " * 5
 
 
-def format_block(commands: Iterable[str], indent: str = "", *, compact: bool = False) -> list[str]:
-    """Return the lines of one block. With ``compact``, an ``if`` or a loop stays on one line."""
-    lines: list[str] = []
-    for command in commands:
-        is_function = "\n" in command  # only a definition comes with its own layout
-        for part in [command] if is_function else split_and_list(command):
-            if lines:
-                lines[-1] += " &&"
-            own = part.split("\n") if is_function or compact else lay_out_compound(part)
-            lines += (indent + line for line in own)
-    return lines
+def format_block(commands: Iterable[str], indent: str = "") -> list[str]:
+    """Return the lines of one block."""
+    text = " &&\n".join(commands)
+    return [indent + line for line in text.split("\n")] if text else []
 
 
 def separate_blocks(steps: Iterable[str]) -> Iterator[str]:
