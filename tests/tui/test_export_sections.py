@@ -5,8 +5,10 @@ from types import SimpleNamespace
 import pytest
 from textual.content import Content
 
-from advisor.formats.exporting.steps import name_command, summarize_steps
 from advisor.formats.steps.lines import Command, Heading
+from advisor.formats.steps.step import Procedure, Step
+from advisor.formats.steps.summary import summarize_steps
+from advisor.report.changes.export_changes import ApplyCommand
 from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens.export_comparisons import Comparisons
 from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps
@@ -78,7 +80,7 @@ def test_the_add_ons_count_only_what_is_installed(is_installed, implied, value, 
 
 
 SCRIPT = summarize_steps(
-    [name_command("Create it", "create", "create a"), name_command("Drain it", "", "drain b")],
+    Procedure([Step("Create it", [], "create"), Step("Drain it", [])]),
     "./change.sh",
 )
 
@@ -140,7 +142,8 @@ def test_the_preview_has_the_prose_as_comments(guide, title):
 
 
 def test_the_result_names_the_script_but_no_command_to_paste():
-    steps = [name_command("Apply", "eksctl", "eksctl apply")]
-    listed = [Command("cd out"), *summarize_steps(steps, "./change.sh")]
+    steps = [Command("eksctl apply")]
+    listed = [Command("cd out"), *SCRIPT]
     assert describe_script(listed) == "To change the running cluster, run ./change.sh"
     assert describe_script(steps) == ""
+    assert describe_script([ApplyCommand("./apply.sh --plan")]) == "Next, run ./apply.sh --plan"

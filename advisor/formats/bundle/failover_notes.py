@@ -16,7 +16,6 @@ from advisor.formats.coverage import (
     not_expressible,
     partly_manual,
 )
-from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.routing import Routing, plan_routing
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.folder import README
@@ -91,9 +90,8 @@ def _track_earlier_routing(switch: str, history: History) -> bool:
     return history.track("setting", "kind of routing", switch, is_initial=is_first)
 
 
-def describe_additional_regions(deployment: Deployment) -> Iterator[str]:
+def describe_additional_regions(design: Design, *, has_apply_script: bool = False) -> Iterator[str]:
     """Yield the primary's instructions for the clusters in other Regions, if there are any."""
-    design = deployment.design
     failover = plan_failover(design)
     if failover is None:
         return
@@ -108,7 +106,7 @@ def describe_additional_regions(deployment: Deployment) -> Iterator[str]:
         f"The cost estimate includes {size}. The VPC CIDRs do not overlap, but the VPCs are not "
         "connected."
     )
-    if deployment.has_apply_script:
+    if has_apply_script:
         yield f"The last steps of {APPLY_SCRIPT} create them. First read each README:"
     else:
         yield "Follow each README:"

@@ -75,7 +75,9 @@ def build_instructions(deployment: Deployment, own: TargetInstructions) -> Instr
         *own.title,
         *_describe_placeholders(deployment, own),
         *describe_creation(deployment, own),
-        *describe_additional_regions(deployment),
+        *describe_additional_regions(
+            deployment.design, has_apply_script=deployment.has_apply_script
+        ),
         *describe_ami_updates(deployment, own.ami_updates),
         Heading("Operating notes"),
         *_describe_istio_upgrade(deployment),

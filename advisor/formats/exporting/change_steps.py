@@ -37,7 +37,7 @@ from advisor.model.design import Design
 _DELETED_KINDS: Final = frozenset({
     "access policy", "add-on", "API client", "EC2NodeClass", "Fargate profile", "identity provider",
     "IRSA role", "Kubernetes groups", "node group", "NodeClass", "NodePool", "Pod Identity", "role",
-    "IAMIdentityMapping", "stack", "VPC endpoint",
+    "identity mapping", "stack", "VPC endpoint",
 })  # fmt: skip
 """The kinds of history entries that ``apply.sh`` deletes. It lists the current names of each."""
 _INGRESS_DOWNTIME: Final = (

@@ -6,7 +6,7 @@ from advisor import presets
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
-from advisor.formats.exporting.steps import summarize_steps
+from advisor.formats.steps.summary import summarize_steps
 from advisor.formats.writing import export
 from advisor.tui.placeholders import list_placeholders
 from tests.support.exported_folders import answer_preset
@@ -37,7 +37,7 @@ def test_the_steps_have_a_change_set_only_if_the_template_changed(tmp_path, chan
     for changes in (STACK, STACK | change):
         exported = export("cloudformation", answer_preset("eks-standard", changes), bundled())
         update = update_export_directory(exported, tmp_path, bundled())
-    steps = summarize_steps(update.export.change_steps)
+    steps = summarize_steps(update.export.folder_plan.procedure)
     assert [step for step in steps if step.startswith(("2.", "3."))] == titles
     script = (tmp_path / "change.sh").read_text()
     assert script.index("Review the change set") < script.index("execute-change-set --stack")

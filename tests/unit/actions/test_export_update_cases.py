@@ -31,7 +31,6 @@ from advisor.actions.step_scripts import ScriptSource
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
-from advisor.formats.exporting.steps import get_step
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Command
 from advisor.inputs import InputOptions
@@ -238,7 +237,7 @@ def test_a_switch_of_auto_mode_is_kept_for_later_exports(old, new, enables, disa
     record = plan_export_update(export(old), None, bundled(), is_first=True).record
     for _ in range(2):
         update = plan_export_update(export(new), record, bundled(), is_first=False)
-        titles = {step.title for step in map(get_step, update.export.change_steps) if step}
+        titles = {step.title for step in update.export.folder_plan.procedure.steps}
         assert ("Enable Auto Mode" in titles, "Disable Auto Mode" in titles) == (enables, disables)
         record = update.record
 

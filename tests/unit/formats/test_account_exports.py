@@ -28,13 +28,14 @@ from advisor.formats.bundle.account import (
     list_bucket_tag_commands,
     list_completion_commands,
 )
+from advisor.formats.bundle.script import format_lines
 from advisor.formats.coverage import INFORMS, State, expressed
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.folder import list_files_with_readme, list_manual_steps
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.step_script import check_account
+from advisor.formats.exporting.script_setup import check_account
 from advisor.formats.terraform.hcl.writer import render_file, resource_block
 from advisor.formats.terraform.writing.account import add_account_settings, build_tag_locals
 from advisor.formats.writing import Export, export
@@ -246,7 +247,7 @@ def test_the_install_script_completes_what_the_tool_leaves_out(account, distribu
         distribution=distribution,
         roles_without_boundary=("role",),
     )
-    assert list(list_completion_commands(deployment)) == commands
+    assert list(format_lines(list_completion_commands(deployment))) == commands
 
 
 @pytest.mark.parametrize(
@@ -404,8 +405,9 @@ def test_terraform_blocks_get_what_default_tags_do_not_cover(kind, account, adde
 
 
 def test_a_script_checks_the_account_only_if_the_design_names_one():
-    assert check_account(None) == check_account(answer_preset("dev")) == []
-    assert f'[ "$account" = {ACCOUNT_ID} ]' in check_account(add_account("dev"))[1]
+    assert not [*check_account(None), *check_account(answer_preset("dev"))]
+    (call,) = check_account(add_account("dev"))
+    assert call.words[:2] == ("require_aws_account", ACCOUNT_ID)
 
 
 ROLLS, NEW_GROUP = UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP

@@ -16,8 +16,9 @@ from advisor.errors import ExportError
 from advisor.formats.coverage import State
 from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.steps import outline_steps
 from advisor.formats.importer import import_file
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.step import Phase, Procedure
 from advisor.formats.writing import coverage_of, export
 from advisor.model.paths import replace
 from tests.support.pod_subnet_designs import (
@@ -185,8 +186,10 @@ def test_a_running_cluster_can_gain_pod_subnets_but_not_lose_them(target):
         return change, list_fixed_fields(first.design, second.design)
 
     change, fixed = plan("existing-vpc", "additions")
-    assert (fixed, outline_steps(change.apply).steps[0].step.title) == ([], "Update the network")
-    assert ("delete nodegroup" if target == "eksctl" else "drain") in " ".join(change.clean_up)
+    first = Procedure(change.apply).select_steps(Phase.CHANGE)[0]
+    assert (fixed, first.title) == ([], "Update the network")
+    removals = " ".join(list_pasted_lines(Procedure(change.clean_up)))
+    assert ("delete nodegroup" if target == "eksctl" else "drain") in removals
     assert "network.pod_vpc_cidr" in plan("additions", "existing-vpc")[1]
 
 
