@@ -54,7 +54,7 @@ def list_step_lines(step: Step) -> Iterator[str]:
         yield from (each.text for each in prose)
         if step.mode is Mode.MANUAL:  # each block can be for another host
             yield from list_definitions(Procedure(), calls)
-        yield from (Command(call.format()) for call in calls)
+        yield from (_make_command(step, call.format()) for call in calls)
 
 
 def _list_checked_lines(step: Step, check: Call) -> Iterator[str]:
