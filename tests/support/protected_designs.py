@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from advisor.catalog import bundled
@@ -37,6 +36,6 @@ def export_in_turn(target: str, *designs: Design) -> Export:
         exported = export(target, design, bundled())
         assert exported.plan_change is not None
         plan = exported.plan_change(get_own_files(exported), history)
-        steps = add_steps(exported, plan, history).change_steps
+        exported = add_steps(exported, plan, history)
         history = History(history.entries, design)
-    return replace(add_retirement(exported, plan.retirement), change_steps=steps)
+    return add_retirement(exported, plan.retirement)

@@ -4,18 +4,22 @@ import re
 import shutil
 
 import pytest
-from advisor.formats.cloudformation.changes import plan_rollout as plan_stack_rollout
-from advisor.formats.kops.changes import plan_rollout as plan_kops_rollout
-from advisor.formats.terraform.writing.changes import plan_rollout as plan_terraform_rollout
 
 from advisor.catalog import bundled
 from advisor.changes.transition import Transition
-from advisor.formats.aws.writing.endpoint_closing import EksEndpoints, require_private_server
+from advisor.formats.aws.steps.private_api import plan_closing
+from advisor.formats.cloudformation.planner.own_files import plan_rollout as plan_stack_rollout
 from advisor.formats.editing.rollout import EditedFiles
 from advisor.formats.eksctl.planner.rollout import plan_rollout as plan_eksctl_rollout
-from advisor.formats.exporting.step_script import render_step_script
+from advisor.formats.exporting.history import History
 from advisor.formats.importer import import_file
-from advisor.formats.steps.lines import Command
+from advisor.formats.kops.planner.access import require_private_server
+from advisor.formats.kops.planner.commands import KopsCluster
+from advisor.formats.kops.planner.own_files import plan_rollout as plan_kops_rollout
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.step import Phase, Procedure, Step
+from advisor.formats.terraform.planner.own_files import plan_rollout as plan_terraform_rollout
 from advisor.formats.writing import export
 from tests.support.fake_tools.aws import FakeAws, fail
 from tests.support.fake_tools.call import ToolError
@@ -25,6 +29,7 @@ from tests.support.step_scripts import find_misnamed_steps
 from tests.support.tables import EKS, EKSCTL, build_design, named_cases
 
 OFFICE = {"network.api_client_cidrs": ["192.168.0.0/24"]}
+CLIENTS = ["192.168.0.0/24", "fd00::/8"]
 BASES = {
     "eksctl": EKSCTL,
     "cloudformation": EKS,
@@ -32,21 +37,23 @@ BASES = {
     "kops": {},
 }
 MILESTONES = {
-    "admit": "authorize-security-group-ingress",
-    "enable": "endpointPrivateAccess=true",
-    "test": r'test_private_\w+ "',
-    "close": r"--public-access=false|execute-change-set|(?:tofu|terraform) apply|kops replace",
-    "revoke": "revoke-security-group-ingress",
+    "admit": "^admit_",
+    "enable": "^enable_private_endpoint",
+    "test": "^test_private_",
+    "close": r"--public-access=false|execute_change_set|(?:tofu|terraform) apply|kops replace",
+    "revoke": "^remove_temporary_rules",
 }
 
 
-def list_milestones(steps):
-    commands = [step for step in steps if isinstance(step, Command)]
+def list_milestones(procedure):
+    commands = [c.format() for step in procedure.select_steps(Phase.CHANGE) for c in step.calls]
     return [name for c in commands for name, pattern in MILESTONES.items() if re.search(pattern, c)]
 
 
 def plan_exports(target, *changes):
-    return export_in_turn(target, *(build_design(BASES[target] | c) for c in changes)).change_steps
+    return export_in_turn(
+        target, *(build_design(BASES[target] | c) for c in changes)
+    ).folder_plan.procedure
 
 
 WITH_TEMPORARY_RULES = ["admit", "admit", "enable", "test", "close", "revoke"]
@@ -64,9 +71,9 @@ WITH_TEMPORARY_RULES = ["admit", "admit", "enable", "test", "close", "revoke"]
     },
 )
 def test_an_export_tests_private_access_first(target, milestones, repeats):
-    steps = plan_exports(target, {}, *[PRIVATE_API | OFFICE] * repeats)
-    assert list_milestones(steps) == milestones
-    assert find_misnamed_steps(steps) == []
+    procedure = plan_exports(target, {}, *[PRIVATE_API | OFFICE] * repeats)
+    assert list_milestones(procedure) == milestones
+    assert find_misnamed_steps(procedure) == []
 
 
 @pytest.mark.slow(except_first=True)
@@ -92,7 +99,7 @@ def plan_edit(target, before, after, name="shop"):
     old, new = ({each.file: re.sub(r"\bshop\b", name, each.text)} for each in exports)
     imported = import_file(new[exports[1].file].encode(), exports[1].file, catalog=bundled())
     transition = Transition(*designs, bundled(), is_running=True)
-    return PLANNERS[target](EditedFiles(transition, old, new, imported)).steps
+    return PLANNERS[target](EditedFiles(transition, old, new, imported)).procedure
 
 
 @pytest.mark.slow(except_first=True)
@@ -118,10 +125,14 @@ def test_an_edit_of_the_users_files_tests_private_access_first(target, before, a
 
 
 @pytest.mark.slow(except_first=True)
-@pytest.mark.parametrize(("name", "word"), [("shop", "shop"), ("Shop_1", '"${CLUSTER:?set')])
-def test_a_name_that_was_not_read_exactly_is_asked_for(name, word):
-    steps = "\n".join(plan_edit("cloudformation", {}, PRIVATE_API, name))
-    assert set(re.findall(r"aws eks \S+ --region \S+ --name (\S+)", steps)) == {word}
+@pytest.mark.parametrize(
+    ("target", "name", "known"),
+    [("terraform", "shop", "shop"), ("terraform", "Shop_1", None), ("cloudformation", "Shop_1", "Shop_1")],
+)
+def test_a_name_that_was_not_read_exactly_is_asked_for(target, name, known):
+    procedure = plan_edit(target, {}, PRIVATE_API, name)
+    assert procedure.variables.get("CLUSTER") == known
+    assert "${CLUSTER:?set" in "\n".join(list_pasted_lines(procedure))
 
 
 class FakeEndpoints(FakeAws):
@@ -152,17 +163,18 @@ class FakeEndpoints(FakeAws):
         self.rules.append(rule)
 
     def ec2_describe_security_group_rules(self, command, call):
-        permanent = {"SecurityGroupRuleId": "own", "CidrIpv4": "10.0.0.0/16"}
+        permanent = {"SecurityGroupRuleId": "own", "CidrIpv4": CLIENTS[0]}
         return {"SecurityGroupRules": [permanent, *self.rules]}
 
     def ec2_revoke_security_group_ingress(self, command, call):
-        assert command.options["security-group-rule-ids"] == ["10.0.0.0/16", "fd00::/8"]
+        assert command.options["security-group-rule-ids"] == CLIENTS
         self.rules = []
 
 
-def run_steps(toolbox, folder, steps):
-    (folder / "change.sh").write_text(render_step_script(steps))
-    return toolbox.run(["bash", "change.sh"], folder, {"TMPDIR": str(folder)})
+def run_steps(toolbox, folder, steps, shell="bash"):
+    procedure = Procedure(steps, variables={"CLUSTER": "shop", "REGION": "eu-central-1"})
+    script = " &&\n".join(list_pasted_lines(procedure))
+    return toolbox.run([shell, "-c", script], folder, {"TMPDIR": str(folder)})
 
 
 def time_out(call):
@@ -170,40 +182,43 @@ def time_out(call):
 
 
 needs_bash = pytest.mark.skipif(not shutil.which("bash"), reason="needs Bash")
-CLOSE = Command("eksctl close")
+CLOSE = Step("", [call_program("eksctl", "close")])
 
 
 @pytest.mark.slow
 @needs_bash
-def test_the_script_stops_until_the_private_endpoint_answers(tmp_path):
+@pytest.mark.parametrize("shell", list(filter(shutil.which, ("bash", "zsh"))))
+def test_the_steps_stop_until_the_private_endpoint_answers(tmp_path, shell):
     toolbox, account = Toolbox(tmp_path / "bin"), FakeEndpoints()
-    before, after = EksEndpoints("shop", " --region eu-central-1").plan_closing(
-        ["10.0.0.0/16", "fd00::/8"]
-    )
+    design = build_design(EKS | PRIVATE_API | {"network.api_client_cidrs": CLIENTS})
+    before, after = plan_closing(design, History([], build_design(EKS)), is_exported=False)
     toolbox.tools |= {"aws": account, "curl": time_out}
-    stopped = run_steps(toolbox, tmp_path, [*before, CLOSE, *after])
-    assert (stopped.code, stopped.find(CLOSE)) == (1, [])
+    stopped = run_steps(toolbox, tmp_path, [*before, CLOSE, *after], shell)
+    assert (stopped.code, stopped.find("eksctl close")) == (1, [])
     assert "so it stays public" in stopped.output
     toolbox.tools["curl"] = lambda call: ""
-    repeated = run_steps(toolbox, tmp_path, [*before, CLOSE, *after])
+    repeated = run_steps(toolbox, tmp_path, [*before, CLOSE, *after], shell)
     assert (repeated.code, account.rules, account.is_private) == (0, [], True), repeated.output
-    assert repeated.find("--connect-to ::looked-up:443") < repeated.find(CLOSE)
+    assert repeated.find("--connect-to ::looked-up:443") < repeated.find("eksctl close")
 
 
 @needs_bash
 @pytest.mark.parametrize(
-    ("address", "closes"),
+    ("address", "scheme", "closes"),
     [
-        ("10.0.1.5", True),
-        ("172.31.0.1", True),
-        ("172.32.0.1", False),
-        ("100.20.0.1", False),
-        ("", False),
+        ("10.0.1.5", "Public", True),
+        ("172.31.0.1", "Public", True),
+        ("172.32.0.1", "Public", False),
+        ("100.20.0.1", "Public", False),
+        ("", "Public", False),
+        pytest.param("", "Internal", True, id="an edit may restore access"),
     ],
 )
-def test_kops_needs_a_private_address(address, closes, tmp_path):
+def test_kops_needs_a_private_address(address, scheme, closes, tmp_path):
     toolbox = Toolbox(tmp_path / "bin")
     toolbox.tools["curl"] = (lambda call: address) if address else time_out
-    toolbox.tools["kubectl"] = lambda call: "https://api.test"
-    run = run_steps(toolbox, tmp_path, [*require_private_server("shop"), CLOSE])
-    assert (run.code == 0, bool(run.find(CLOSE))) == (closes, closes)
+    toolbox.tools["kubectl"] = lambda call: (
+        scheme if "--local" in call.arguments else "https://api.test"
+    )
+    run = run_steps(toolbox, tmp_path, [require_private_server(KopsCluster("shop")), CLOSE])
+    assert (run.code == 0, bool(run.find("eksctl close"))) == (closes, closes)

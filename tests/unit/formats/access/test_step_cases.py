@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -11,27 +12,35 @@ import pytest
 import yaml
 
 from advisor.catalog import bundled
+from advisor.formats.aws.steps.access import AccessChange, grant_creator_access
+from advisor.formats.aws.steps.cluster import build_variables
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.access_steps import grant_creator_access
-from advisor.formats.aws.writing.change_sets import Stack
 from advisor.formats.aws.writing.logical_ids import get_entry_logical_id, get_entry_parameter
-from advisor.formats.cloudformation import access_changes
+from advisor.formats.aws.writing.stack_steps import Stack
 from advisor.formats.cloudformation.access_edits import align_entries, identify_access_resources
 from advisor.formats.cloudformation.eks.access import (
     build_access_conditions,
     build_access_resources,
 )
 from advisor.formats.cloudformation.eks.cluster import build_admin_access_entry
+from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.reading.reader import run_template_import
-from advisor.formats.eksctl.access import AccessPlanner, build_access_entries
+from advisor.formats.eksctl import WRITTEN_FOR
+from advisor.formats.eksctl.access import build_access_entries
 from advisor.formats.eksctl.access_edits import align_access
+from advisor.formats.eksctl.draft import EksctlExportContext
+from advisor.formats.eksctl.planner.access import AccessPlanner
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile
+from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.steps import outline_steps
 from advisor.formats.kops.access_edits import align_mappings
-from advisor.formats.terraform.writing import access as terraform
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.step import Procedure, Step
+from advisor.formats.terraform.planner.access import look_up_other_access
+from advisor.formats.terraform.planner.folder import plan_change
 from advisor.model.design import Design
 from tests.support.access_designs import ADMINS, AUDITORS, OIDC, build_design, grant
 from tests.support.fake_tools.access_account import FakeAccessAccount, select_entries
@@ -45,10 +54,12 @@ from tests.unit.formats.access.test_reading_and_edits import (
 )
 
 ADMIN, VIEW = [grant(AUDITORS, "admin")], [grant(AUDITORS, "view")]
-CHECK, CREATE = "Check that you and an admin keep access", "Create the new access entries"
-GRANT, REVOKE = "Grant the new access", "Remove the old access"
-SAVE, GROUPS = "Save the Kubernetes groups", "Set the Kubernetes groups"
-DEMOTE, DELETE = "Remove the old admin access", "Delete the old access entries"
+CHECK = "Check that you and an admin keep access"
+CREATE, DELETE = (f"{verb} the access entry of auditors" for verb in ("Create", "Delete"))
+GRANT, PROMOTE = (f"Grant AmazonEKS{name}Policy to auditors" for name in ("View", "ClusterAdmin"))
+REVOKE, DEMOTE = (f"Remove AmazonEKS{n}Policy from auditors" for n in ("View", "ClusterAdmin"))
+SAVE, GROUPS = "Save the Kubernetes groups", "Set the Kubernetes groups of auditors"
+UNGROUP = "Remove auditors from its Kubernetes groups"
 
 
 def build_resources(design: Design) -> dict[str, Any]:
@@ -56,31 +67,41 @@ def build_resources(design: Design) -> dict[str, Any]:
     return strip_comments(build_admin_access_entry() | own)
 
 
-def plan_eksctl(design: Design, history: History, entries: Any = None) -> list[str]:
+def plan_eksctl(design: Design, history: History, entries: Any = None) -> list[Step]:
     config = {"accessConfig": {"accessEntries": entries or build_access_entries(design)}}
-    planner = AccessPlanner(design, [ConfigFile("cluster.yaml", config)], history)
-    return [*planner.check_lockout(), *planner.list_updates(), *planner.list_removals()]
+    draft = EksctlExportContext(design, bundled(), WRITTEN_FOR)
+    planner = AccessPlanner(ClusterState(draft, [ConfigFile("cluster.yaml", config)], {}), history)
+    return [*planner.check_lockout(), *planner.grant_access(), *planner.remove_access()]
 
 
-def plan_stack(design: Design, history: History) -> list[str]:
+def plan_stack(design: Design, history: History) -> list[Step]:
     template = {"Resources": build_resources(design)}
-    update = access_changes.plan_access_update(design, template, Stack("it", ""), history)
-    return [*update.before, *update.before_execution, *update.after]
+    update = plan_access_update(design, template, Stack("it"), history)
+    execution = [Step("", update.before_execution)] if update.before_execution else []
+    return [*update.before, *execution, *update.after]
 
 
-def plan_terraform(design: Design, history: History) -> list[str]:
-    update = terraform.plan_access_update(design, "plan", history)
-    return [*update.before_plan, *update.before_apply, *update.after]
+def plan_terraform(design: Design, history: History) -> list[Step]:
+    plan = plan_change(ExportDraft(design, bundled()), history)
+    return [step for step in (*plan.apply, *plan.clean_up) if step.once or step.deletes]
 
 
-def plan_twice(plan: Callable[..., list[str]], before: Design, after: Design, *more: Any) -> Any:
+def plan_twice(plan: Callable[..., list[Step]], before: Design, after: Design, *more: Any) -> Any:
     history = History()
     assert plan(before, history) == []
     return plan(after, History(history.entries), *more)
 
 
-def list_titles(lines: list[str]) -> list[str]:
-    return [each.step.title for each in outline_steps(lines).steps]
+def list_titles(steps: list[Step]) -> list[str]:
+    return [step.title for step in steps if step.title]
+
+
+def list_programs(steps: list[Step]) -> list[Any]:
+    return [call.words[0] for step in steps for call in step.calls]
+
+
+def join_steps(steps: list[Step], design: Design) -> str:
+    return " &&\n".join(list_pasted_lines(Procedure(steps, variables=build_variables(design))))
 
 
 @pytest.mark.parametrize("plan", [plan_eksctl, plan_stack, plan_terraform])
@@ -92,30 +113,35 @@ def list_titles(lines: list[str]) -> list[str]:
         pytest.param(
             VIEW, [grant(AUDITORS, "view", "shop")], [SAVE, GROUPS, GRANT], id="other namespaces"
         ),
-        pytest.param(VIEW, ADMIN, [SAVE, GROUPS, GRANT, REVOKE], id="promoted"),
-        pytest.param(ADMIN, VIEW, [CHECK, SAVE, GROUPS, GRANT, DEMOTE, REVOKE], id="demoted"),
-        pytest.param(VIEW, [], [CHECK, DELETE, REVOKE], id="removed"),
+        pytest.param(VIEW, ADMIN, [SAVE, GROUPS, PROMOTE, REVOKE], id="promoted"),
+        pytest.param(ADMIN, VIEW, [CHECK, SAVE, GROUPS, GRANT, DEMOTE], id="demoted"),
+        pytest.param(VIEW, [], [CHECK, DELETE, REVOKE, UNGROUP], id="removed"),
     ],
 )
 def test_the_steps_of_a_change(plan: Any, before: Any, after: Any, titles: list[str]) -> None:
-    lines = plan_twice(plan, build_design("eksctl", before), build_design("eksctl", after))
+    steps = plan_twice(plan, build_design("eksctl", before), build_design("eksctl", after))
     omitted = [] if plan is plan_eksctl else [CREATE, DEMOTE, DELETE]
     if plan is not plan_stack:
         omitted.append(SAVE)
-    assert list_titles(lines) == [title for title in titles if title not in omitted]
-    assert ("No cluster admin would remain" in str(lines)) == (before == ADMIN)
+    assert list_titles(steps) == [title for title in titles if title not in omitted]
+    assert ("require_any_admin" in list_programs(steps)) == (before == ADMIN)
+    assert ("warn_of_kept_admins" in list_programs(steps)) == (before == ADMIN)
 
 
 def test_eksctl_keeps_an_entry_that_the_file_still_has() -> None:
     designs = build_design("eksctl", VIEW), build_design("eksctl", [])
-    assert list_titles(plan_twice(plan_eksctl, *designs, [entry(AUDITORS)])) == [CHECK, REVOKE]
+    assert list_titles(plan_twice(plan_eksctl, *designs, [entry(AUDITORS)])) == [
+        CHECK,
+        REVOKE,
+        UNGROUP,
+    ]
 
 
 @pytest.mark.parametrize(("client", "count"), [("1234567890", 0), ("other", 1), (None, 0)])
 def test_a_stack_loses_its_provider_first_only_for_a_replacement(client: Any, count: int) -> None:
     after = build_design("eksctl", [], OIDC | {"identity.oidc.client_id": client})
-    lines = plan_twice(plan_stack, build_design("eksctl", [], OIDC), after)
-    assert list_titles(lines) == ["Remove the old OIDC provider"] * count
+    steps = plan_twice(plan_stack, build_design("eksctl", [], OIDC), after)
+    assert list_programs(steps) == ["remove_identity_provider"] * count
 
 
 @pytest.mark.parametrize(
@@ -129,13 +155,33 @@ def test_a_stack_loses_its_provider_first_only_for_a_replacement(client: Any, co
 )
 def test_a_plan_that_locks_out_its_user_stops(caller: str, destroyed: str, stops: bool) -> None:
     designs = build_design("eksctl", ADMIN), build_design("eksctl", [grant(ADMINS, "admin")])
-    (check,) = (line for line in plan_twice(plan_terraform, *designs) if "your role" in line)
+    steps = [step for step in plan_twice(plan_terraform, *designs) if step.title == CHECK]
+    check = 'aws() { echo "$CALLER"; }; tofu() { echo "$PLANNED"; }; ' + join_steps(
+        steps, designs[1]
+    )
     variables = {
-        "caller": f"arn:aws:sts::111122223333:assumed-role/{caller}/me",
-        "planned": f'  # {destroyed}.admins["{AUDITORS}"] will be destroyed',
+        "CALLER": f"arn:aws:sts::111122223333:assumed-role/{caller}/me",
+        "PLANNED": f'  # {destroyed}.admins["{AUDITORS}"] will be destroyed',
     }
     done = subprocess.run(["bash", "-c", check], env=variables, capture_output=True, check=False)
-    assert done.returncode == stops
+    assert (done.returncode, b"your role" in done.stderr) == (stops, stops)
+
+
+@pytest.mark.parametrize("shell", list(filter(shutil.which, ("bash", "zsh"))))
+@pytest.mark.parametrize(
+    ("admins", "loses", "stops"),
+    [([AUDITORS], "yes", True), ([AUDITORS], "no", False), ([ADMINS, AUDITORS], "yes", False)],
+)
+def test_the_last_admin_stays(shell: str, admins: list[str], loses: str, stops: bool) -> None:
+    def plan(design: Design, history: History) -> list[Step]:
+        change = AccessChange(design, list_access_entries(design), history)
+        return list(change.check_lockout(lambda _: call_program("echo", loses)))
+
+    designs = build_design("eksctl", ADMIN), build_design("eksctl", [])
+    check = f"aws() {{ echo {' '.join(admins)}; }}; "
+    check += join_steps(plan_twice(plan, *designs), designs[1])
+    done = subprocess.run([shell, "-c", check], capture_output=True, check=False)
+    assert (done.returncode, b"No cluster admin" in done.stderr) == (stops, stops)
 
 
 @pytest.mark.parametrize(
@@ -247,11 +293,12 @@ def test_terraform_is_told_the_other_groups_of_the_entries_that_exist(tmp_path: 
     account.create_entry(ADMINS, {}, ["unmanaged"])
     toolbox = Toolbox(tmp_path / "bin")
     toolbox.tools["aws"] = account
-    lines = [*terraform.keep_other_groups(build_design("terraform"))]
-    script = " && ".join([*lines, "printenv TF_VAR_other_kubernetes_groups"])
+    design = build_design("terraform")
+    lookup = join_steps(list(look_up_other_access(design, [])), design)
+    script = f"{lookup} && printenv TF_VAR_other_kubernetes_groups"
     run = toolbox.run(["bash", "-c", script], tmp_path, {}, "")
     assert " ".join(run.output.split()) == f'{{"{AUDITORS}"=[ "on call" ],}}'
-    assert list(terraform.keep_other_groups(build_design("terraform", ADMIN))) == []
+    assert list(look_up_other_access(build_design("terraform", ADMIN), [])) == []
 
 
 def test_an_entry_of_a_template_is_identified_by_its_principal() -> None:
@@ -264,6 +311,6 @@ def test_an_entry_of_a_template_is_identified_by_its_principal() -> None:
 def test_eksctl_tags_the_stack_of_a_new_entry(tags: dict[str, str]) -> None:
     design = build_design("eksctl", [grant(AUDITORS, "view")], {"account.tags": tags})
     before = build_design("eksctl", [])
-    (create,) = (c for c in plan_twice(plan_eksctl, before, design) if "create accessentry" in c)
-    assert ('"tags": {"cost-center": "007"}' in create) == bool(tags)
-    assert AUDITORS in create.partition("*NotFound*")[2]
+    config = plan_twice(plan_eksctl, before, design)[0].calls[0].words[-1]
+    assert ('"tags": {"cost-center": "007"}' in config) == bool(tags)
+    assert AUDITORS in config
