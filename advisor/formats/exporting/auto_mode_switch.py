@@ -9,11 +9,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.step_kinds import Step
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode
 
-WAIT_FOR_NODE_POOLS: Final = Step("Wait for the NodePools", "kubectl wait --for=condition=Ready")
 _KIND, _NAME = "Auto Mode", "cluster"
 _ENABLING: Final = (
     "If the cluster does not use Auto Mode yet, plan to migrate its volumes and load balancers. "

@@ -6,8 +6,6 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
-from advisor.formats.exporting.steps import as_setup
-from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode
@@ -68,59 +66,3 @@ def describe_regrouped_counts(before: Design | None, after: Design) -> Iterator[
                 f'The groups that replace "{pool.name}" start at the desired size of the design. '
                 "If it has more nodes now, first set that size to their number and export again."
             )
-
-
-def format_clamp(variable: str, low: int | None, high: int | None) -> str:
-    """Return the shell word for a variable's number within the limits that are known."""
-    at_least = f"{variable} < {low} ? {low} : " if low else ""
-    at_most = f"{variable} > {high} ? {high} : " if high is not None else ""
-    return f"$(({at_least}{at_most}{variable}))"
-
-
-def format_count_lookup(group: str, options: str, *, cluster: str = "") -> str:
-    """Return the command that prints a desired size. Only a managed node group has a ``cluster``.
-
-    ``group`` and ``cluster`` are shell words, and ``options`` is appended to the AWS CLI call.
-    """
-    if cluster:
-        return (
-            f"aws eks describe-nodegroup --cluster-name {cluster} --nodegroup-name {group} \\\n"
-            f"   {options} --query nodegroup.scalingConfig.desiredSize --output text"
-        )
-    return (
-        f"aws autoscaling describe-auto-scaling-groups --auto-scaling-group-names {group} \\\n"
-        f"   {options} --query 'AutoScalingGroups[0].DesiredCapacity' --output text"
-    )
-
-
-def name_resize_function(*, is_managed: bool) -> str:
-    """Return the name of the shell function from ``define_resize_function``."""
-    return "resize_node_group" if is_managed else "resize_auto_scaling_group"
-
-
-def define_resize_function(options: str, *, cluster: str = "") -> Command:
-    """Define the function ``NAME MIN MAX [LOW [HIGH]]``, which keeps a size in LOW to HIGH.
-
-    LOW defaults to MIN, and without HIGH no node is removed. EKS rejects limits that exclude the
-    current size (aws/containers-roadmap#1637), so all three values are set together.
-    """
-    if cluster:
-        group = f'--cluster-name {cluster} --nodegroup-name "$1"{options}'
-        update = (
-            f"aws eks update-nodegroup-config {group} \\\n"
-            '    --scaling-config "minSize=$2,maxSize=$3,desiredSize=$size" || return\n'
-            f"  aws eks wait nodegroup-active {group}"
-        )
-    else:
-        update = (
-            'aws autoscaling update-auto-scaling-group --auto-scaling-group-name "$1" \\\n'
-            f'   {options} --min-size "$2" --max-size "$3" --desired-capacity "$size"'
-        )
-    lookup = format_count_lookup('"$1"', options, cluster=cluster)
-    return as_setup(f"""{name_resize_function(is_managed=bool(cluster))}() {{
-  live=$({lookup}) || return
-  low=${{4:-$2}} high=${{5:-$live}}
-  size=$((live < low ? low : live > high ? high : live))
-  [ "$size" = "$live" ] && return
-  {update}
-}}""")

@@ -6,8 +6,6 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from typing import Final
 
-from advisor.formats.exporting.step_kinds import Step
-from advisor.formats.exporting.steps import as_step, name_command
 from advisor.model.design import Design
 from advisor.model.vocabulary import InstanceStore
 
@@ -17,12 +15,6 @@ SCALED_IN: Final = "scaled-in local volumes"
 """The kinds under which a history lists the design's node groups."""
 _SUFFIXES: Final = r"(-[a-z]{2}(-gov)?-[a-z]+-\d[a-z])?(-spot)?(-[0-9a-f]{5})?"
 """The AZ, capacity type and revision that an export adds to the name of a node group."""
-
-REQUIRE_CONSENT: Final = name_command(
-    "Stop unless you accept that local volumes are erased and set ERASE_LOCAL_VOLUMES=yes",
-    "",
-    '[ "${ERASE_LOCAL_VOLUMES-}" = yes ]',
-)
 
 
 def list_groups_with_volumes(design: Design) -> list[str]:
@@ -38,7 +30,7 @@ def select_exported_groups(exported: Iterable[str], groups: Collection[str]) -> 
 
 
 def describe_erased_volumes(groups: Sequence[str]) -> list[str]:
-    """Return the warning that goes with ``REQUIRE_CONSENT``; none without ``groups``."""
+    """Return the warning that goes with ERASE_LOCAL_VOLUMES; none without ``groups``."""
     if not groups:
         return []
     names = ", ".join(f'"{name}"' for name in groups)
@@ -51,17 +43,3 @@ def describe_erased_volumes(groups: Sequence[str]) -> list[str]:
         "pod, so that it copies its data before the next one is evicted."
     )
     return [warning]
-
-
-def ask_around_erasing(group: str, step: Step, commands: Iterable[str]) -> list[str]:
-    """Return the ``commands`` that terminate the nodes of one group, between two questions."""
-    before = (
-        f"This erases the local volumes on all old nodes of {group}. Continue only if other nodes "
-        "have a copy of that data. If it has several nodes, stop and move one replica at a time."
-    )
-    after = (
-        f"Delete the PersistentVolumeClaims of the pods that ran on the old nodes of {group}, and "
-        "then those pods, so that they start with new volumes. Continue once they have copied "
-        "their data."
-    )
-    return as_step(step, [before, *commands, after])

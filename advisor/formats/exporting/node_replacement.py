@@ -1,4 +1,4 @@
-"""Replace the nodes that their tool leaves running with outdated settings."""
+"""Find the changes after which a tool leaves nodes running with outdated settings."""
 
 from __future__ import annotations
 
@@ -6,9 +6,6 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.step_kinds import Mode, Step
-from advisor.formats.exporting.steps import Connector, as_step
-from advisor.formats.steps.lines import Command
 from advisor.formats.steps.step import Once
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_karpenter
@@ -21,13 +18,6 @@ from advisor.update_behavior import classify_field
 if TYPE_CHECKING:
     from advisor.changes.transition import Transition
 
-NODE: Final = '"${NODE:?set NODE to the node name}"'
-DRAIN_OPTIONS: Final = "--ignore-daemonsets --delete-emptydir-data"
-REPLACE_NODES: Final = Step(
-    "Drain and replace the older nodes", 'kubectl drain "$NODE"', Mode.FOR_EACH, ("NODE",)
-)
-TERMINATE_INSTANCE: Final = "aws autoscaling terminate-instance-in-auto-scaling-group"
-REPEAT: Final = Connector("Repeat that until no such node is left.")
 _FIXED_GROUP: Final = "designed node group"
 _NODE_POOL: Final = "designed NodePool"
 _NETWORK_FIELDS: Final = (
@@ -93,28 +83,3 @@ def describe_move_to_node_pools(design: Design, history: History) -> Iterator[st
 def _list_names(design: Design, *, is_node_pool: bool) -> list[str]:
     kinds = [PoolKind.AUTO_MODE, *([PoolKind.KARPENTER] if uses_karpenter(design) else [])]
     return [pool.name for pool in design.nodes.pools if (pool.kind in kinds) == is_node_pool]
-
-
-def terminate_instance(instance: str, options: str) -> Command:
-    """Return the command after which an Auto Scaling group replaces ``instance``, a shell word."""
-    return Command(
-        f"{TERMINATE_INSTANCE} "
-        f"--no-should-decrement-desired-capacity --instance-id {instance}{options}"
-    )
-
-
-def replace_node(options: str, kubectl: str = "kubectl") -> Iterator[Command]:
-    """Yield the commands that drain the node ``$NODE`` and replace its instance."""
-    yield Command(f"provider=$({kubectl} get node {NODE} --output 'jsonpath={{.spec.providerID}}')")
-    yield Command(f'{kubectl} drain "$NODE" {DRAIN_OPTIONS}')
-    yield terminate_instance('"${provider##*/}"', options)
-
-
-def replace_older_nodes(reason: str, options: str, kubectl: str = "kubectl") -> Iterator[str]:
-    """Yield the steps that replace each worker node that is older than the change."""
-    introduction = (
-        f"{reason} Run this for each worker node that is older than the change, one at a time, and "
-        "wait until its replacement is Ready. For a node of Karpenter or EKS Auto Mode, run "
-        "kubectl delete node instead:"
-    )
-    yield from as_step(REPLACE_NODES, [introduction, *replace_node(options, kubectl), REPEAT])

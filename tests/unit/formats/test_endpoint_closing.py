@@ -127,7 +127,11 @@ def test_an_edit_of_the_users_files_tests_private_access_first(target, before, a
 @pytest.mark.slow(except_first=True)
 @pytest.mark.parametrize(
     ("target", "name", "known"),
-    [("terraform", "shop", "shop"), ("terraform", "Shop_1", None), ("cloudformation", "Shop_1", "Shop_1")],
+    [
+        ("terraform", "shop", "shop"),
+        ("terraform", "Shop_1", None),
+        ("cloudformation", "Shop_1", "Shop_1"),
+    ],
 )
 def test_a_name_that_was_not_read_exactly_is_asked_for(target, name, known):
     procedure = plan_edit(target, {}, PRIVATE_API, name)

@@ -19,10 +19,10 @@ from advisor.formats.exporting.bundle_model.description import (
     resolve_installation,
 )
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
-from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import Cni
@@ -129,10 +129,14 @@ def list_unprotect_commands(design: Design) -> list[str]:
     After a failed creation, the cluster may be missing or not yet protected.
     """
     where = format_command("--region", design.placement.region, "--name", design.name)
-    command = run_if_present(
-        f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text",
-        f"if [[ $answer == *True* ]]; then aws eks update-cluster-config {where} "
-        f"--no-deletion-protection && aws eks wait cluster-active {where}; fi",
+    lookup = f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text"
+    command = Command(
+        f"if answer=$({lookup} 2>&1); then\n"
+        "  if [[ $answer == *True* ]]; then\n"
+        f"    aws eks update-cluster-config {where} --no-deletion-protection &&\n"
+        f"      aws eks wait cluster-active {where}\n"
+        "  fi\n"
+        'elif [[ $answer != *NotFound* ]]; then echo "$answer" >&2; false; fi'
     )
     return [command] if design.control_plane.deletion_protection else []
 

@@ -6,7 +6,6 @@ import re
 from typing import Any, Final
 
 from advisor.formats.aws.writing.iam_policies import build_allow_statement
-from advisor.formats.exporting.conditional_commands import split_variable
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
@@ -69,5 +68,5 @@ def format_endpoint_deletion(region: str, vpc: str, *, service: str = "*") -> st
         f'"Name=vpc-id,Values=$vpc" {name} '
         "--query 'VpcEndpoints[].VpcEndpointId' --output text) && "
         f'if [ -n "$endpoints" ]; then aws ec2 delete-vpc-endpoints {where} '
-        f"--vpc-endpoint-ids {split_variable('endpoints')}; fi"
+        '--vpc-endpoint-ids $(echo "$endpoints"); fi'  # zsh does not split a variable
     )
