@@ -1,4 +1,4 @@
-"""The real eksctl, AWS CLI and kubectl run the README's blocks against an AWS mock on loopback.
+"""The real eksctl, AWS CLI and kubectl run apply.sh against an AWS mock on loopback.
 
 eksctl sleeps for 150 seconds while it creates a cluster, so all clusters are created at once.
 """
@@ -19,7 +19,7 @@ import pytest
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
+from advisor.formats.eksctl.planner.access import name_entry_stack
 from tests.conformance.sample_sizes import FULL
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215
@@ -27,12 +27,11 @@ from tests.support.exported_folders import answer_preset
 from tests.support.go_oracles import build_oracle
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program
-from tests.support.step_scripts import open_terminal
 
 pytestmark = [
     pytest.mark.conformance,
     pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
-    pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl"),
+    pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl", "helm"),
 ]
 
 EXPORT_LOCK = Lock()
@@ -92,7 +91,7 @@ def account(tmp_path_factory):
     folder = tmp_path_factory.mktemp("eksctl")
     (folder / "bin").mkdir()
     (folder / "bin/eksctl").symlink_to(build_oracle("eksctl-cli"))
-    for name in ("aws", "kubectl"):
+    for name in ("aws", "kubectl", "helm"):
         (folder / "bin" / name).symlink_to(require_program(name))
     with ExitStack() as stack:
         kubeconfig = stack.enter_context(run_control_plane()).kubeconfig
@@ -106,6 +105,7 @@ def account(tmp_path_factory):
             # The mock rejects a request for any other host.
             "HTTPS_PROXY": url,
             "HTTP_PROXY": url,
+            "CREATOR_CIDR": "192.88.99.1/32",
             "NO_PROXY": "127.0.0.1",
         }
         services = ("autoscaling", "cloudformation", "ec2", "eks")
@@ -114,40 +114,37 @@ def account(tmp_path_factory):
 
 
 class Cluster:
-    """An exported folder, and the cluster that its README creates."""
+    """An exported folder, and the cluster that its apply.sh creates."""
 
-    def __init__(self, account: Account, name: str, changes: dict[str, Any]) -> None:
+    def __init__(self, account: Account, name: str) -> None:
         self._account, self._name, self._home = account, name, account.folder / name
         self._home.mkdir()
-        created = self._run("Step 2", changes)
+
+    def create(self, changes: dict[str, Any]) -> Cluster:
+        created = self.apply(changes, "--create")
         assert created.returncode == 0, created.stdout
+        return self
 
-    def change(self, changes: dict[str, Any]) -> subprocess.CompletedProcess[str]:
-        return self._run("Change the cluster", changes)
-
-    def _run(self, heading: str, changes: dict[str, Any]) -> subprocess.CompletedProcess[str]:
+    def apply(self, changes: dict[str, Any], *options: str) -> subprocess.CompletedProcess[str]:
         with EXPORT_LOCK:
             design = answer_preset("eks-standard", BASE | changes | {"name": self._name})
             export, folder = writing.export("eksctl", design, bundled()), self._home / "export"
             update_export_directory(export, folder, bundled(), overwrite=True)
         config = folder / export.file
         config.write_text(remove_keys_after_0_215(config.read_text()))
-        for script in set(folder.rglob("*.sh")) - {folder / CHANGE_SCRIPT}:
-            script.write_text("#!/bin/sh\n")  # these need charts and running pods
-        section = (folder / "README.md").read_text().split(f"\n## {heading}")[1].split("\n## ")[0]
-        (block,) = re.findall(r"(?s)```sh\n(.*?)```", section)
-        home = dict.fromkeys(("HOME", "TMPDIR"), str(self._home))
-        with open_terminal("yes") as terminal:  # for the note about scaling in
-            return subprocess.run(
-                ["bash", "-c", f"exec > >(tee ../output.log) 2>&1\n{block}"],
-                cwd=folder,
-                env=self._account.variables | home,
-                stdin=terminal,
-                stdout=subprocess.PIPE,
-                text=True,
-                timeout=1800,
-                check=False,
-            )
+        for name in ("preflight.sh", "prepare.sh", "addons/install.sh", "smoke.sh"):
+            (folder / name).write_text("#!/bin/sh\n")  # these need charts and running pods
+        command = f"./apply.sh --yes {' '.join(options)} 2>&1 | tee -a ../output.log"
+        return subprocess.run(
+            ["bash", "-o", "pipefail", "-c", command],
+            cwd=folder,
+            env=self._account.variables | dict.fromkeys(("HOME", "TMPDIR"), str(self._home)),
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            text=True,
+            timeout=1800,
+            check=False,
+        )
 
     def list_groups(self) -> dict[str, Any]:
         eks, cluster = self._account.clients["eks"], {"clusterName": self._name}
@@ -206,11 +203,13 @@ class Cluster:
 def clusters(account, request):
     """Futures for the clusters that the selected tests name in their parameters."""
     items = (item for item in request.session.items if item.module is request.module)
-    names = [item.callspec.params["name"] for item in items]
+    names = [item.callspec.params["name"] for item in items if "clusters" in item.fixturenames]
     wanted = {f"a-{name}": {} for name in names}
     wanted |= {f"b-{name}": EDITS[name] for name in names if name in EDITS}
     with ThreadPoolExecutor(len(wanted)) as pool:
-        yield {name: pool.submit(Cluster, account, name, edit) for name, edit in wanted.items()}
+        yield {
+            name: pool.submit(Cluster(account, name).create, edit) for name, edit in wanted.items()
+        }
 
 
 @pytest.mark.parametrize("name", EDITS)
@@ -219,10 +218,41 @@ def test_a_changed_cluster_equals_a_new_one(clusters, name):
     assert changed.describe() != new.describe()
     groups = changed.list_groups().keys()
     for _ in range(2):  # the script is safe to repeat
-        done = changed.change(EDITS[name])
+        done = changed.apply(EDITS[name])
         assert done.returncode == 0, done.stdout
         assert changed.describe() == new.describe()
     assert bool(groups - changed.list_groups().keys()) == (name in REPLACES)
+
+
+def test_a_resumed_and_changed_cluster_equals_a_new_one(account):
+    from tests.support.mock_eks_clusters import NEW_ROLE
+
+    private = {"control_plane.endpoint.public": False, "control_plane.private_path": "bastion"}
+    admin = {"arn": NEW_ROLE.replace("new", "ops"), "permissions": "admin"}
+    first = private | {"identity.roles": [admin, {"arn": NEW_ROLE, "permissions": "view"}]}
+    second = private | {"identity.roles": [admin]} | EDITS["type"]
+    cluster, eks = Cluster(account, "resumed"), account.clients["eks"]
+    with ThreadPoolExecutor() as pool:
+        new = pool.submit(Cluster(account, "fresh").create, second)
+        done = cluster.apply(first, "--create")
+        assert (done.returncode, "failed to create cluster" in done.stdout) == (1, True), (
+            done.stdout
+        )
+        access = eks.describe_cluster(name="resumed")["cluster"]["resourcesVpcConfig"]
+        assert access["endpointPublicAccess"] is False
+
+        stack, done = f"eksctl-resumed-{name_entry_stack(NEW_ROLE)}", cluster.apply(first)
+        assert (done.returncode, f"Stack {stack} is left" in done.stdout) == (1, True), done.stdout
+        account.clients["cloudformation"].delete_stack(StackName=stack)
+        done = cluster.apply(first)
+        assert done.returncode == 0, done.stdout
+        granted = eks.list_associated_access_policies(clusterName="resumed", principalArn=NEW_ROLE)
+        assert granted["associatedAccessPolicies"]
+
+        done = cluster.apply(second)
+        assert done.returncode == 0, done.stdout
+        assert cluster.describe() == new.result().describe()
+    assert len(re.findall(r"(?m)^\d+\. ", cluster.apply(second, "--plan").stdout)) == 3
 
 
 @pytest.mark.parametrize("name", ["rollback"])
@@ -232,11 +262,11 @@ def test_a_rolled_back_group_costs_no_old_one(clusters, name):
     cluster = clusters[f"a-{name}"].result()
     groups = cluster.list_groups()
     for message in ("failed to create nodegroups", "Cannot confirm that node group workers-"):
-        done = cluster.change(edit_workers(instance_types=[SOLD_OUT_TYPE]))
+        done = cluster.apply(edit_workers(instance_types=[SOLD_OUT_TYPE]))
         assert done.returncode != 0
         assert message in done.stdout
         assert cluster.list_groups() == groups
-    done = cluster.change(EDITS["type"])
+    done = cluster.apply(EDITS["type"])
     assert done.returncode == 0, done.stdout
     assert {status for _, status in cluster.describe()["stacks"]} == {"CREATE_COMPLETE"}
 
@@ -250,6 +280,6 @@ def test_an_autoscaled_group_keeps_its_capacity(clusters, name):
         ({"max": 9}, 9),
         ({"max": 20, "instance_types": ["m7a.large"]}, 18),
     ):
-        done = cluster.change(edit_workers(**settings))
+        done = cluster.apply(edit_workers(**settings))
         assert done.returncode == 0, done.stdout
         assert cluster.count_nodes() == {"workers": count, "batch": 1}

@@ -2,7 +2,7 @@
 
 It adds what moto lacks: EKS resources in templates, an Auto Scaling group for each managed node
 group, and a Node for each instance in a real kube-apiserver. All clusters share that server. Each
-has its own path on a proxy, which shows only its nodes.
+has its own path on a proxy, which shows only its nodes and its receipts.
 """
 
 from __future__ import annotations
@@ -33,6 +33,9 @@ from tests.support.mock_eks import Document, EksError, MockEks, UrlPath
 REGION: Final = "eu-central-1"
 SOLD_OUT_TYPE: Final = "m5n.xlarge"
 """The stack of a node group with this instance type is rolled back."""
+NEW_ROLE: Final = f"arn:aws:iam::{DEFAULT_ACCOUNT_ID}:role/new"
+"""The first stack with an access entry for this role is rolled back, as if IAM were behind."""
+_RECEIPTS: Final = "k8s-advisor-steps"
 _CLUSTER_LABEL: Final = "alpha.eksctl.io/cluster-name"
 
 
@@ -54,7 +57,9 @@ class KubernetesProxy:
         if not request.headers.get("Authorization", "").startswith("Bearer k8s-aws-v1."):
             return Response(status=401)
         _, cluster, path = request.path.split("/", 2)
-        query = request.args.to_dict()
+        query, receipts = request.args.to_dict(), f"{_RECEIPTS}-{cluster}"
+        path = path.replace(_RECEIPTS, receipts)
+        data = request.data.replace(_RECEIPTS.encode(), receipts.encode())
         if path == "api/v1/nodes":
             selectors = (query.get("labelSelector"), f"{_CLUSTER_LABEL}={cluster}")
             query["labelSelector"] = ",".join(filter(None, selectors))
@@ -64,7 +69,7 @@ class KubernetesProxy:
         headers["Authorization"] = f"Bearer {self._token}"
         context = ssl.create_default_context(cafile=self.certificate)
         connection = http.client.HTTPSConnection("127.0.0.1", self._port, context=context)
-        connection.request(request.method, f"/{path}?{urlencode(query)}", request.data, headers)
+        connection.request(request.method, f"/{path}?{urlencode(query)}", data, headers)
         reply = connection.getresponse()
         body = iter(lambda: reply.read1(65536), b"")
         return Response(body, reply.status, content_type=reply.getheader("Content-Type"))
@@ -76,6 +81,7 @@ class EksWithNodes(MockEks):
     def __init__(self, proxy: KubernetesProxy) -> None:
         super().__init__(REGION)
         self._proxy, self._nodes, self._failed_stacks = proxy, set[str](), list[str]()
+        self._unknown_roles = {NEW_ROLE}
         self._scaling_groups = autoscaling_backends[DEFAULT_ACCOUNT_ID][REGION].autoscaling_groups
 
     def _route(self, request: Request, path: UrlPath) -> Document:
@@ -146,6 +152,22 @@ class EksWithNodes(MockEks):
         cluster, _, name = physical_id.partition("/")
         if group := self._resources["clusters", cluster, "node-groups"].pop(name, None):
             del self._scaling_groups[_name_scaling_group(group)]
+
+    def create_access_entry(self, entry: Document, stack_id: str) -> Document:
+        path, role = ("clusters", entry["clusterName"], "access-entries"), entry["principalArn"]
+        if role in self._unknown_roles:
+            self._unknown_roles.remove(role)
+            self._failed_stacks.append(stack_id)
+        else:
+            self._create(path, entry)
+            for policy in entry.pop("accessPolicies", ()):
+                self._create((*path, role, "access-policies"), policy)
+        return {"Ref": f"{role}|{entry['clusterName']}"}
+
+    def delete_access_entry(self, physical_id: str) -> None:
+        role, _, cluster = physical_id.partition("|")
+        self._resources["clusters", cluster, "access-entries"].pop(role, None)
+        self._resources.pop(("clusters", cluster, "access-entries", role, "access-policies"), None)
 
     def settle(self) -> None:
         """Do at once what AWS does in the minutes after a request."""
@@ -247,5 +269,8 @@ if __name__ == "__main__":
     resource_types = (
         _add_resource_type("AWS::EKS::Cluster", eks.create_cluster),
         _add_resource_type("AWS::EKS::Nodegroup", eks.create_node_group, eks.delete_node_group),
+        _add_resource_type(
+            "AWS::EKS::AccessEntry", eks.create_access_entry, eks.delete_access_entry
+        ),
     )
     serve_mock_aws({REGION: eks}.__getitem__, eks.settle)

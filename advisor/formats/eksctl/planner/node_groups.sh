@@ -7,8 +7,7 @@ require_node_groups() {
   for name in "$@"; do
     wait_for_eksctl_stack "nodegroup-$name" || report_failure \
       "Cannot confirm that node group $name was created. If its stack was rolled back, fix the" \
-      "cause in its events, and remove the group before you run this again:" \
-      "eksctl delete nodegroup --cluster $CLUSTER --region $REGION --name $name --wait" || return
+      "cause in its events, remove the group with eksctl, and run this again." || return
   done
 }
 

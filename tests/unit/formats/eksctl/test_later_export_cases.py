@@ -123,7 +123,7 @@ def test_a_removed_gateway_endpoint_is_deleted_only_in_the_vpc_of_the_cluster():
 def test_an_interface_endpoint_keeps_its_logical_id_when_an_earlier_one_is_removed():
     def with_stack(changes):
         (template,) = build_endpoints_template(build_draft(changes))
-        return changes, {ENDPOINTS: strip_comments(template)}
+        return changes, {CONFIG: WEB, ENDPOINTS: strip_comments(template)}
 
     plan = export(with_stack(endpoints("ec2", "sts")), with_stack(endpoints("sts")))
     assert set(yaml.safe_load(plan.files[ENDPOINTS])["Resources"]) == {"Endpoint2Sts", "VpcAccess1"}

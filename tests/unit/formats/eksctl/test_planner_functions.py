@@ -89,7 +89,7 @@ FAILURES = {
     "an unknown size": ("grow_node_group managed web 5", ["asg", "None"], "Cannot read the size"),
     "a stack without its entry": ("create_access_entry role s text", [MISSING, "{}"],
                                   "Stack eksctl-shop-s is left"),
-    "a rolled-back group": ("require_node_groups a b", ["!"], "eksctl delete nodegroup"),
+    "a rolled-back group": ("require_node_groups a b", ["!"], "remove the group with eksctl"),
     "a rolled-back cluster": ("wait_for_earlier_creation", [MISSING, "{}", "!"],
                               "eksctl delete cluster --name shop"),
     "no Karpenter": ("require_karpenter", [""], "Karpenter is missing"),
@@ -159,7 +159,7 @@ LAYOUTS = {
     },
 )
 def test_a_config_is_edited_whatever_its_layout(layout, command, answers, changes):
-    text = shlex.quote(yaml.safe_dump(CONFIG, explicit_start=True, **LAYOUTS[layout]))
+    text = shlex.quote("# A comment\n---\n" + yaml.safe_dump(CONFIG, **LAYOUTS[layout]))
     code, output = run(command.replace("TEXT", text), answers, require_program("kubectl"))
     assert code == 0, output
     assert yaml.safe_load(Path("input").read_text()) == CONFIG | changes
