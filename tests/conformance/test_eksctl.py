@@ -518,7 +518,7 @@ def test_every_endpoint_of_the_plan_is_made_by_someone(
     made = verdicts[name].get("resources", {}).get("AWS::EC2::VPCEndpoint", 0)
     kinds = [resource["Type"] for stack in stacks for resource in stack["Resources"].values()]
     made += kinds.count("AWS::EC2::VPCEndpoint")
-    made += "\n".join(found.commands).count("aws ec2 create-vpc-endpoint")
+    made += "\n".join(found.commands).count("create_gateway_endpoint ")
     assert made == len(planned)
 
 

@@ -50,6 +50,7 @@ from advisor.formats.eksctl.permissions import (
     use_eksctl_karpenter_role,
 )
 from advisor.formats.eksctl.planner.control_plane import get_secrets_key_alias
+from advisor.formats.eksctl.planner.running_cluster import RunningCluster
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import (
     NODE_CLASS_ROLE,
@@ -57,9 +58,8 @@ from advisor.formats.exporting.bundle_model.description import (
     resolve_installation,
 )
 from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_key
-from advisor.formats.exporting.conditional_commands import run_if_present
 from advisor.formats.exporting.file_header import Instructions
-from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Command
 from advisor.model.company import CLUSTER_ADMIN_POLICY
 from advisor.model.design import Design
@@ -147,9 +147,7 @@ def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     commands = list_unprotect_commands(design)
     if needs_endpoints_stack(design):
         commands += list_stack_deletion_commands(get_endpoints_stack_name(design), region)
-    for service in list_extra_gateway_endpoints(design):
-        deletion = format_endpoint_deletion(region, _format_vpc_id_lookup(draft), service=service)
-        commands.append(_run_if_cluster_exists(draft, deletion))
+    commands += [_delete_endpoint(design, each) for each in list_extra_gateway_endpoints(design)]
     # Without the flag, PodDisruptionBudgets block the draining of the last nodes.
     delete = format_config_command(
         design, "delete cluster", draft.file(), "--disable-nodegroup-eviction"
@@ -161,19 +159,16 @@ def list_delete_steps(draft: EksctlExportContext) -> list[str]:
     return [_FORCE_DELETION, *map(Command, (*commands, f"{delete} --wait"))]
 
 
-def _format_aws_eks_command(draft: EksctlExportContext, command: str) -> str:
-    return f"aws eks {command} --region {quote_shell_word(draft.design.placement.region)}"
-
-
-def _run_if_cluster_exists(draft: EksctlExportContext, command: str) -> str:
-    lookup = format_command("describe-cluster", "--name", draft.design.name)
-    return run_if_present(_format_aws_eks_command(draft, lookup), command)
-
-
-def _format_vpc_id_lookup(draft: EksctlExportContext) -> str:
-    name = quote_shell_word(draft.design.name)
-    query = f"describe-cluster --name {name} --query cluster.resourcesVpcConfig.vpcId"
-    return f"$({_format_aws_eks_command(draft, query)} --output text)"
+def _delete_endpoint(design: Design, service: str) -> str:
+    """After a failed creation, the cluster may be missing."""
+    cluster = RunningCluster.from_design(design)
+    query = "cluster.resourcesVpcConfig.vpcId"
+    lookup = cluster.call_aws("eks describe-cluster", "--name", design.name, query=query).format()
+    deletion = format_endpoint_deletion(cluster.region, f"$({lookup})", service=service)
+    return (
+        f"if answer=$({lookup} 2>&1); then\n  {deletion}\n"
+        'elif [[ $answer != *NotFound* ]]; then\n  echo "$answer" >&2; false\nfi'
+    )
 
 
 def build_header(draft: EksctlExportContext, deployment: Deployment) -> Instructions:

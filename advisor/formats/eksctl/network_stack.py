@@ -25,7 +25,6 @@ from advisor.formats.aws.writing.stack_network import (
 )
 from advisor.formats.aws.writing.stack_template import CloudFormationTemplate
 from advisor.formats.exporting.bundle_model.description import NetworkStep
-from advisor.formats.exporting.conditional_commands import pipe_on_success
 from advisor.formats.exporting.draft import ExportDraft, has_private_nodes
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command, quote_shell_word
@@ -65,7 +64,8 @@ def format_config_command(design: Design, command: str, file: str, *options: str
     if not needs_network_stack(design):
         return format_command(*eksctl, file, *options)
     render = f"./{RENDER_SCRIPT} {quote_shell_word(file)}"
-    return pipe_on_success(render, format_command(*eksctl, "-", *options))
+    run = format_command(*eksctl, "-", *options)
+    return f"config=$({render}) && printf '%s\\n' \"$config\" | {run}"
 
 
 def build_network_step(draft: ExportDraft) -> NetworkStep | None:

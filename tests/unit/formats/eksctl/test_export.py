@@ -17,6 +17,8 @@ from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
 from advisor.formats import eksctl
 from advisor.formats.eksctl import draft
+from advisor.formats.exporting.change_steps import add_first_steps
+from advisor.formats.steps.step import Phase
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
@@ -58,7 +60,10 @@ def further(part: str, name: str, changes: dict[str, Any] | None = None) -> list
 
 
 def commands(name: str, changes: dict[str, Any] | None = None) -> list[str]:
-    return list(exported(name, changes).commands)
+    """Return the calls of a creation that does not fail."""
+    procedure = add_first_steps(exported(name, changes)).folder_plan.procedure
+    steps = [s for s in procedure.select_steps(Phase.CREATION) if "On resume" not in s.title]
+    return [call.format() for step in steps for call in step.calls]
 
 
 # --- the whole file ------------------------------------------------------------------------------
@@ -294,17 +299,15 @@ def test_a_host_in_the_vpc_reaches_eksctls_endpoints_when_no_other_is_needed() -
 
 
 def test_gateway_endpoint_of_a_cluster_that_is_not_private_is_a_command() -> None:
-    assert any(
-        "create-vpc-endpoint" in line and ".s3 " in line for line in commands("eks-standard")
-    )
-    assert not any("create-vpc-endpoint" in line for line in commands("eks-private"))
+    assert "create_gateway_endpoint s3" in commands("eks-standard")
+    assert "create_gateway_endpoint s3" not in commands("eks-private")
 
 
 def test_without_egress_the_cluster_is_private_and_opened_again() -> None:
     changes = {"network.nat.mode": "none"}
     assert of(changes)["privateCluster"]["enabled"] is True
-    (opened,) = [x for x in commands("eks-standard", changes) if "endpointPublicAccess=true" in x]
-    assert "publicAccessCidrs=203.0.113.0/24" in opened
+    (opened,) = [x for x in commands("eks-standard", changes) if "--public-access=true" in x]
+    assert "--public-access-cidrs=203.0.113.0/24" in opened
 
 
 # --- a VPC that exists ---------------------------------------------------------------------------
@@ -622,20 +625,20 @@ def test_controllers_have_credentials_by_one_way_only() -> None:
 
 def test_commands_of_the_presets_are_in_order() -> None:
     steps = commands("eks-standard")
-    assert steps[1] == "eksctl create cluster -f eks-standard.yaml"
-    order = ["--deletion-protection", "./addons/install.sh", "./smoke.sh"]
+    create = "eksctl create cluster -f eks-standard.yaml"
+    order = ["./prepare.sh", create, "--deletion-protection", "./addons/install.sh", "./smoke.sh"]
     places = [next(i for i, step in enumerate(steps) if word in step) for word in order]
     assert places == sorted(places)
 
 
 def test_machines_without_egress_wait_for_the_endpoint_of_their_credentials() -> None:
     steps = commands("eks-private")
-    assert any("| eksctl create cluster -f - --without-nodegroup ||" in step for step in steps)
+    assert any(step.endswith("eksctl create cluster -f - --without-nodegroup") for step in steps)
     endpoints = next(i for i, step in enumerate(steps) if "eks-private-endpoints.yaml" in step)
     assert steps[endpoints + 1].startswith("aws eks update-kubeconfig ")
-    assert steps[endpoints + 2] == "eksctl create nodegroup -f eks-private.yaml"
+    assert steps[endpoints + 3].startswith("eksctl create nodegroup -f eks-private.yaml ")
     by_machine = commands("eks-private", {"identity.pod_identity": False})
-    assert any("| eksctl create cluster -f - ||" in step for step in by_machine)
+    assert any(step.endswith("eksctl create cluster -f -") for step in by_machine)
 
 
 def test_notes_stand_beside_their_lines_and_the_others_at_the_end() -> None:
